@@ -25,13 +25,13 @@ final class AuditRing {
 
   private final AuditLimits limits;
   private final Ages ages;
-  private final OldDecisions decisions;
+  private final DecisionPruner decisions;
   private final long oldest;
   private final long next;
   private final long bytes;
 
   private AuditRing(
-      AuditLimits limits, Ages ages, OldDecisions decisions, long oldest, long next, long bytes) {
+      AuditLimits limits, Ages ages, DecisionPruner decisions, long oldest, long next, long bytes) {
     this.limits = limits;
     this.ages = ages;
     this.decisions = decisions;
@@ -57,7 +57,7 @@ final class AuditRing {
       last = sequence;
       bytes += records.valueBytes(keyOf(sequence));
     }
-    return new AuditRing(limits, ages, OldDecisions.of(decisionsKept), oldest, last + 1, bytes);
+    return new AuditRing(limits, ages, DecisionPruner.of(decisionsKept), oldest, last + 1, bytes);
   }
 
   /** The edit's records with what it wants remembered, and the keys that changed by it. */
@@ -89,7 +89,7 @@ final class AuditRing {
     if (edit.notes().isEmpty()) {
       return new Added(this, records, changed);
     }
-    OldDecisions.Removed without = decisions.remove(records, ages);
+    DecisionPruner.Removed without = decisions.remove(records, ages);
     changed.addAll(without.keys());
     return new Added(
         new AuditRing(limits, ages, without.next(), first, last, size), without.records(), changed);

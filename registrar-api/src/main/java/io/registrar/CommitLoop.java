@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * order, commits what changed as one batch, publishes the new view, and has the callers told.
  *
  * <p>Turns are taken by the writer's own thread; by a caller's for its own operation alone, if
- * nothing else waits ({@link #performAtOnce}). Callers are told on another thread, in order, so
- * that nothing of theirs delays a commit.
+ * nothing else waits ({@link #tryCommitOnCallerThread}). Callers are told on another thread, in
+ * order, so that nothing of theirs delays a commit.
  */
 final class CommitLoop implements Runnable {
   /** Whose writer this is. Called by the thread whose turn it is. */
@@ -57,13 +57,13 @@ final class CommitLoop implements Runnable {
   private final SubmissionQueue queue;
   private final Patience patience;
   private final Header carried;
-  private final Callers callers;
+  private final OutcomeNotifier outcomeNotifier;
   private final Owner owner;
 
   // Held by whoever drives the session; guards what follows, but for what says otherwise.
   private final ReentrantLock turn = new ReentrantLock();
 
-  private final Backlog backlog = new Backlog();
+  private final PendingOperations pendingOperations = new PendingOperations();
 
   // The batch that is being made or answered, and whether the storage has been given it: for
   // whoever waits, if all breaks.
@@ -71,7 +71,7 @@ final class CommitLoop implements Runnable {
   private boolean sent;
 
   // The call that the storage has now; the fields above do not change while there is one.
-  private volatile @Nullable Attempt attempt;
+  private volatile @Nullable InFlightCall inFlightCall;
   private final Duration overdueAfter;
 
   // Written by whose turn it is, read by any.
@@ -91,7 +91,7 @@ final class CommitLoop implements Runnable {
       Ages ages,
       SubmissionQueue queue,
       Patience patience,
-      Callers callers,
+      OutcomeNotifier outcomeNotifier,
       Owner owner) {
     this.session = recovered.session();
     this.registry = recovered.registry();
@@ -105,7 +105,7 @@ final class CommitLoop implements Runnable {
     this.queue = queue;
     this.patience = patience;
     this.overdueAfter = options.storeTimeout().plus(GRACE);
-    this.callers = callers;
+    this.outcomeNotifier = outcomeNotifier;
     this.owner = owner;
   }
 
@@ -129,23 +129,23 @@ final class CommitLoop implements Runnable {
    * @return false, with nothing done, if something else waits, or the storage cannot be driven by a
    *     thread that may be interrupted
    */
-  boolean performAtOnce(Submission.OfOperation<?> operation) {
+  boolean tryCommitOnCallerThread(Submission.OfOperation<?> operation) {
     if (!session.ignoresInterrupts() || queue.size() > 0 || !turn.tryLock()) {
       return false;
     }
     try {
-      if (isOver() || !backlog.isEmpty()) {
+      if (isOver() || !pendingOperations.isEmpty()) {
         return false;
       }
-      backlog.add(List.of(operation));
-      callers.tellHere(); // nobody else has seen its future: nothing of theirs is run
+      pendingOperations.add(List.of(operation));
+      outcomeNotifier.tellHere(); // nobody else has seen its future: nothing of theirs is run
       step();
       if (isOver()) {
         queue.close(); // the writer's thread ends
       }
       return true;
     } finally {
-      callers.tellElsewhere();
+      outcomeNotifier.tellElsewhere();
       turn.unlock();
     }
   }
@@ -162,7 +162,7 @@ final class CommitLoop implements Runnable {
 
   /** How many operations were taken from the queue, and had no room in the latest batch. */
   int leftOver() {
-    return backlog.leftOver();
+    return pendingOperations.leftOver();
   }
 
   /** Until nothing waits; false if the registrar has ended. */
@@ -170,9 +170,10 @@ final class CommitLoop implements Runnable {
     turn.lock();
     try {
       while (!isOver()) { // looked at first: what is taken from the queue has to be told
-        awaitCompany();
-        backlog.add(queue.drain(options.queueCapacity() - backlog.operations()));
-        if (backlog.isEmpty()) {
+        awaitMoreOperations();
+        pendingOperations.add(
+            queue.drain(options.queueCapacity() - pendingOperations.operations()));
+        if (pendingOperations.isEmpty()) {
           return true;
         }
         step();
@@ -187,9 +188,9 @@ final class CommitLoop implements Runnable {
    * The callers of one batch come back within moments of each other. If the first were taken alone,
    * the others would have to wait for a commit of one operation, and every round would cost two.
    */
-  private void awaitCompany() {
-    if (backlog.company() > 1 && backlog.operations() == 0) {
-      queue.awaitAtLeast(backlog.company(), patience.moment());
+  private void awaitMoreOperations() {
+    if (pendingOperations.company() > 1 && pendingOperations.operations() == 0) {
+      queue.awaitAtLeast(pendingOperations.company(), patience.moment());
     }
   }
 
@@ -209,7 +210,7 @@ final class CommitLoop implements Runnable {
   /** One batch, or what confirms if there is none. */
   private void step() {
     try {
-      Optional<Termination> end = backlog.operations() == 0 ? confirm() : commit();
+      Optional<Termination> end = pendingOperations.operations() == 0 ? confirm() : commit();
       end.ifPresent(termination -> finish(termination, List.of()));
     } catch (RuntimeException | Error fault) {
       LOG.error("the registrar ends because of a fault in it or in its storage", fault);
@@ -226,11 +227,11 @@ final class CommitLoop implements Runnable {
       return;
     }
     if (sent) {
-      SessionEnd end = SessionEnd.faultDuringCommit(fault);
-      callers.failed(inHand, end.told(), end.failure());
+      SessionFailure end = SessionFailure.faultDuringCommit(fault);
+      outcomeNotifier.failed(inHand, end.told(), end.failure());
       finish(end.termination(), List.of());
     } else {
-      finish(SessionEnd.fault(fault), inHand);
+      finish(SessionFailure.fault(fault), inHand);
     }
   }
 
@@ -239,17 +240,17 @@ final class CommitLoop implements Runnable {
    * own contract: those who wait must not wait for ever. Called by another thread.
    */
   void endIfOverdue() {
-    Attempt stuck = attempt;
+    InFlightCall stuck = inFlightCall;
     if (stuck == null || stuck.age().compareTo(overdueAfter) < 0) {
       return;
     }
     synchronized (this) {
-      if (attempt != stuck || over) {
+      if (inFlightCall != stuck || over) {
         return;
       }
-      SessionEnd end = stuck.overdue(overdueAfter, options.storeTimeout());
+      SessionFailure end = stuck.overdue(overdueAfter, options.storeTimeout());
       LOG.error("{}; this registrar ends", end.termination().explanation());
-      callers.failed(stuck.taken(), end.told(), end.failure());
+      outcomeNotifier.failed(stuck.taken(), end.told(), end.failure());
       finish(end.termination(), List.of());
     }
   }
@@ -263,32 +264,33 @@ final class CommitLoop implements Runnable {
     over = true;
     RegistrarEndedException why = new RegistrarEndedException(termination);
     List<Submission> untouched = new ArrayList<>(alsoUntouched);
-    untouched.addAll(backlog.end());
+    untouched.addAll(pendingOperations.end());
     owner.ending(termination); // from here on nothing new is accepted
     untouched.addAll(queue.drain());
-    callers.failed(untouched, why, Failure.ENDED);
+    outcomeNotifier.failed(untouched, why, Failure.ENDED);
     owner.ended(termination);
   }
 
   private Optional<Termination> confirm() {
-    attempt = Attempt.toConfirm();
+    inFlightCall = InFlightCall.toConfirm();
     try {
       session.confirm(options.storeTimeout());
       return whileWanted(this::confirmed);
     } catch (UnavailableException e) {
       return whileWanted(() -> unconfirmed(e));
     } catch (StorageException e) {
-      return whileWanted(() -> Optional.of(end(backlog.takeConfirmations(), e)));
+      return whileWanted(() -> Optional.of(end(pendingOperations.takeConfirmations(), e)));
     }
   }
 
   private Optional<Termination> confirmed() {
-    callers.confirmed(backlog.takeConfirmations());
+    outcomeNotifier.confirmed(pendingOperations.takeConfirmations());
     return Optional.empty();
   }
 
   private Optional<Termination> unconfirmed(UnavailableException e) {
-    callers.failed(backlog.takeConfirmations(), unreachable(e), Failure.UNREACHABLE);
+    outcomeNotifier.failed(
+        pendingOperations.takeConfirmations(), unreachable(e), Failure.UNREACHABLE);
     return Optional.empty();
   }
 
@@ -296,19 +298,19 @@ final class CommitLoop implements Runnable {
     PendingBatch pending = gather();
     List<Submission.OfOperation<?>> taken = pending.taken();
     if (pending.keys() == 0) {
-      callers.answered(pending, registry.version(), Optional.empty());
+      outcomeNotifier.answered(pending, registry.version(), Optional.empty());
       inHand = List.of();
       // Such operations may come without end, and nothing else would ask the storage.
-      return backlog.hasConfirmations() ? confirm() : Optional.empty();
+      return pendingOperations.hasConfirmations() ? confirm() : Optional.empty();
     }
     RegistryHeader next = header.raisedTo(pending.level()).over(pending.records());
-    Departure departure = pending.departure();
-    if (departure != null) {
-      next = next.movedTo(departure.successor(), departure.note());
+    MoveCommit moveCommit = pending.departure();
+    if (moveCommit != null) {
+      next = next.movedTo(moveCommit.successor(), moveCommit.note());
     }
     Batch batch = pending.build(next.write(carried));
-    Attempt mine = Attempt.toCommit(taken);
-    attempt = mine;
+    InFlightCall mine = InFlightCall.toCommit(taken);
+    inFlightCall = mine;
     sent = true;
     try {
       long version = session.commit(batch, options.storeTimeout());
@@ -324,7 +326,7 @@ final class CommitLoop implements Runnable {
 
   /** Does what follows a call, unless those who waited for it have been sent away meanwhile. */
   private synchronized Optional<Termination> whileWanted(Supplier<Optional<Termination>> next) {
-    attempt = null;
+    inFlightCall = null;
     if (over) {
       return Optional.of(
           new Termination(Termination.Reason.OUTCOME_UNKNOWN, "overdue", Optional.empty()));
@@ -332,7 +334,7 @@ final class CommitLoop implements Runnable {
     return next.get();
   }
 
-  private Optional<Termination> committed(PendingBatch pending, long version, Attempt made) {
+  private Optional<Termination> committed(PendingBatch pending, long version, InFlightCall made) {
     Duration took = made.age();
     patience.took(took.toNanos());
     registry = new Registry(version, session.epoch(), pending.records());
@@ -341,22 +343,22 @@ final class CommitLoop implements Runnable {
     owner.published(registry);
     Optional<Termination> end =
         Optional.ofNullable(pending.departure()).map(last -> last.arrive(version, owner));
-    callers.answered(pending, version, Optional.of(took));
+    outcomeNotifier.answered(pending, version, Optional.of(took));
     // A commit that counts says that this session leads.
-    callers.confirmed(backlog.takeConfirmations());
+    outcomeNotifier.confirmed(pendingOperations.takeConfirmations());
     return end;
   }
 
   private Optional<Termination> stillLeads(
       List<Submission.OfOperation<?>> taken, UnavailableException e) {
-    callers.failed(taken, unreachable(e), Failure.UNREACHABLE);
+    outcomeNotifier.failed(taken, unreachable(e), Failure.UNREACHABLE);
     return Optional.empty();
   }
 
   private PendingBatch gather() {
     PendingBatch pending = new PendingBatch(registry, ring, limits, usual);
     inHand = pending.taken();
-    backlog.fill(pending, options.clock());
+    pendingOperations.fill(pending, options.clock());
     return pending;
   }
 
@@ -368,17 +370,17 @@ final class CommitLoop implements Runnable {
       List<Submission.OfOperation<?>> taken, LimitExceededException limit) {
     if (taken.size() == 1) {
       taken.get(0).refuse(Refusal.Cause.LIMIT, String.valueOf(limit.getMessage()));
-      callers.refused(taken.get(0), registry.version());
+      outcomeNotifier.refused(taken.get(0), registry.version());
       return Optional.empty();
     }
-    backlog.putBack(taken);
+    pendingOperations.putBack(taken);
     return Optional.empty();
   }
 
   private Termination end(List<? extends Submission> inFlight, StorageException e) {
-    SessionEnd end = SessionEnd.of(e);
+    SessionFailure end = SessionFailure.of(e);
     LOG.error("{}; this registrar ends", end.termination().explanation(), e);
-    callers.failed(inFlight, end.told(), end.failure());
+    outcomeNotifier.failed(inFlight, end.told(), end.failure());
     return end.termination();
   }
 

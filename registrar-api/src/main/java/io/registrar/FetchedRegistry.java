@@ -26,16 +26,17 @@ record FetchedRegistry(
    *
    * @throws RecoveryException if this program may not lead that registry, or it is damaged
    */
-  static FetchedRegistry read(Snapshot snapshot, Entitlement entitlement, RegistrarOptions options)
+  static FetchedRegistry read(
+      Snapshot snapshot, RegistryValidation registryValidation, RegistrarOptions options)
       throws StorageException, RecoveryException {
-    Optional<RegistryHeader> found = entitlement.check(snapshot);
+    Optional<RegistryHeader> found = registryValidation.check(snapshot);
     RecordsLoader loader = new RecordsLoader(options.types(), options.setAside());
     for (Optional<StoredRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
       loader.add(next.get());
     }
     Records records = finish(loader);
     RegistryHeader header = found.orElseGet(() -> RegistryHeader.founding(options.newestLevel()));
-    entitlement.checkContent(header, records);
+    registryValidation.checkContent(header, records);
     return new FetchedRegistry(
         header, RegistryHeader.carried(snapshot.header()), records, loader.unread());
   }
@@ -57,8 +58,9 @@ record FetchedRegistry(
    * @throws RecoveryException if this program may not lead that registry
    */
   static Optional<FetchedRegistry> known(
-      Snapshot snapshot, Entitlement entitlement, Records records) throws RecoveryException {
-    return entitlement
+      Snapshot snapshot, RegistryValidation registryValidation, Records records)
+      throws RecoveryException {
+    return registryValidation
         .check(snapshot)
         .filter(header -> header.describes(records))
         .map(

@@ -25,7 +25,7 @@ final class ImportWriter {
   private final BatchSize usual;
   private final Duration timeout;
 
-  private Tally written = Tally.NONE;
+  private CountAndDigest written = CountAndDigest.NONE;
   private List<StoredRecord> batch = new ArrayList<>();
   private long batchBytes;
 
@@ -55,7 +55,7 @@ final class ImportWriter {
     while (written.records() < begun.records()) {
       written = written.with(records.next().orElseThrow(ImportWriter::others));
     }
-    if (!written.equals(new Tally(begun.records(), begun.digest()))) {
+    if (!written.equals(new CountAndDigest(begun.records(), begun.digest()))) {
       throw others();
     }
     for (Optional<StoredRecord> next = records.next(); next.isPresent(); next = records.next()) {

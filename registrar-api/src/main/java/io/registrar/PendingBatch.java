@@ -35,7 +35,7 @@ final class PendingBatch {
   private int unchanged;
   private int refused;
   private int level;
-  private @Nullable Departure departure;
+  private @Nullable MoveCommit moveCommit;
 
   PendingBatch(Registry base, AuditRing ring, Limits limits, BatchSize usual) {
     this.limits = limits;
@@ -105,7 +105,7 @@ final class PendingBatch {
     records = audited.records();
     values.putAll(valuesNow);
     level = Math.max(level, edit.level());
-    departure = edit.departure();
+    moveCommit = edit.departure();
     countedBytes = bytesNow;
     return Fit.TAKEN;
   }
@@ -177,8 +177,8 @@ final class PendingBatch {
   }
 
   /** Where the registry moves to by it; nothing may come after that. */
-  @Nullable Departure departure() {
-    return departure;
+  @Nullable MoveCommit departure() {
+    return moveCommit;
   }
 
   int keys() {

@@ -28,14 +28,14 @@ final class Recovery {
   private final Storage storage;
   private final RegistrarOptions options;
   private final Optional<WarmRegistry> warm;
-  private final Entitlement entitlement;
+  private final RegistryValidation registryValidation;
 
   private Recovery(Storage storage, RegistrarOptions options, Optional<WarmRegistry> warm)
       throws RecoveryException {
     this.storage = storage;
     this.options = options;
     this.warm = warm;
-    this.entitlement = Entitlement.of(storage, options);
+    this.registryValidation = RegistryValidation.of(storage, options);
   }
 
   /**
@@ -59,7 +59,7 @@ final class Recovery {
   /** A master that must not lead should not have fenced the one that does. */
   private void look() throws StorageException, RecoveryException {
     try (Snapshot current = storage.read(options.fetchTimeout())) {
-      entitlement.check(current);
+      registryValidation.check(current);
     }
   }
 
@@ -97,7 +97,7 @@ final class Recovery {
     Optional<Records> known = warm.flatMap(copy -> copy.at(snapshot.version()));
     Optional<FetchedRegistry> fetched =
         known.isPresent()
-            ? FetchedRegistry.known(snapshot, entitlement, known.get())
+            ? FetchedRegistry.known(snapshot, registryValidation, known.get())
             : Optional.empty();
     boolean isFounded =
         snapshot.version() > 0; // before that there is no header to believe a copy by
@@ -106,7 +106,7 @@ final class Recovery {
     }
     return fetched.isPresent()
         ? fetched.get()
-        : FetchedRegistry.read(snapshot, entitlement, options);
+        : FetchedRegistry.read(snapshot, registryValidation, options);
   }
 
   private Recovered lead(StorageSession session, FetchedRegistry fetched) throws StorageException {

@@ -55,7 +55,7 @@ public final class Registrar implements AutoCloseable {
 
   private final RegistrarOptions options;
   private final Storage storage;
-  private final FormatKeeper formats;
+  private final FormatUpgrader formats;
   private final SubmissionQueue queue;
   private final Patience patience = new Patience();
   private final Thread writer;
@@ -63,7 +63,7 @@ public final class Registrar implements AutoCloseable {
   private final CommitLoop loop;
   private final ScheduledExecutorService timer;
   private final CountDownLatch ended = new CountDownLatch(1);
-  private final WitnessKeeper witness;
+  private final WitnessUpdater witness;
   private final Ages ages;
   private final CompletableFuture<Termination> terminated = new CompletableFuture<>();
 
@@ -75,12 +75,12 @@ public final class Registrar implements AutoCloseable {
       throws RecoveryException {
     this.options = options;
     this.storage = storage;
-    formats = new FormatKeeper(storage);
+    formats = new FormatUpgrader(storage);
     formats.follow(recovered.header().level(), options.storeTimeout());
     registry = recovered.registry();
     queue = new SubmissionQueue(options.queueCapacity());
     timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "registrar-timer"));
-    witness = WitnessKeeper.start(recovered, storage, options);
+    witness = WitnessUpdater.start(recovered, storage, options);
     outcomes = Executors.newSingleThreadExecutor(task -> daemon(task, "registrar-outcomes"));
     TwoClocks clocks = new TwoClocks(options.clock(), System::nanoTime);
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
@@ -93,7 +93,7 @@ public final class Registrar implements AutoCloseable {
             ages,
             queue,
             patience,
-            new Callers(outcomes, options.observer()),
+            new OutcomeNotifier(outcomes, options.observer()),
             new View());
     writer = daemon(loop, "registrar-writer");
     writer.start();
@@ -182,7 +182,7 @@ public final class Registrar implements AutoCloseable {
     }
     Submission.OfOperation<R> submission =
         new Submission.OfOperation<>(operation, principal, patience);
-    if (closing || !loop.performAtOnce(submission)) {
+    if (closing || !loop.tryCommitOnCallerThread(submission)) {
       submit(submission);
     }
     try {
@@ -212,7 +212,7 @@ public final class Registrar implements AutoCloseable {
    */
   public Snapshot snapshot() {
     Registry now = registry;
-    return new HeldSnapshot(now, loop.headerOver(now));
+    return new InMemorySnapshot(now, loop.headerOver(now));
   }
 
   /** The master that this registrar leads for. */

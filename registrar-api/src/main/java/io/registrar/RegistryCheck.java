@@ -42,7 +42,7 @@ public final class RegistryCheck {
               + " with digest "
               + records.digest()
               + ": "
-              + Entitlement.explain(RegistryHeader.read(snapshot.header()), records));
+              + RegistryValidation.explain(RegistryHeader.read(snapshot.header()), records));
     }
     for (RecordType<?> type : types) {
       records.stored(type.kind()).forEach(record -> read(record, type, findings));

@@ -30,7 +30,7 @@ public final class RegistryEdit {
   private Records records;
   private boolean notesAlone;
   private int level;
-  private @Nullable Departure departure;
+  private @Nullable MoveCommit moveCommit;
 
   RegistryEdit(Records records, Principal principal, Instant now) {
     this.records = records;
@@ -204,14 +204,14 @@ public final class RegistryEdit {
   }
 
   /** Makes the commit that carries this operation the registry's last one at its place. */
-  void depart(Departure where) {
-    departure = where;
+  void depart(MoveCommit where) {
+    moveCommit = where;
     changed.add(RegistryHeader.NO_RECORD); // every batch has a change
   }
 
   /** Where the registry moves to by this operation, if it does. */
-  @Nullable Departure departure() {
-    return departure;
+  @Nullable MoveCommit departure() {
+    return moveCommit;
   }
 
   /** The level to raise the registry to; 0 if it is to stay where it is. */

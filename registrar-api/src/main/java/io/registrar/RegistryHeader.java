@@ -124,15 +124,15 @@ record RegistryHeader(
   }
 
   /** This header over so many records with this digest. */
-  RegistryHeader over(Tally tally) {
+  RegistryHeader over(CountAndDigest countAndDigest) {
     return new RegistryHeader(
         registry,
         format,
         level,
         state,
         note,
-        tally.records(),
-        tally.digest(),
+        countAndDigest.records(),
+        countAndDigest.digest(),
         locator,
         origin,
         successor);

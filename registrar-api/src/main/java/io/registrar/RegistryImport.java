@@ -118,19 +118,19 @@ public final class RegistryImport {
                 + RegistryHeader.NEWEST_LEVEL
                 + "; use a newer program");
       }
-      Tally tally = Tally.NONE;
+      CountAndDigest countAndDigest = CountAndDigest.NONE;
       for (Optional<StoredRecord> next = all.next(); next.isPresent(); next = all.next()) {
         target
             .limits()
             .check(Batch.of(Header.EMPTY).put(next.get().key(), next.get().value()).build());
-        tally = tally.with(next.get());
+        countAndDigest = countAndDigest.with(next.get());
       }
-      if (!tally.equals(new Tally(head.records(), head.digest()))) {
+      if (!countAndDigest.equals(new CountAndDigest(head.records(), head.digest()))) {
         throw new DamagedException(
             "the records are not those that their header speaks of: it counts "
                 + head.records()
                 + ", and there are "
-                + tally.records());
+                + countAndDigest.records());
       }
       Header stored = all.header();
       return new Whole(
@@ -161,19 +161,19 @@ public final class RegistryImport {
             + "; to fill an empty one, give another --registry_name, or another place");
   }
 
-  private void requireSame(Tally whole) throws StorageException {
-    Tally tally = Tally.NONE;
+  private void requireSame(CountAndDigest whole) throws StorageException {
+    CountAndDigest countAndDigest = CountAndDigest.NONE;
     try (Snapshot back = target.read(timeout)) {
       for (Optional<StoredRecord> next = back.next(); next.isPresent(); next = back.next()) {
-        tally = tally.with(next.get());
+        countAndDigest = countAndDigest.with(next.get());
       }
     }
-    if (!tally.equals(whole)) {
+    if (!countAndDigest.equals(whole)) {
       throw new DamagedException(
           "the target gives back other records than it was given: "
-              + tally.records()
+              + countAndDigest.records()
               + " with digest "
-              + tally.digest()
+              + countAndDigest.digest()
               + " instead of "
               + whole.records()
               + " with "
@@ -184,8 +184,8 @@ public final class RegistryImport {
 
   /** All that is known of the source once it was read. */
   private record Whole(RegistryHeader header, Header carried, long epoch, long version) {
-    Tally tally() {
-      return new Tally(header.records(), header.digest());
+    CountAndDigest tally() {
+      return new CountAndDigest(header.records(), header.digest());
     }
   }
 }

@@ -99,7 +99,7 @@ public final class RegistryMove {
                     "the registry stays where it is, for the target fails: " + e.getMessage());
               }
               edit.depart(
-                  new Departure(
+                  new MoveCommit(
                       "to " + place.flags(),
                       filled.successor(place.backend()),
                       version -> {

@@ -61,24 +61,25 @@ public final class RegistryReader {
    */
   Registry read(Duration timeout, LongFunction<Optional<Registry>> known)
       throws StorageException, RecoveryException {
-    Entitlement entitlement = Entitlement.of(storage, options);
+    RegistryValidation registryValidation = RegistryValidation.of(storage, options);
     try (Snapshot snapshot = storage.read(timeout)) {
       Optional<Registry> copy = known.apply(snapshot.version());
-      if (copy.isPresent() && isBelieved(copy.get(), snapshot, entitlement)) {
+      if (copy.isPresent() && isBelieved(copy.get(), snapshot, registryValidation)) {
         return copy.get();
       }
-      FetchedRegistry fetched = FetchedRegistry.read(snapshot, entitlement, options);
+      FetchedRegistry fetched = FetchedRegistry.read(snapshot, registryValidation, options);
       return new Registry(snapshot.version(), snapshot.epoch(), fetched.readable());
     }
   }
 
   /** A later copy has been read before, and was followed since: this header is not its own. */
-  private static boolean isBelieved(Registry copy, Snapshot snapshot, Entitlement entitlement)
+  private static boolean isBelieved(
+      Registry copy, Snapshot snapshot, RegistryValidation registryValidation)
       throws RecoveryException {
     if (copy.version() > snapshot.version()) {
-      entitlement.check(snapshot);
+      registryValidation.check(snapshot);
       return true;
     }
-    return FetchedRegistry.known(snapshot, entitlement, copy.records()).isPresent();
+    return FetchedRegistry.known(snapshot, registryValidation, copy.records()).isPresent();
   }
 }

@@ -199,7 +199,7 @@ public final class WarmRegistry implements AutoCloseable {
   private void judge(ChangeEvent.Committed commit) throws RecoveryException {
     boolean mayBeLast = commit.batch().deletes().contains(RegistryHeader.NO_RECORD);
     if (mayBeLast && RegistryHeader.read(commit.batch().header()).state() == RegistryState.MOVED) {
-      Entitlement.of(storage, options)
+      RegistryValidation.of(storage, options)
           .check(commit.batch().header(), commit.epoch(), commit.version());
     }
   }

@@ -60,7 +60,7 @@ class RegistryImportTest {
   }
 
   private Snapshot source() {
-    return new HeldSnapshot(saved, head.header());
+    return new InMemorySnapshot(saved, head.header());
   }
 
   private Imported fill(Storage into, Role role) throws StorageException {

@@ -50,7 +50,7 @@ final class BoundedConnection implements AutoCloseable {
   int backend(Deadline deadline) throws SQLException {
     if (backend == 0) {
       try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
-        backend = Pooler.backend(connection);
+        backend = PoolerProbe.backend(connection);
       }
     }
     return backend;
@@ -94,7 +94,7 @@ final class BoundedConnection implements AutoCloseable {
         heard = System.nanoTime();
         return result;
       } catch (JdbiException e) {
-        throw Failures.sqlOf(e);
+        throw SqlFailures.sqlOf(e);
       }
     }
   }

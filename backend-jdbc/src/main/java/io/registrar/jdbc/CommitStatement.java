@@ -64,14 +64,14 @@ final class CommitStatement implements AutoCloseable {
    * @param next the version that it makes
    * @return whether it took effect
    */
-  boolean run(Batch batch, Head known, long next) throws SQLException {
+  boolean run(Batch batch, HeadRow known, long next) throws SQLException {
     statement.setLong(1, next);
     statement.setBytes(2, batch.header().bytes());
     statement.setInt(3, timeline);
     statement.setString(4, registry.text());
     statement.setLong(5, known.epoch());
     statement.setLong(6, known.version());
-    statement.setLong(7, known.fence());
+    statement.setLong(7, known.commitGuard());
     List<RecordKey> deletes = batch.deletes();
     statement.setArray(8, texts(deletes.stream().map(RecordKey::kind).toArray()));
     statement.setArray(9, texts(deletes.stream().map(RecordKey::id).toArray()));

@@ -12,7 +12,7 @@ final class Database implements AutoCloseable {
   private final RegistryName registry;
   private final JdbcSettings settings;
   private final Watchdog watchdog;
-  private final SystemGuard system;
+  private final ServerIdentityGuard system;
   private final Primary primary;
   private final ReadPool pool;
   private final HeadTable heads;
@@ -22,8 +22,8 @@ final class Database implements AutoCloseable {
     this.registry = registry;
     this.settings = settings;
     watchdog = new Watchdog(registry.text());
-    system = new SystemGuard(registry.text(), settings.acceptedSystem());
-    primary = new Primary(settings, new Login(registry, settings, watchdog), system);
+    system = new ServerIdentityGuard(registry.text(), settings.acceptedSystem());
+    primary = new Primary(settings, new HostConnector(registry, settings, watchdog), system);
     pool = new ReadPool(registry, primary, watchdog, settings);
     heads = new HeadTable(registry);
     headLock = new HeadLock(pool, watchdog);
@@ -45,7 +45,7 @@ final class Database implements AutoCloseable {
     return watchdog;
   }
 
-  SystemGuard system() {
+  ServerIdentityGuard system() {
     return system;
   }
 
@@ -62,7 +62,7 @@ final class Database implements AutoCloseable {
    *
    * @throws DamagedException if there is none any more
    */
-  Head head(Handle handle) throws DamagedException {
+  HeadRow head(Handle handle) throws DamagedException {
     return heads
         .read(handle)
         .orElseThrow(
@@ -76,13 +76,13 @@ final class Database implements AutoCloseable {
   }
 
   /** A connection of its own, which the caller ends. */
-  Login.LoggedIn logIn(Deadline deadline) throws SQLException {
+  HostConnector.LoggedIn logIn(Deadline deadline) throws SQLException {
     return primary.connect(deadline);
   }
 
   /** A connection of its own to write on, which the caller ends. */
-  Writer writer(Deadline deadline) throws SQLException {
-    return new Writer(primary.connect(deadline), this);
+  WriteConnection writer(Deadline deadline) throws SQLException {
+    return new WriteConnection(primary.connect(deadline), this);
   }
 
   /** A connection out of the pool, to which closing gives it back. */

@@ -64,7 +64,7 @@ final class HeadLock {
     Watchdog.Guard start =
         watchdog.after(
             deadline.atMost(PATIENCE),
-            () -> startBreaker(() -> breakFree(pid, deadline, Deadline.after(work), done)));
+            () -> startBreaker(() -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
     return () -> {
       start.close();
       done.countDown();
@@ -77,20 +77,20 @@ final class HeadLock {
     breaker.start();
   }
 
-  private void breakFree(int pid, Deadline deadline, Deadline work, CountDownLatch done) {
+  private void terminateBlockers(int pid, Deadline deadline, Deadline work, CountDownLatch done) {
     Deadline silence = Deadline.after(WORK);
     Set<String> told = new HashSet<>();
     try {
       do {
         try {
-          for (HeadHolder holder : end(pid, work, deadline.atMost(LOOK), done)) {
+          for (BlockingBackend holder : end(pid, work, deadline.atMost(LOOK), done)) {
             if (silence.hasPassed() && told.add(holder.advice())) {
               LOG.warn("{}", holder.advice());
             }
           }
         } catch (SQLException e) {
-          if (told.add(Failures.reason(e))) {
-            LOG.warn("Looking who holds the registry's head failed: {}", Failures.reason(e));
+          if (told.add(SqlFailures.reason(e))) {
+            LOG.warn("Looking who holds the registry's head failed: {}", SqlFailures.reason(e));
           }
         }
       } while (!done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
@@ -100,7 +100,7 @@ final class HeadLock {
   }
 
   /** Ends who may be ended; the others. */
-  private List<HeadHolder> end(int pid, Deadline work, Deadline deadline, CountDownLatch done)
+  private List<BlockingBackend> end(int pid, Deadline work, Deadline deadline, CountDownLatch done)
       throws SQLException {
     try (BoundedConnection connection = pool.borrow(deadline)) {
       // Once the statement is through, its process may do other things, and is none of ours to
@@ -108,8 +108,9 @@ final class HeadLock {
       if (done.getCount() == 0) {
         return List.of();
       }
-      List<HeadHolder> left = new ArrayList<>();
-      for (HeadHolder holder : connection.query(deadline, handle -> HeadHolder.find(handle, pid))) {
+      List<BlockingBackend> left = new ArrayList<>();
+      for (BlockingBackend holder :
+          connection.query(deadline, handle -> BlockingBackend.find(handle, pid))) {
         boolean unwanted =
             switch (holder.doing()) {
               case NOTHING -> true;
@@ -126,7 +127,7 @@ final class HeadLock {
 
   /** False if we may not, or it has gone on to something else. */
   private static boolean end(
-      HeadHolder holder, int pid, BoundedConnection connection, Deadline deadline)
+      BlockingBackend holder, int pid, BoundedConnection connection, Deadline deadline)
       throws SQLException {
     try {
       boolean ended = connection.query(deadline, handle -> holder.end(handle, pid));
@@ -135,7 +136,7 @@ final class HeadLock {
       }
       return ended;
     } catch (SQLException e) {
-      if (Failures.isNotPermitted(e)) {
+      if (SqlFailures.isNotPermitted(e)) {
         return false;
       }
       throw e;

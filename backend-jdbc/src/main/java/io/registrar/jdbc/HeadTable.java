@@ -73,7 +73,7 @@ final class HeadTable {
     return List.of(READ, CREATE, TAKE, OUTDATE, NEXT_EPOCH);
   }
 
-  Optional<Head> read(Handle handle) {
+  Optional<HeadRow> read(Handle handle) {
     return handle.createQuery(READ).bind("name", name).map(HeadTable::head).findOne();
   }
 
@@ -88,7 +88,8 @@ final class HeadTable {
   }
 
   /** Raises the epoch, if it is still the one seen; empty if somebody else was faster. */
-  Optional<Head> take(Handle handle, Head seen, long epoch, String owner, ServerState server) {
+  Optional<HeadRow> take(
+      Handle handle, HeadRow seen, long epoch, String owner, ServerState server) {
     return handle
         .createQuery(TAKE)
         .bind("name", name)
@@ -102,13 +103,13 @@ final class HeadTable {
         .findOne();
   }
 
-  /** Makes every commit that names an earlier fence impossible; empty if the epoch is over. */
-  Optional<Head> outdate(Handle handle, long epoch, long fence, ServerState server) {
+  /** Makes every commit that names an earlier guard impossible; empty if the epoch is over. */
+  Optional<HeadRow> outdate(Handle handle, long epoch, long commitGuard, ServerState server) {
     return handle
         .createQuery(OUTDATE)
         .bind("name", name)
         .bind("epoch", epoch)
-        .bind("fence", fence)
+        .bind("fence", commitGuard)
         .bind("timeline", server.timeline())
         .map(HeadTable::head)
         .findOne();
@@ -126,8 +127,8 @@ final class HeadTable {
         .orElse(OptionalLong.empty());
   }
 
-  private static Head head(ResultSet row, StatementContext context) throws SQLException {
-    return new Head(
+  private static HeadRow head(ResultSet row, StatementContext context) throws SQLException {
+    return new HeadRow(
         row.getLong("epoch"),
         row.getLong("version"),
         row.getLong("fence"),

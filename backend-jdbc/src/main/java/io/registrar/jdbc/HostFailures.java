@@ -29,7 +29,7 @@ final class HostFailures {
   SQLException all() {
     String why =
         failures.entrySet().stream()
-            .map(failure -> failure.getKey() + ": " + Failures.reason(failure.getValue()))
+            .map(failure -> failure.getKey() + ": " + SqlFailures.reason(failure.getValue()))
             .collect(Collectors.joining("; "));
     SQLException kind =
         failures.values().stream().max(Comparator.comparing(HostFailures::hope)).orElseThrow();
@@ -42,6 +42,6 @@ final class HostFailures {
     if (failure instanceof UnfitServerException unfit) {
       return unfit.reason() == UnfitServerException.Reason.REPLACED ? 2 : unfit.mayPass() ? 1 : 0;
     }
-    return Failures.isOutage(failure) ? 3 : 0;
+    return SqlFailures.isOutage(failure) ? 3 : 0;
   }
 }

@@ -21,30 +21,32 @@ final class HostSearch {
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private final List<DatabaseAddress> hosts;
-  private final Login login;
-  private final SystemGuard system;
+  private final HostConnector hostConnector;
+  private final ServerIdentityGuard system;
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-  private final Map<DatabaseAddress, Login.LoggedIn> primaries = new HashMap<>();
+  private final Map<DatabaseAddress, HostConnector.LoggedIn> primaries = new HashMap<>();
   private final HostFailures failures;
   private boolean over;
 
-  HostSearch(List<DatabaseAddress> hosts, Login login, SystemGuard system) {
+  HostSearch(List<DatabaseAddress> hosts, HostConnector hostConnector, ServerIdentityGuard system) {
     this.hosts = hosts;
-    this.login = login;
+    this.hostConnector = hostConnector;
     this.system = system;
     this.failures = new HostFailures(hosts);
   }
 
   /** A connection, if the host is a primary, or why there is none. */
   private record Answer(
-      DatabaseAddress host, Login.@Nullable LoggedIn primary, @Nullable SQLException failure) {}
+      DatabaseAddress host,
+      HostConnector.@Nullable LoggedIn primary,
+      @Nullable SQLException failure) {}
 
   /**
    * A connection to the primary that the registry is on.
    *
    * @throws SQLException saying of each host why it is none
    */
-  Login.LoggedIn find(Deadline deadline) throws SQLException {
+  HostConnector.LoggedIn find(Deadline deadline) throws SQLException {
     try {
       hear(deadline);
       return choose();
@@ -67,7 +69,7 @@ final class HostSearch {
       Answer answer = await(all ? deadline.left() : headStart);
       if (answer != null) {
         heard++;
-        settled = heed(answer);
+        settled = recordFailure(answer);
       } else {
         settled = all;
       }
@@ -83,7 +85,7 @@ final class HostSearch {
 
   private Answer answer(DatabaseAddress host, Deadline deadline) {
     try {
-      Login.LoggedIn found = login.connect(host, deadline);
+      HostConnector.LoggedIn found = hostConnector.connect(host, deadline);
       try {
         found.server().requirePrimary();
         return new Answer(host, found, null);
@@ -92,7 +94,7 @@ final class HostSearch {
         return new Answer(host, null, e);
       }
     } catch (SQLException | RuntimeException e) {
-      return new Answer(host, null, Failures.sqlOf(e));
+      return new Answer(host, null, SqlFailures.sqlOf(e));
     }
   }
 
@@ -106,8 +108,8 @@ final class HostSearch {
   }
 
   /** Whether no other answer is needed. */
-  private boolean heed(Answer answer) {
-    Login.LoggedIn primary = answer.primary();
+  private boolean recordFailure(Answer answer) {
+    HostConnector.LoggedIn primary = answer.primary();
     if (answer.failure() != null) {
       failures.put(answer.host(), answer.failure());
     }
@@ -119,11 +121,11 @@ final class HostSearch {
     return system.isKnown(primary.server());
   }
 
-  private Login.LoggedIn choose() throws SQLException {
+  private HostConnector.LoggedIn choose() throws SQLException {
     DatabaseAddress best = hosts.get(0);
-    Login.LoggedIn chosen = null;
+    HostConnector.LoggedIn chosen = null;
     for (DatabaseAddress host : hosts) {
-      Login.LoggedIn found = primaries.get(host);
+      HostConnector.LoggedIn found = primaries.get(host);
       if (found != null && (chosen == null || system.prefers(found.server(), chosen.server()))) {
         best = host;
         chosen = found;
@@ -153,7 +155,7 @@ final class HostSearch {
   /** Takes leave of whoever was not chosen, or answers later. */
   private synchronized void end() {
     over = true;
-    primaries.values().forEach(Login.LoggedIn::leave);
+    primaries.values().forEach(HostConnector.LoggedIn::leave);
     for (Answer late = answers.poll(); late != null; late = answers.poll()) {
       if (late.primary() != null) {
         late.primary().leave();

@@ -24,10 +24,10 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
 
   private final JdbcStorage storage;
   private final Database database;
-  private final FenceSnapshot snapshot;
+  private final SessionSnapshot snapshot;
   private final long epoch;
   private final ReentrantLock calls = new ReentrantLock();
-  private final LastingWriter writer;
+  private final ReconnectingWriter writer;
   private final SessionHead head;
   private final KeepAlive keepAlive;
   private volatile boolean closed;
@@ -37,10 +37,10 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
    * @param taken the fence, and the connection to write on
    * @param floor the version that the first commit must exceed
    */
-  JdbcSession(JdbcStorage storage, Takeover.Taken taken, FenceSnapshot snapshot, long floor) {
+  JdbcSession(JdbcStorage storage, JdbcFencing.Taken taken, SessionSnapshot snapshot, long floor) {
     this.storage = storage;
     this.database = storage.database();
-    this.writer = new LastingWriter(database, taken.writer());
+    this.writer = new ReconnectingWriter(database, taken.writer());
     this.snapshot = snapshot;
     this.epoch = taken.head().epoch();
     this.head = new SessionHead(database, storage.highWater(), writer, taken.head(), floor);
@@ -84,10 +84,10 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   /** Looks after the connection, unless a call uses it. */
   private Duration keepAlive() {
     if (!calls.tryLock()) {
-      return LastingWriter.QUIET;
+      return ReconnectingWriter.QUIET;
     }
     try {
-      return writer.keepAlive(Deadline.after(LastingWriter.QUIET));
+      return writer.keepAlive(Deadline.after(ReconnectingWriter.QUIET));
     } finally {
       calls.unlock();
     }
@@ -117,7 +117,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
       keepAlive.end();
       writer.drop();
     }
-    storage.heed(e);
+    storage.recordFailure(e);
   }
 
   private void requireAlive() throws StorageException {

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
  * One transaction that reads and sees nothing of what comes after its beginning. It ends, and its
  * connection goes back to the pool, with the last record or with {@link #close}.
  */
-final class JdbcSnapshot implements FenceSnapshot, JdbcStorage.Resource {
+final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
   static final String BEGIN = "begin transaction isolation level repeatable read, read only";
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
 
-  private final Head head;
+  private final HeadRow head;
   private final DatabaseAddress address;
   private final Duration patience;
   private final RecordPages pages;
@@ -42,7 +42,7 @@ final class JdbcSnapshot implements FenceSnapshot, JdbcStorage.Resource {
    * @param connection on which the transaction was begun
    */
   JdbcSnapshot(
-      Head head,
+      HeadRow head,
       BoundedConnection connection,
       Database database,
       Duration patience,
@@ -105,7 +105,7 @@ final class JdbcSnapshot implements FenceSnapshot, JdbcStorage.Resource {
     } catch (SQLException e) {
       from.abort();
       release(from);
-      failure = closed ? closed() : Failures.of("reading " + this, address, deadline, e);
+      failure = closed ? closed() : SqlFailures.of("reading " + this, address, deadline, e);
       throw failure;
     }
   }

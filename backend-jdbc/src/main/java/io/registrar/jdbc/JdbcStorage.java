@@ -32,7 +32,7 @@ final class JdbcStorage implements Storage {
       Set.of(Capability.DURABLE, Capability.SHARED, Capability.ELECTION);
 
   private final Database database;
-  private final HighWater highWater;
+  private final HighWaterMark highWater;
   private final LeaseElection election;
   private final Set<Resource> resources = ConcurrentHashMap.newKeySet();
   private volatile @Nullable StorageException refusal;
@@ -40,20 +40,20 @@ final class JdbcStorage implements Storage {
 
   private JdbcStorage(Database database) {
     this.database = database;
-    this.highWater = new HighWater(database.address());
+    this.highWater = new HighWaterMark(database.address());
     this.election = new LeaseElection(this);
   }
 
   static JdbcStorage open(RegistryName registry, JdbcSettings settings, Duration timeout)
       throws StorageException {
-    return new JdbcStorage(new Opening(registry, settings, Deadline.after(timeout)).open());
+    return new JdbcStorage(new JdbcOpener(registry, settings, Deadline.after(timeout)).open());
   }
 
   Database database() {
     return database;
   }
 
-  HighWater highWater() {
+  HighWaterMark highWater() {
     return highWater;
   }
 
@@ -73,11 +73,11 @@ final class JdbcStorage implements Storage {
     requireOpen();
     Deadline deadline = Deadline.after(timeout);
     try {
-      Takeover takeover = new Takeover(database, highWater.mark(), owner, floor);
-      Takeover.Taken taken = takeover.take(deadline);
+      JdbcFencing jdbcFencing = new JdbcFencing(database, highWater.mark(), owner, floor);
+      JdbcFencing.Taken taken = jdbcFencing.take(deadline);
       highWater.raise(taken.head());
       try {
-        FenceSnapshot snapshot = atFence(taken.head(), deadline);
+        SessionSnapshot snapshot = atFence(taken.head(), deadline);
         return keep(new JdbcSession(this, taken, snapshot, floor.version()));
       } catch (SQLException | StorageException e) {
         taken.writer().abort();
@@ -86,20 +86,20 @@ final class JdbcStorage implements Storage {
     } catch (SQLException e) {
       throw failed("acquire", deadline, e);
     } catch (DamagedException e) {
-      heed(e);
+      recordFailure(e);
       throw e;
     }
   }
 
   /** The fence came first; so a snapshot that still shows it shows the state at the fence. */
-  private FenceSnapshot atFence(Head fence, Deadline deadline)
+  private SessionSnapshot atFence(HeadRow fence, Deadline deadline)
       throws SQLException, StorageException {
     JdbcSnapshot snapshot = snapshot(deadline);
     if (snapshot.epoch() == fence.epoch()) {
       return snapshot;
     }
     snapshot.close();
-    return new FenceSnapshot.Overtaken(fence, snapshot.epoch());
+    return new SessionSnapshot.Overtaken(fence, snapshot.epoch());
   }
 
   @Override
@@ -111,16 +111,16 @@ final class JdbcStorage implements Storage {
     } catch (SQLException e) {
       throw failed("read", deadline, e);
     } catch (DamagedException e) {
-      heed(e);
+      recordFailure(e);
       throw e;
     }
   }
 
   private JdbcSnapshot snapshot(Deadline deadline) throws SQLException, StorageException {
-    HighWater.Mark least = highWater.mark();
+    HighWaterMark.Mark least = highWater.mark();
     BoundedConnection connection = database.borrow(deadline);
     try {
-      Head head =
+      HeadRow head =
           connection.query(
               deadline,
               handle -> {
@@ -155,7 +155,7 @@ final class JdbcStorage implements Storage {
     }
     Deadline deadline = Deadline.after(timeout);
     try {
-      Login.LoggedIn loggedIn = database.logIn(deadline);
+      HostConnector.LoggedIn loggedIn = database.logIn(deadline);
       Schema schema = new Schema(loggedIn.server(), database.settings());
       try (BoundedConnection connection =
           new BoundedConnection(loggedIn.connection(), database.watchdog())) {
@@ -198,7 +198,7 @@ final class JdbcStorage implements Storage {
   }
 
   /** Remembers a failure after which nothing of this storage may be trusted. */
-  void heed(StorageException e) {
+  void recordFailure(StorageException e) {
     if (e instanceof DamagedException || e instanceof IncompatibleException) {
       refusal = e;
     }
@@ -220,7 +220,7 @@ final class JdbcStorage implements Storage {
   }
 
   StorageException failed(String tried, Deadline within, SQLException e) {
-    return closed ? closed() : Failures.of(tried, database.address(), within, e);
+    return closed ? closed() : SqlFailures.of(tried, database.address(), within, e);
   }
 
   void requireOpen() throws StorageException {

@@ -101,7 +101,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
           "The lease of term {} at {} could not be renewed: {}",
           term,
           database.address(),
-          Failures.reason(e));
+          SqlFailures.reason(e));
       return false;
     }
   }
@@ -158,7 +158,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
           "The lease of term {} at {} could not be given back, and runs out: {}",
           term,
           database.address(),
-          Failures.reason(e));
+          SqlFailures.reason(e));
     }
   }
 

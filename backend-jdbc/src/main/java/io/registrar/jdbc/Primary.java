@@ -17,14 +17,14 @@ final class Primary {
   private static final int HEARING_PERCENT = 50;
 
   private final JdbcSettings settings;
-  private final Login login;
-  private final SystemGuard system;
+  private final HostConnector hostConnector;
+  private final ServerIdentityGuard system;
   private final Map<Connection, ServerState> servers =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  Primary(JdbcSettings settings, Login login, SystemGuard system) {
+  Primary(JdbcSettings settings, HostConnector hostConnector, ServerIdentityGuard system) {
     this.settings = settings;
-    this.login = login;
+    this.hostConnector = hostConnector;
     this.system = system;
   }
 
@@ -33,16 +33,17 @@ final class Primary {
    *
    * @throws UnfitServerException if a server answers, but must not be used
    */
-  Login.LoggedIn connect(Deadline deadline) throws SQLException {
+  HostConnector.LoggedIn connect(Deadline deadline) throws SQLException {
     List<DatabaseAddress> hosts = settings.address().hosts();
-    Login.LoggedIn found =
+    HostConnector.LoggedIn found =
         hosts.size() == 1 ? only(hosts.get(0), deadline) : oneOf(hosts, deadline);
     servers.put(found.connection(), found.server());
     return found;
   }
 
-  private Login.LoggedIn only(DatabaseAddress host, Deadline deadline) throws SQLException {
-    Login.LoggedIn found = login.connect(host, deadline.atMost(settings.connectTimeout()));
+  private HostConnector.LoggedIn only(DatabaseAddress host, Deadline deadline) throws SQLException {
+    HostConnector.LoggedIn found =
+        hostConnector.connect(host, deadline.atMost(settings.connectTimeout()));
     try {
       system.require(found.server());
       return found;
@@ -52,9 +53,11 @@ final class Primary {
     }
   }
 
-  private Login.LoggedIn oneOf(List<DatabaseAddress> hosts, Deadline deadline) throws SQLException {
+  private HostConnector.LoggedIn oneOf(List<DatabaseAddress> hosts, Deadline deadline)
+      throws SQLException {
     Deadline hearing = system.isGuarding() ? deadline : deadline.share(HEARING_PERCENT);
-    return new HostSearch(hosts, login, system).find(hearing.atMost(settings.connectTimeout()));
+    return new HostSearch(hosts, hostConnector, system)
+        .find(hearing.atMost(settings.connectTimeout()));
   }
 
   /** Whether a connection from here leads to a server that has been replaced since. */

@@ -30,7 +30,7 @@ final class ReadPool implements AutoCloseable {
    */
   private static final long ALIVE_MILLIS = 1000;
 
-  private final LoginSource source;
+  private final PrimaryDataSource source;
   private final HikariPool pool;
   private final Primary primary;
   private final Watchdog watchdog;
@@ -41,7 +41,8 @@ final class ReadPool implements AutoCloseable {
     this.primary = primary;
     this.watchdog = watchdog;
     source =
-        new LoginSource(primary, settings.connectTimeout(), () -> !closed && borrowing.get() > 0);
+        new PrimaryDataSource(
+            primary, settings.connectTimeout(), () -> !closed && borrowing.get() > 0);
     HikariConfig config = new HikariConfig();
     config.setPoolName("registrar-jdbc-" + registry);
     config.setDataSource(source);

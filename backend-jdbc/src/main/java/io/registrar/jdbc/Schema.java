@@ -213,7 +213,7 @@ final class Schema {
         throw e;
       }
     } catch (JdbiException | SQLException e) {
-      SQLException sql = Failures.sqlOf(e);
+      SQLException sql = SqlFailures.sqlOf(e);
       if (NOT_ALLOWED.contains(String.valueOf(sql.getSQLState()))) {
         throw notAllowed(sql);
       }
@@ -256,7 +256,7 @@ final class Schema {
             + " may not create the registrar's tables and views at "
             + address
             + ": "
-            + Failures.reason(e)
+            + SqlFailures.reason(e)
             + "; as the owner, run: GRANT CREATE, USAGE ON SCHEMA \""
             + server.schema()
             + "\" TO \""

@@ -22,11 +22,11 @@ final class SessionHead {
   private static final int ATTEMPT_PERCENT = 25;
 
   private final Database database;
-  private final HighWater highWater;
-  private final LastingWriter writer;
+  private final HighWaterMark highWater;
+  private final ReconnectingWriter writer;
   private final long epoch;
   private final long floor;
-  private Head known;
+  private HeadRow known;
   private @Nullable FencedException successor;
 
   /**
@@ -34,7 +34,11 @@ final class SessionHead {
    * @param floor the version that the first commit must exceed
    */
   SessionHead(
-      Database database, HighWater highWater, LastingWriter writer, Head fence, long floor) {
+      Database database,
+      HighWaterMark highWater,
+      ReconnectingWriter writer,
+      HeadRow fence,
+      long floor) {
     this.database = database;
     this.highWater = highWater;
     this.writer = writer;
@@ -45,7 +49,7 @@ final class SessionHead {
 
   /**
    * Makes the next version. A request that had no effect, and never will have one, is followed by
-   * another, which names the fence that the settlement has moved.
+   * another, which names the commit guard that the resolver has raised.
    */
   long commit(Batch batch, Deadline deadline) throws StorageException {
     long next = Math.max(known.version(), floor) + 1;
@@ -62,21 +66,22 @@ final class SessionHead {
             + (lost == null
                 ? " was not sent, for an earlier call took its time"
                 : " failed, and was made impossible before it could arrive: "
-                    + Failures.reason(lost)),
+                    + SqlFailures.reason(lost)),
         lost);
   }
 
   /** One request, and its settlement; how it was lost if it had no effect, null if it had. */
   private @Nullable SQLException send(Batch batch, long next, Deadline deadline)
       throws StorageException {
-    Writer to = writer("a commit, nothing of which was sent,", deadline.share(REQUEST_PERCENT));
+    WriteConnection to =
+        writer("a commit, nothing of which was sent,", deadline.share(REQUEST_PERCENT));
     Deadline request = deadline.share(REQUEST_PERCENT);
     boolean moved;
     try {
       moved = to.commit(batch, known, next, request);
     } catch (SQLException e) {
-      if (Failures.certainlyUndone(e)) {
-        throw Failures.of("a commit, which the server undid,", database.address(), request, e);
+      if (SqlFailures.certainlyUndone(e)) {
+        throw SqlFailures.of("a commit, which the server undid,", database.address(), request, e);
       }
       return settle(next, deadline, e) ? null : e;
     }
@@ -86,14 +91,16 @@ final class SessionHead {
           "the head at " + database.address() + " is at " + known + ", and yet did not move");
     }
     advance(
-        new Head(epoch, next, known.fence(), batch.header(), known.systemId(), known.timeline()));
+        new HeadRow(
+            epoch, next, known.commitGuard(), batch.header(), known.systemId(), known.timeline()));
     return null;
   }
 
   /** Whether it took effect; if not, it never will. */
   private boolean settle(long next, Deadline deadline, SQLException lost) throws StorageException {
     writer.drop();
-    Settlement.Settled settled = new Settlement(database, known, next, lost).settle(deadline);
+    JdbcCommitResolver.Settled settled =
+        new JdbcCommitResolver(database, known, next, lost).settle(deadline);
     writer.replace(settled.writer());
     if (settled.writer().isEmpty()) {
       // It took effect just before a later acquire: this answer is good, and the next is refused.
@@ -103,14 +110,14 @@ final class SessionHead {
     }
     LOG.info(
         "A commit's answer was lost ({}), and settled: the head is at {}.",
-        Failures.reason(lost),
+        SqlFailures.reason(lost),
         settled.head());
     boolean took = settled.head().version() == next;
     advance(settled.head());
     return took;
   }
 
-  private void advance(Head head) {
+  private void advance(HeadRow head) {
     known = head;
     highWater.raise(head);
   }
@@ -122,13 +129,13 @@ final class SessionHead {
 
   /** Reads the head, which must be as this session left it. */
   void look(String tried, Deadline deadline) throws StorageException {
-    Head head = read(tried, deadline);
+    HeadRow head = read(tried, deadline);
     if (head.epoch() > epoch) {
       throw new FencedException(
           "epoch " + epoch + " was fenced by epoch " + head.epoch() + " at " + database.address());
     }
-    new HighWater.Mark(epoch, known.version(), database.address()).require(head);
-    if (head.version() != known.version() || head.fence() != known.fence()) {
+    new HighWaterMark.Mark(epoch, known.version(), database.address()).require(head);
+    if (head.version() != known.version() || head.commitGuard() != known.commitGuard()) {
       throw new DamagedException(
           "the head at "
               + database.address()
@@ -140,24 +147,24 @@ final class SessionHead {
   }
 
   /** Reads it; once more if the connection was lost meanwhile, for reading changes nothing. */
-  private Head read(String tried, Deadline deadline) throws StorageException {
+  private HeadRow read(String tried, Deadline deadline) throws StorageException {
     while (true) {
       try {
         return writer(tried, deadline).connection().query(deadline, database::head);
       } catch (SQLException e) {
         writer.drop();
-        if (!Failures.isOutage(e) || !deadline.leaves(REQUEST_PERCENT)) {
-          throw Failures.of(tried, database.address(), deadline, e);
+        if (!SqlFailures.isOutage(e) || !deadline.leaves(REQUEST_PERCENT)) {
+          throw SqlFailures.of(tried, database.address(), deadline, e);
         }
       }
     }
   }
 
-  private Writer writer(String tried, Deadline deadline) throws StorageException {
+  private WriteConnection writer(String tried, Deadline deadline) throws StorageException {
     try {
       return writer.get(deadline);
     } catch (SQLException e) {
-      throw Failures.of(tried, database.address(), deadline, e);
+      throw SqlFailures.of(tried, database.address(), deadline, e);
     }
   }
 }

@@ -47,7 +47,7 @@ final class SessionSetup {
   private SessionSetup() {}
 
   static void apply(Connection connection) throws SQLException {
-    try (Statement statement = Pooler.statement(connection)) {
+    try (Statement statement = PoolerProbe.statement(connection)) {
       statement.execute(SETUP);
     }
     setSchema(connection);
@@ -62,7 +62,7 @@ final class SessionSetup {
     String schema = url == null ? null : PGProperty.CURRENT_SCHEMA.getOrNull(url);
     if (schema != null) {
       String literal = connection.unwrap(PGConnection.class).escapeLiteral(schema);
-      try (Statement statement = Pooler.statement(connection)) {
+      try (Statement statement = PoolerProbe.statement(connection)) {
         statement.execute("select set_config('search_path', '" + literal + "', false)");
       }
     }

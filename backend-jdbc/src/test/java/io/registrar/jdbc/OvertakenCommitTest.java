@@ -81,8 +81,8 @@ class OvertakenCommitTest {
         Connection connection = database.server().connect(database.name());
         Handle handle = Jdbi.open(connection)) {
       HeadTable heads = new HeadTable(io.registrar.spi.RegistryName.DEFAULT);
-      Head seen = heads.read(handle).orElseThrow();
-      ServerState server = ServerInquiry.ask(connection);
+      HeadRow seen = heads.read(handle).orElseThrow();
+      ServerState server = ServerProbe.ask(connection);
       StorageSession session = TestDatabase.lead(storage);
       assertThat(heads.take(handle, seen, seen.epoch() + 5, "late", server)).isEmpty();
       session.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);

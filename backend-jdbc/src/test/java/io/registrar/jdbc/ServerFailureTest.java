@@ -72,11 +72,11 @@ class ServerFailureTest {
   void whoeverWaitsForAServerIsConnectedWhenItIsBack() throws Exception {
     JdbcSettings settings =
         JdbcSettings.of(TestDatabase.on(server).settings(Map.of()), TableVersion.ALL);
-    SystemGuard system = new SystemGuard("registry", Optional.empty());
+    ServerIdentityGuard system = new ServerIdentityGuard("registry", Optional.empty());
     try (Watchdog watchdog = new Watchdog("test")) {
-      Login login = new Login(RegistryName.DEFAULT, settings, watchdog);
-      Primary primary = new Primary(settings, login, system);
-      LoginSource source = new LoginSource(primary, TestDatabase.TIMEOUT, () -> true);
+      HostConnector hostConnector = new HostConnector(RegistryName.DEFAULT, settings, watchdog);
+      Primary primary = new Primary(settings, hostConnector, system);
+      PrimaryDataSource source = new PrimaryDataSource(primary, TestDatabase.TIMEOUT, () -> true);
       server.stop();
       CompletableFuture<Boolean> valid = CompletableFuture.supplyAsync(() -> isValid(source));
       Deadline.after(TestDatabase.TIMEOUT)
@@ -106,7 +106,7 @@ class ServerFailureTest {
     }
   }
 
-  private static boolean isValid(LoginSource source) {
+  private static boolean isValid(PrimaryDataSource source) {
     try (Connection connection = source.getConnection()) {
       return connection.isValid(20);
     } catch (SQLException e) {

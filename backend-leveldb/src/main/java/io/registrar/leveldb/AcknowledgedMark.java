@@ -98,7 +98,7 @@ final class AcknowledgedMark implements AutoCloseable {
     if (open != null) {
       file = null;
       open.force();
-      Unmapping.unmap(open);
+      BufferUnmapper.unmap(open);
     }
   }
 

@@ -15,10 +15,10 @@ import java.util.Optional;
 final class LevelDbSnapshot implements Snapshot {
   private final OpenStore store;
   private final GuardedDatabase.Cursor cursor;
-  private final Head head;
+  private final HeadEntry head;
   private volatile boolean exhausted;
 
-  private LevelDbSnapshot(OpenStore store, GuardedDatabase.Cursor cursor, Head head) {
+  private LevelDbSnapshot(OpenStore store, GuardedDatabase.Cursor cursor, HeadEntry head) {
     this.store = store;
     this.cursor = cursor;
     this.head = head;
@@ -44,17 +44,17 @@ final class LevelDbSnapshot implements Snapshot {
     }
   }
 
-  private static Head readHead(OpenStore store, Optional<Map.Entry<byte[], byte[]>> first)
+  private static HeadEntry readHead(OpenStore store, Optional<Map.Entry<byte[], byte[]>> first)
       throws DamagedException {
     if (first.isEmpty()) {
-      return Head.NONE;
+      return HeadEntry.NONE;
     }
     byte[] key = first.get().getKey();
     try {
-      if (!Arrays.equals(key, Entries.HEAD_KEY)) {
+      if (!Arrays.equals(key, EntryEncoding.HEAD_KEY)) {
         throw new IllegalArgumentException("no head before its records");
       }
-      return Head.decode(Entries.unseal(key, first.get().getValue()));
+      return HeadEntry.decode(EntryEncoding.unseal(key, first.get().getValue()));
     } catch (IllegalArgumentException e) {
       throw store.damaged(
           "the tables in " + store.directory() + " are damaged: they have " + e.getMessage(), e);
@@ -71,7 +71,7 @@ final class LevelDbSnapshot implements Snapshot {
         e);
   }
 
-  Head head() {
+  HeadEntry head() {
     return head;
   }
 
@@ -127,7 +127,8 @@ final class LevelDbSnapshot implements Snapshot {
   private StoredRecord record(Map.Entry<byte[], byte[]> entry) throws DamagedException {
     byte[] key = entry.getKey();
     try {
-      return new StoredRecord(Entries.recordKey(key), Entries.unseal(key, entry.getValue()));
+      return new StoredRecord(
+          EntryEncoding.recordKey(key), EntryEncoding.unseal(key, entry.getValue()));
     } catch (IllegalArgumentException e) {
       throw store.damaged(
           "the tables in "

@@ -41,23 +41,23 @@ public final class LevelDbStorage implements Storage {
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
   private static final Limits LIMITS = new Limits(4 << 20, 16 << 20, 100_000);
 
-  private final Root root;
+  private final RootDirectory root;
   private final Path directory;
   private final OpenStore store;
   private final ReentrantLock writing = new ReentrantLock();
-  private volatile Head head;
+  private volatile HeadEntry head;
   private volatile boolean closed;
 
-  private LevelDbStorage(Root root, Path directory, StoreOpening opening) {
+  private LevelDbStorage(RootDirectory root, Path directory, StoreOpener opening) {
     this.root = root;
     this.directory = directory;
     this.store = opening.store();
     this.head = opening.head();
   }
 
-  static LevelDbStorage open(Root root, Path directory, Engines.Engine engine)
+  static LevelDbStorage open(RootDirectory root, Path directory, Engines.Engine engine)
       throws StorageException {
-    return new LevelDbStorage(root, directory, StoreOpening.open(directory, engine));
+    return new LevelDbStorage(root, directory, StoreOpener.open(directory, engine));
   }
 
   @Override

@@ -32,10 +32,10 @@ public final class LevelDbStorageProvider implements StorageProvider {
 
   /** Made by its name. */
   public LevelDbStorageProvider() {
-    this(Root.KNOWN);
+    this(RootDirectory.KNOWN);
   }
 
-  /** As a program would have it that knows more formats; see {@link Root#levels}. */
+  /** As a program would have it that knows more formats; see {@link RootDirectory#levels}. */
   LevelDbStorageProvider(List<Integer> formats) {
     this.formats = formats;
   }
@@ -73,7 +73,7 @@ public final class LevelDbStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
-    Root root = new Root(path(settings).toAbsolutePath().normalize(), formats);
+    RootDirectory root = new RootDirectory(path(settings).toAbsolutePath().normalize(), formats);
     return LevelDbStorage.open(
         root,
         StoreDirectory.prepare(root, settings.registry()),

@@ -79,7 +79,7 @@ final class LogRecords {
           || type > LAST
           || begins != first
           || !fits
-          || Checksum.masked(file, at + 6, 1 + length) != ByteCursor.fixed32(file, at)) {
+          || LevelDbChecksum.masked(file, at + 6, 1 + length) != ByteCursor.fixed32(file, at)) {
         return false;
       }
       record.write(file, at + FRAGMENT_HEADER, length);

@@ -23,17 +23,17 @@ final class OpenStore {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);
 
   private final Path directory;
-  private final DirectoryLease lease;
+  private final StoreLock lease;
   private final GuardedDatabase database;
   private final AcknowledgedMark mark;
-  private final DiskRoom room;
+  private final DiskSpaceGuard room;
 
   /** Held while a snapshot is opened, so that each knows of those before it. */
   private final Object opening = new Object();
 
   private volatile @Nullable Refusal refusal;
 
-  OpenStore(DirectoryLease lease, GuardedDatabase database, AcknowledgedMark mark, DiskRoom room) {
+  OpenStore(StoreLock lease, GuardedDatabase database, AcknowledgedMark mark, DiskSpaceGuard room) {
     this.directory = lease.directory();
     this.lease = lease;
     this.database = database;
@@ -48,35 +48,35 @@ final class OpenStore {
    * @throws UnavailableException if nothing was written
    * @throws EngineException if it may have been written; the store is broken from now on
    */
-  Head write(Head next) throws StorageException, EngineException {
+  HeadEntry write(HeadEntry next) throws StorageException, EngineException {
     return write(next.after(1), 0, changes -> {});
   }
 
-  /** Writes a batch and its head; otherwise as {@link #write(Head)}. */
-  Head write(Head next, Batch batch) throws StorageException, EngineException {
+  /** Writes a batch and its head; otherwise as {@link #write(HeadEntry)}. */
+  HeadEntry write(HeadEntry next, Batch batch) throws StorageException, EngineException {
     return write(
         next.after(batch.keys() + 1),
         batch.countedBytes(),
         changes -> {
           for (StoredRecord put : batch.puts()) {
-            byte[] key = Entries.key(put.key());
-            changes.put(key, Entries.seal(key, put.value()));
+            byte[] key = EntryEncoding.key(put.key());
+            changes.put(key, EntryEncoding.seal(key, put.value()));
           }
           for (RecordKey delete : batch.deletes()) {
-            changes.delete(Entries.key(delete));
+            changes.delete(EntryEncoding.key(delete));
           }
         });
   }
 
-  private Head write(Head next, long bytes, Changes records)
+  private HeadEntry write(HeadEntry next, long bytes, Changes records)
       throws StorageException, EngineException {
     requireSound();
-    byte[] head = Entries.seal(Entries.HEAD_KEY, next.encode());
+    byte[] head = EntryEncoding.seal(EntryEncoding.HEAD_KEY, next.encode());
     requireRoom(() -> room.requireToWrite(head.length + bytes, database));
     try {
       database.write(
           changes -> {
-            changes.put(Entries.HEAD_KEY, head);
+            changes.put(EntryEncoding.HEAD_KEY, head);
             records.fill(changes);
           });
       mark.moveTo(next.sequence());

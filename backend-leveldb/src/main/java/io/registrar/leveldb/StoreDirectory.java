@@ -23,7 +23,7 @@ final class StoreDirectory {
    * @throws IncompatibleException if the root belongs to something else, or to another format
    * @throws UnavailableException if it cannot be written
    */
-  static Path prepare(Root root, RegistryName registry) throws StorageException {
+  static Path prepare(RootDirectory root, RegistryName registry) throws StorageException {
     Path absolute = root.path();
     try {
       DurableNames.make(absolute);

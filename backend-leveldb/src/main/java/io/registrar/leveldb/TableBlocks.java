@@ -108,7 +108,8 @@ final class TableBlocks {
 
   private void requireSum(Block block) throws MalformedException {
     int sumAt = block.from + block.size + 1;
-    if (Checksum.masked(file, block.from, block.size + 1) != ByteCursor.fixed32(file, sumAt)) {
+    if (LevelDbChecksum.masked(file, block.from, block.size + 1)
+        != ByteCursor.fixed32(file, sumAt)) {
       throw new MalformedException(
           "a block of " + block.size + " bytes at " + block.from + " that has not its checksum");
     }

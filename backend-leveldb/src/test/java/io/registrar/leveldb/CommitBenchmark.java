@@ -63,7 +63,7 @@ final class CommitBenchmark {
             ours[slot] = System.nanoTime() - begin;
           } else {
             try (WriteBatch batch = database.createWriteBatch()) {
-              batch.put(Entries.HEAD_KEY, head);
+              batch.put(EntryEncoding.HEAD_KEY, head);
               for (int i = 0; i < records; i++) {
                 batch.put(
                     ("agent\0" + id(round, i)).getBytes(StandardCharsets.UTF_8),

@@ -239,7 +239,7 @@ class CommitCostTest {
         for (int i = 0; i < records; i++) {
           Agent agent = Agent.registered("bare-agent-" + number++, info(number));
           RecordKey key = Agent.TYPE.keyOf(agent);
-          batch.put(Entries.key(key), Agent.TYPE.codec().encode(agent, null));
+          batch.put(EntryEncoding.key(key), Agent.TYPE.codec().encode(agent, null));
         }
         db.write(batch, new WriteOptions().sync(true));
       }

@@ -43,13 +43,14 @@ final class TestStores {
 
   /** Opens the default registry with an engine of the test's own. */
   static Storage open(Path work, Engines.Engine engine) throws StorageException {
-    Root root = root(work);
+    RootDirectory root = root(work);
     return LevelDbStorage.open(root, StoreDirectory.prepare(root, RegistryName.DEFAULT), engine);
   }
 
   /** Where registries lie in a work directory. */
-  static Root root(Path work) {
-    return new Root(work.resolve("registry.leveldb").toAbsolutePath(), Root.KNOWN);
+  static RootDirectory root(Path work) {
+    return new RootDirectory(
+        work.resolve("registry.leveldb").toAbsolutePath(), RootDirectory.KNOWN);
   }
 
   /** Where the default registry's files are. */

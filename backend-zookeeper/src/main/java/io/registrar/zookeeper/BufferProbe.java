@@ -17,9 +17,9 @@ final class BufferProbe {
   /** Whatever the answer is, it is one. */
   private static final List<Op> SMALL_REQUEST = List.of(Op.getData("/"));
 
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
 
-  BufferProbe(Ensemble ensemble) {
+  BufferProbe(EnsembleClient ensemble) {
     this.ensemble = ensemble;
   }
 

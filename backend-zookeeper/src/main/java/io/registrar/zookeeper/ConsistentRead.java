@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 final class ConsistentRead {
   /** What was read: a position, and exactly the records of its version. */
-  record Image(Position at, Collection<StoredRecord> records) {}
+  record Image(FenceAndHead at, Collection<StoredRecord> records) {}
 
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
-  private final HeadNodes nodes;
+  private final HeadReader nodes;
 
-  ConsistentRead(Ensemble ensemble, Layout layout, HeadNodes nodes) {
+  ConsistentRead(EnsembleClient ensemble, Layout layout, HeadReader nodes) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.nodes = nodes;
@@ -27,11 +27,11 @@ final class ConsistentRead {
   /** An image no older than any commit that was acknowledged before the call. */
   Image take(Deadline deadline) throws StorageException, NoAnswerException {
     while (true) {
-      Position from = nodes.latest(deadline);
-      Listing listing = Listing.of(ensemble, layout, from, deadline);
+      FenceAndHead from = nodes.latest(deadline);
+      NodeListing listing = NodeListing.of(ensemble, layout, from, deadline);
       ReadRound everything =
           ReadRound.of(ensemble, layout, listing.records(), listing.behind(), deadline);
-      Optional<Image> image = new CatchUp(ensemble, layout, everything).image(from, deadline);
+      Optional<Image> image = new ReadCatchUp(ensemble, layout, everything).image(from, deadline);
       if (image.isPresent()) {
         return image.get();
       }

@@ -23,17 +23,18 @@ final class CuratorClient {
 
   private CuratorClient() {}
 
-  static CuratorFramework of(Connection connection, int maxRequestBytes) {
+  static CuratorFramework of(ConnectionSettings connection, int maxRequestBytes) {
     return builder(connection, maxRequestBytes).build();
   }
 
   /** To one of the connection's servers alone. */
-  static CuratorFramework of(Connection connection, int maxRequestBytes, OneServer server) {
+  static CuratorFramework of(
+      ConnectionSettings connection, int maxRequestBytes, SingleServerClients server) {
     return builder(connection, maxRequestBytes).zookeeperFactory(server).build();
   }
 
   private static CuratorFrameworkFactory.Builder builder(
-      Connection connection, int maxRequestBytes) {
+      ConnectionSettings connection, int maxRequestBytes) {
     int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, connection.sessionTimeout().toMillis());
     CuratorFrameworkFactory.Builder builder =
         CuratorFrameworkFactory.builder()
@@ -46,11 +47,11 @@ final class CuratorClient {
             .zkClientConfig(clientConfig(connection, maxRequestBytes));
     connection
         .credentials()
-        .ifPresent(known -> builder.authorization(Credentials.SCHEME, known.bytes()));
+        .ifPresent(known -> builder.authorization(DigestCredentials.SCHEME, known.bytes()));
     return builder;
   }
 
-  private static ZKClientConfig clientConfig(Connection connection, int maxRequestBytes) {
+  private static ZKClientConfig clientConfig(ConnectionSettings connection, int maxRequestBytes) {
     ZKClientConfig config = new ZKClientConfig();
     connection
         .clientConfig()

@@ -14,10 +14,10 @@ import org.apache.zookeeper.OpResult;
  * for it, and gone before anyone can see it.
  */
 final class EnsembleClock {
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
 
-  EnsembleClock(Ensemble ensemble, Layout layout) {
+  EnsembleClock(EnsembleClient ensemble, Layout layout) {
     this.ensemble = ensemble;
     this.layout = layout;
   }

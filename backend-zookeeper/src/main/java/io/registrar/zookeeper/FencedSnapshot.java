@@ -20,9 +20,9 @@ import java.util.Queue;
 final class FencedSnapshot implements Snapshot {
   private final OpenCalls calls;
   private final Layout layout;
-  private final Failures failures;
-  private final Position fence;
-  private final Optional<Position> overtakenBy;
+  private final ZooKeeperFailures failures;
+  private final FenceAndHead fence;
+  private final Optional<FenceAndHead> overtakenBy;
   private final RecordFetch fetch;
   private final Duration patience;
   private final Queue<StoredRecord> ready = new ArrayDeque<>();
@@ -31,15 +31,15 @@ final class FencedSnapshot implements Snapshot {
 
   FencedSnapshot(
       OpenCalls calls,
-      Ensemble ensemble,
+      EnsembleClient ensemble,
       Layout layout,
-      Position fence,
-      Optional<Position> overtakenBy,
+      FenceAndHead fence,
+      Optional<FenceAndHead> overtakenBy,
       RecordFetch fetch,
       Duration patience) {
     this.calls = calls;
     this.layout = layout;
-    this.failures = new Failures(ensemble);
+    this.failures = new ZooKeeperFailures(ensemble);
     this.fence = fence;
     this.overtakenBy = overtakenBy;
     this.fetch = fetch;
@@ -100,7 +100,7 @@ final class FencedSnapshot implements Snapshot {
     }
   }
 
-  private void requireFence(Position now) throws StorageException {
+  private void requireFence(FenceAndHead now) throws StorageException {
     if (now.epoch() > epoch()) {
       throw new FencedException(
           "epoch "
@@ -113,7 +113,7 @@ final class FencedSnapshot implements Snapshot {
               + epoch());
     }
     if (now.zxid() != fence.zxid()) {
-      throw Settlement.foreign(layout, fence, now);
+      throw ZooKeeperCommitResolver.foreign(layout, fence, now);
     }
   }
 

@@ -47,12 +47,12 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
   }
 
   byte[] encode() {
-    StringBuilder text = new StringBuilder(" ".repeat(Checksum.LENGTH));
+    StringBuilder text = new StringBuilder(" ".repeat(NodeChecksum.LENGTH));
     text.append("version=").append(version).append(" after=").append(previous);
     text.append(" epoch=").append(epoch).append(" names=");
     names.ifPresentOrElse(known -> text.append(known.size()), () -> text.append("many"));
     names.ifPresent(known -> known.forEach(name -> text.append('\n').append(name)));
-    return Checksum.seal(text.toString().getBytes(StandardCharsets.US_ASCII));
+    return NodeChecksum.seal(text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 
   /**
@@ -61,8 +61,8 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
    * @throws DamagedException if it is not what was written
    */
   static JournalEntry decode(String path, byte[] data) throws DamagedException {
-    Checksum.require(path, data);
-    String[] lines = Checksum.text(data, data.length, StandardCharsets.US_ASCII).split("\n");
+    NodeChecksum.require(path, data);
+    String[] lines = NodeChecksum.text(data, data.length, StandardCharsets.US_ASCII).split("\n");
     Matcher line = LINE.matcher(lines[0]);
     if (!line.matches()) {
       throw new DamagedException("the ZooKeeper node " + path + " holds no entry of the journal");

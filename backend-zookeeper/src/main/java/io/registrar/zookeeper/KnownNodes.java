@@ -26,7 +26,7 @@ final class KnownNodes {
   private final Map<String, SizeClass> records = new HashMap<>();
   private final Set<Integer> slots = new HashSet<>();
 
-  KnownNodes(Layout layout, Access access, Listing listing) throws DamagedException {
+  KnownNodes(Layout layout, Access access, NodeListing listing) throws DamagedException {
     this.layout = layout;
     this.access = access.list();
     for (NodeName name : listing.records()) {
@@ -43,8 +43,8 @@ final class KnownNodes {
   }
 
   /** The request that commits a batch: the head's move first, then the journal, then records. */
-  PlannedCommit plan(Batch batch, Position from, long version) {
-    Head next = new Head(version, from.epoch(), batch.header());
+  PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
+    HeadNode next = new HeadNode(version, from.epoch(), batch.header());
     List<Op> moves = from.replaceHead(layout, next);
     List<Op> changes = new ArrayList<>();
     List<NodeName> touched = new ArrayList<>();

@@ -24,18 +24,18 @@ import org.apache.zookeeper.OpResult;
  */
 final class LatchElection implements Election {
   private final OpenCalls calls;
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
-  private final Failures failures;
+  private final ZooKeeperFailures failures;
   private final Set<LatchLeadership> candidacies = ConcurrentHashMap.newKeySet();
 
   private volatile boolean mayStand;
 
-  LatchElection(OpenCalls calls, Ensemble ensemble, Layout layout) {
+  LatchElection(OpenCalls calls, EnsembleClient ensemble, Layout layout) {
     this.calls = calls;
     this.ensemble = ensemble;
     this.layout = layout;
-    this.failures = new Failures(ensemble);
+    this.failures = new ZooKeeperFailures(ensemble);
   }
 
   @Override
@@ -44,7 +44,7 @@ final class LatchElection implements Election {
     Deadline deadline = Deadline.after(timeout);
     LatchLeadership candidacy;
     try (OpenCalls.Call call = calls.begin()) {
-      requireLeaveToStand(deadline);
+      requireElectionPermission(deadline);
       candidacy =
           new LatchLeadership(
               ensemble.curator(), layout.election(), encode(candidate), candidacies::remove);
@@ -52,7 +52,7 @@ final class LatchElection implements Election {
       candidacies.add(candidacy);
     }
     // The wait itself is no call that a close has to let end: it is ended by the close.
-    boolean won = candidacy.awaitVictory(deadline);
+    boolean won = candidacy.awaitElection(deadline);
     if (won) {
       return Optional.of(candidacy);
     }
@@ -78,7 +78,7 @@ final class LatchElection implements Election {
    * try again for ever, and tell nobody. The node that is made for it is gone before anyone can see
    * it.
    */
-  private void requireLeaveToStand(Deadline deadline) throws StorageException {
+  private void requireElectionPermission(Deadline deadline) throws StorageException {
     if (mayStand) {
       return;
     }
@@ -89,7 +89,7 @@ final class LatchElection implements Election {
                 trial, new byte[0], ensemble.connection().access().list(), CreateMode.EPHEMERAL),
             Op.delete(trial, 0));
     try {
-      Optional<Answer.Failure> failure = ensemble.ask(request, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.ask(request, deadline).failure();
       if (failure.isPresent()) {
         throw failures.refused("standing for election", layout.election(), failure.get().code());
       }
@@ -108,12 +108,13 @@ final class LatchElection implements Election {
         if (oldest.isEmpty()) {
           return Optional.empty();
         }
-        Answer answer = ensemble.askUntilAnswered(List.of(Op.getData(oldest.get())), deadline);
-        Optional<OpResult.GetDataResult> data = answer.data(0);
+        MultiResponse multiResponse =
+            ensemble.askUntilAnswered(List.of(Op.getData(oldest.get())), deadline);
+        Optional<OpResult.GetDataResult> data = multiResponse.data(0);
         if (data.isPresent()) {
           return Optional.of(decode(data.get().getData()));
         }
-        requireGone(answer, oldest.get());
+        requireGone(multiResponse, oldest.get());
       }
     } catch (NoAnswerException e) {
       throw failures.unanswered("finding out who leads", deadline, e);
@@ -121,19 +122,20 @@ final class LatchElection implements Election {
   }
 
   private Optional<String> oldest(Deadline deadline) throws StorageException, NoAnswerException {
-    Answer answer = ensemble.askUntilAnswered(List.of(Op.getChildren(layout.election())), deadline);
-    Optional<Code> error = answer.error(0);
+    MultiResponse multiResponse =
+        ensemble.askUntilAnswered(List.of(Op.getChildren(layout.election())), deadline);
+    Optional<Code> error = multiResponse.error(0);
     if (error.isPresent()) {
       throw failures.refused("finding out who leads", layout.election(), error.get());
     }
-    return ((OpResult.GetChildrenResult) answer.results().get(0))
+    return ((OpResult.GetChildrenResult) multiResponse.results().get(0))
         .getChildren().stream()
             .min(Comparator.comparing(LatchElection::sequence))
             .map(child -> layout.election() + "/" + child);
   }
 
-  private void requireGone(Answer answer, String path) throws StorageException {
-    Code error = answer.error(0).orElse(Code.SYSTEMERROR);
+  private void requireGone(MultiResponse multiResponse, String path) throws StorageException {
+    Code error = multiResponse.error(0).orElse(Code.SYSTEMERROR);
     if (error != Code.NONODE) {
       throw failures.refused("finding out who leads", path, error);
     }

@@ -54,7 +54,7 @@ final class LatchLeadership implements Leadership {
   }
 
   /** Waits until this candidate leads; false if the time ran out, or the wait was interrupted. */
-  boolean awaitVictory(Deadline deadline) {
+  boolean awaitElection(Deadline deadline) {
     try {
       return latch.await(Math.max(1, deadline.leftNanos()), TimeUnit.NANOSECONDS)
           && ended.getCount() > 0;

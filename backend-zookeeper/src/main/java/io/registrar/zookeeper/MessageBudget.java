@@ -101,7 +101,8 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
 
   private static long batchBytes(int request, int keys, String root, Access access) {
     int path = root.length() + Layout.LONGEST_RECORD_PATH;
-    int head = OPERATION_BYTES + path + Checksum.LENGTH + Head.MAX_LINE_BYTES + Header.MAX_BYTES;
+    int head =
+        OPERATION_BYTES + path + NodeChecksum.LENGTH + HeadNode.MAX_LINE_BYTES + Header.MAX_BYTES;
     int check = OPERATION_BYTES + path;
     int journal = OPERATION_BYTES + path + access.wireBytes() + JournalEntry.MAX_BYTES;
     long fixed = check + 2L * head + journal + 64;

@@ -11,4 +11,4 @@ import org.apache.zookeeper.Op;
  * @param next the head that it makes
  * @param effect what is to be remembered once it has taken effect
  */
-record PlannedCommit(List<Op> request, int headAt, Head next, Runnable effect) {}
+record PlannedCommit(List<Op> request, int headAt, HeadNode next, Runnable effect) {}

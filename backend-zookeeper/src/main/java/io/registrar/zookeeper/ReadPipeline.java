@@ -19,20 +19,23 @@ final class ReadPipeline {
   private static final int AHEAD = 4;
 
   /** The answers to one request's operations, and the position behind them. */
-  record Read(Answer answer, Position behind) {}
+  record Read(MultiResponse answer, FenceAndHead behind) {}
 
-  private record Sent(List<Op> request, CompletableFuture<Answer> answer) {}
+  private record Sent(List<Op> request, CompletableFuture<MultiResponse> answer) {}
 
-  private final Ensemble ensemble;
-  private final HeadNodes nodes;
-  private final Position noOlderThan;
+  private final EnsembleClient ensemble;
+  private final HeadReader nodes;
+  private final FenceAndHead noOlderThan;
   private final Iterator<List<Op>> requests;
   private final Deque<Sent> inFlight = new ArrayDeque<>();
 
   ReadPipeline(
-      Ensemble ensemble, Layout layout, Position noOlderThan, Iterator<List<Op>> requests) {
+      EnsembleClient ensemble,
+      Layout layout,
+      FenceAndHead noOlderThan,
+      Iterator<List<Op>> requests) {
     this.ensemble = ensemble;
-    this.nodes = new HeadNodes(ensemble, layout);
+    this.nodes = new HeadReader(ensemble, layout);
     this.noOlderThan = noOlderThan;
     this.requests = requests;
   }
@@ -55,15 +58,15 @@ final class ReadPipeline {
   }
 
   private Read settle(Sent sent, Deadline deadline) throws StorageException, NoAnswerException {
-    Answer answer;
+    MultiResponse answer;
     try {
-      answer = Ensemble.await(sent.answer(), deadline);
+      answer = EnsembleClient.await(sent.answer(), deadline);
     } catch (NoAnswerException e) {
       ensemble.backOff(deadline, e);
       answer = ensemble.askUntilAnswered(sent.request(), deadline);
     }
     while (true) {
-      Position behind = nodes.in(answer, sent.request().size() - HeadNodes.READS);
+      FenceAndHead behind = nodes.in(answer, sent.request().size() - HeadReader.READS);
       if (behind.zxid() >= noOlderThan.zxid()) {
         return new Read(answer, behind);
       }

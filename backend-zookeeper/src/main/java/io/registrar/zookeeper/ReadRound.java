@@ -16,18 +16,19 @@ import java.util.Optional;
  * @param first the oldest position that any of them was read at
  * @param last the newest; the same as the first if no commit came between
  */
-record ReadRound(Map<NodeName, Optional<StoredRecord>> found, Position first, Position last) {
+record ReadRound(
+    Map<NodeName, Optional<StoredRecord>> found, FenceAndHead first, FenceAndHead last) {
   static ReadRound of(
-      Ensemble ensemble,
+      EnsembleClient ensemble,
       Layout layout,
       Collection<NodeName> names,
-      Position noOlderThan,
+      FenceAndHead noOlderThan,
       Deadline deadline)
       throws StorageException, NoAnswerException {
     RecordFetch fetch = new RecordFetch(ensemble, layout, noOlderThan, List.copyOf(names));
     Map<NodeName, Optional<StoredRecord>> found = new HashMap<>();
-    Optional<Position> first = Optional.empty();
-    Position last = noOlderThan;
+    Optional<FenceAndHead> first = Optional.empty();
+    FenceAndHead last = noOlderThan;
     while (fetch.hasNext()) {
       RecordFetch.Chunk chunk = fetch.next(deadline);
       // Another server may have answered, which lags behind the one before.

@@ -12,11 +12,11 @@ import java.util.Optional;
 /** A state that was read whole before it was handed out. */
 final class ReadSnapshot implements Snapshot {
   private final OpenCalls calls;
-  private final Position at;
+  private final FenceAndHead at;
   private final Iterator<StoredRecord> records;
   private volatile boolean ended;
 
-  ReadSnapshot(OpenCalls calls, Position at, Collection<StoredRecord> records) {
+  ReadSnapshot(OpenCalls calls, FenceAndHead at, Collection<StoredRecord> records) {
     this.calls = calls;
     this.at = at;
     this.records = records.iterator();

@@ -29,16 +29,17 @@ final class RecordFetch {
   record Found(NodeName name, Optional<StoredRecord> record) {}
 
   /** Some nodes, and the position that was read after them by the same request. */
-  record Chunk(List<Found> found, Position behind) {}
+  record Chunk(List<Found> found, FenceAndHead behind) {}
 
   private final Layout layout;
-  private final Failures failures;
+  private final ZooKeeperFailures failures;
   private final ReadPipeline pipeline;
   private final Queue<List<NodeName>> asked = new ArrayDeque<>();
 
-  RecordFetch(Ensemble ensemble, Layout layout, Position noOlderThan, List<NodeName> names) {
+  RecordFetch(
+      EnsembleClient ensemble, Layout layout, FenceAndHead noOlderThan, List<NodeName> names) {
     this.layout = layout;
-    this.failures = new Failures(ensemble);
+    this.failures = new ZooKeeperFailures(ensemble);
     this.pipeline = new ReadPipeline(ensemble, layout, noOlderThan, new Requests(names.iterator()));
   }
 
@@ -61,14 +62,14 @@ final class RecordFetch {
     return new Chunk(found, read.behind());
   }
 
-  private Optional<StoredRecord> record(NodeName name, Answer answer, int index)
+  private Optional<StoredRecord> record(NodeName name, MultiResponse multiResponse, int index)
       throws StorageException {
     String path = layout.record(name);
-    Optional<OpResult.GetDataResult> read = answer.data(index);
+    Optional<OpResult.GetDataResult> read = multiResponse.data(index);
     if (read.isPresent()) {
       return Optional.of(RecordNode.decode(path, name, read.get().getData()));
     }
-    Code code = answer.error(index).orElse(Code.SYSTEMERROR);
+    Code code = multiResponse.error(index).orElse(Code.SYSTEMERROR);
     if (code == Code.NONODE) {
       return Optional.empty();
     }

@@ -15,13 +15,13 @@ import java.util.Arrays;
  */
 final class RecordNode {
   /** The most that a node holds besides kind, id and value, in bytes. */
-  static final int OVERHEAD_BYTES = Checksum.LENGTH + 6;
+  static final int OVERHEAD_BYTES = NodeChecksum.LENGTH + 6;
 
   private RecordNode() {}
 
   static byte[] encode(StoredRecord put) {
     byte[] id = put.key().id().getBytes(StandardCharsets.UTF_8);
-    return Checksum.sealed(
+    return NodeChecksum.sealed(
         put.key().kind() + " " + id.length + " " + put.key().id() + "\n", put.value());
   }
 
@@ -32,7 +32,7 @@ final class RecordNode {
    * @throws DamagedException if it is not what was written under this name
    */
   static StoredRecord decode(String path, NodeName name, byte[] data) throws DamagedException {
-    Checksum.require(path, data);
+    NodeChecksum.require(path, data);
     try {
       StoredRecord read = parse(data);
       if (NodeName.baseOf(read.key()).equals(name.base())) {
@@ -46,7 +46,7 @@ final class RecordNode {
   }
 
   private static StoredRecord parse(byte[] data) throws CharacterCodingException {
-    int kindEnd = space(data, Checksum.LENGTH);
+    int kindEnd = space(data, NodeChecksum.LENGTH);
     int lengthEnd = space(data, kindEnd + 1);
     int idLength = Integer.parseInt(ascii(data, kindEnd + 1, lengthEnd));
     int idEnd = lengthEnd + 1 + idLength;
@@ -56,7 +56,7 @@ final class RecordNode {
     CharBuffer id =
         StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data, lengthEnd + 1, idLength));
     return new StoredRecord(
-        new RecordKey(ascii(data, Checksum.LENGTH, kindEnd), id.toString()),
+        new RecordKey(ascii(data, NodeChecksum.LENGTH, kindEnd), id.toString()),
         Arrays.copyOfRange(data, idEnd + 1, data.length));
   }
 

@@ -22,21 +22,22 @@ import org.apache.zookeeper.OpResult;
 final class RegistryTree {
   private static final byte[] EMPTY = new byte[0];
 
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
   private final RegistryName registry;
   private final List<TreeFormat> formats;
-  private final Failures failures;
+  private final ZooKeeperFailures failures;
 
   /**
    * @param formats that are known, from the oldest
    */
-  RegistryTree(Ensemble ensemble, Layout layout, RegistryName registry, List<TreeFormat> formats) {
+  RegistryTree(
+      EnsembleClient ensemble, Layout layout, RegistryName registry, List<TreeFormat> formats) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.registry = registry;
     this.formats = formats;
-    this.failures = new Failures(ensemble);
+    this.failures = new ZooKeeperFailures(ensemble);
   }
 
   /**
@@ -73,7 +74,7 @@ final class RegistryTree {
   /** False if the root has to be looked at again: somebody was faster, or no answer came. */
   private boolean take(TreeFormat next, Deadline deadline)
       throws StorageException, NoAnswerException {
-    Answer read = ensemble.askUntilAnswered(List.of(Op.getData(layout.root())), deadline);
+    MultiResponse read = ensemble.askUntilAnswered(List.of(Op.getData(layout.root())), deadline);
     OpResult.GetDataResult root = root(read);
     if (requireFormat(root.getData()).number() >= next.number()) {
       return true;
@@ -82,7 +83,7 @@ final class RegistryTree {
     step.add(Op.setData(layout.root(), rootData(next), root.getStat().getVersion()));
     step.addAll(next.step().of(layout, ensemble.connection().access().list()));
     try {
-      Optional<Answer.Failure> failure = ensemble.ask(step, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.ask(step, deadline).failure();
       if (failure.isPresent() && failure.get().code() != Code.BADVERSION) {
         throw failures.refused(
             "taking the registry to format " + next.number(),
@@ -96,11 +97,11 @@ final class RegistryTree {
     }
   }
 
-  private OpResult.GetDataResult root(Answer answer) throws StorageException {
-    Optional<OpResult.GetDataResult> root = answer.data(0);
+  private OpResult.GetDataResult root(MultiResponse multiResponse) throws StorageException {
+    Optional<OpResult.GetDataResult> root = multiResponse.data(0);
     if (root.isEmpty()) {
       throw failures.refused(
-          "opening the registry", layout.root(), answer.error(0).orElse(Code.SYSTEMERROR));
+          "opening the registry", layout.root(), multiResponse.error(0).orElse(Code.SYSTEMERROR));
     }
     return root.get();
   }
@@ -125,7 +126,7 @@ final class RegistryTree {
   private void create(List<Op> nodes, Deadline deadline)
       throws StorageException, NoAnswerException {
     try {
-      Optional<Answer.Failure> failure = ensemble.ask(nodes, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.ask(nodes, deadline).failure();
       if (failure.isPresent() && failure.get().code() != Code.NODEEXISTS) {
         throw failures.refused(
             "creating the registry",
@@ -141,8 +142,8 @@ final class RegistryTree {
   private List<Op> wholeTree() {
     List<Op> nodes = new ArrayList<>();
     nodes.add(node(layout.root(), rootData(formats.get(0))));
-    nodes.add(node(layout.fence(), Fence.OF_NEW_REGISTRY.encode()));
-    nodes.add(node(layout.head(), Head.OF_NEW_REGISTRY.encode()));
+    nodes.add(node(layout.fence(), FenceNode.OF_NEW_REGISTRY.encode()));
+    nodes.add(node(layout.head(), HeadNode.OF_NEW_REGISTRY.encode()));
     for (String parent : List.of(layout.journal(), layout.election(), layout.records())) {
       nodes.add(node(parent, EMPTY));
     }
@@ -155,7 +156,7 @@ final class RegistryTree {
   }
 
   private boolean exists(Deadline deadline) throws StorageException, NoAnswerException {
-    Answer answer =
+    MultiResponse multiResponse =
         ensemble.askUntilAnswered(
             List.of(
                 Op.getData(layout.root()),
@@ -164,15 +165,15 @@ final class RegistryTree {
                 Op.getData(layout.fence()),
                 Op.getData(layout.head())),
             deadline);
-    if (answer.error(0).equals(Optional.of(Code.NONODE))) {
+    if (multiResponse.error(0).equals(Optional.of(Code.NONODE))) {
       return false;
     }
-    TreeFormat format = requireFormat(root(answer).getData());
-    requireChildren(answer, 1, layout.root(), format.children());
+    TreeFormat format = requireFormat(root(multiResponse).getData());
+    requireChildren(multiResponse, 1, layout.root(), format.children());
     Set<String> buckets = new HashSet<>();
     layout.buckets().forEach(path -> buckets.add(path.substring(path.lastIndexOf('/') + 1)));
-    requireChildren(answer, 2, layout.records(), buckets);
-    new HeadNodes(ensemble, layout).in(answer, 3);
+    requireChildren(multiResponse, 2, layout.records(), buckets);
+    new HeadReader(ensemble, layout).in(multiResponse, 3);
     return true;
   }
 
@@ -203,13 +204,15 @@ final class RegistryTree {
                         + " it, or another name"));
   }
 
-  private void requireChildren(Answer answer, int index, String parent, Set<String> wanted)
+  private void requireChildren(
+      MultiResponse multiResponse, int index, String parent, Set<String> wanted)
       throws StorageException {
-    Optional<Code> error = answer.error(index);
+    Optional<Code> error = multiResponse.error(index);
     if (error.isPresent()) {
       throw failures.refused("opening the registry", parent, error.get());
     }
-    List<String> found = ((OpResult.GetChildrenResult) answer.results().get(index)).getChildren();
+    List<String> found =
+        ((OpResult.GetChildrenResult) multiResponse.results().get(index)).getChildren();
     for (String child : wanted) {
       if (!found.contains(child)) {
         throw new DamagedException(

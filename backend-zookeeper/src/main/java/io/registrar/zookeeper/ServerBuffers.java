@@ -21,10 +21,10 @@ final class ServerBuffers {
   /** A server that is up lets a client in within milliseconds; others wait for this commit. */
   private static final Duration CONNECTING = Duration.ofSeconds(5);
 
-  private final Connection connection;
+  private final ConnectionSettings connection;
   private final MessageBudget budget;
 
-  ServerBuffers(Connection connection, MessageBudget budget) {
+  ServerBuffers(ConnectionSettings connection, MessageBudget budget) {
     this.connection = connection;
     this.budget = budget;
   }
@@ -45,7 +45,7 @@ final class ServerBuffers {
     if (requestBytes <= MessageBudget.DEFAULT_BYTES) {
       return;
     }
-    for (OneServer server : listed(requestBytes)) {
+    for (SingleServerClients server : listed(requestBytes)) {
       try {
         if (!takes(server, requestBytes, deadline)) {
           throw tooLarge(requestBytes, server, batch);
@@ -56,21 +56,21 @@ final class ServerBuffers {
     }
   }
 
-  private List<OneServer> listed(int requestBytes) throws UnavailableException {
+  private List<SingleServerClients> listed(int requestBytes) throws UnavailableException {
     try {
-      return OneServer.listedIn(connection.address());
+      return SingleServerClients.listedIn(connection.address());
     } catch (UnknownHostException e) {
       throw heldBack(requestBytes, "one has no address now: " + e.getMessage(), e);
     }
   }
 
-  private boolean takes(OneServer server, int requestBytes, Deadline deadline)
+  private boolean takes(SingleServerClients server, int requestBytes, Deadline deadline)
       throws IOException, NoAnswerException {
     Deadline connected = deadline.atMost(CONNECTING);
     server.requireListening(connected);
     // As long as a session may take to begin, its client may take to close.
-    Connection brief = connection.withSessionTimeout(connected.left());
-    try (Ensemble alone = Ensemble.toward(server, brief, budget.maxRequestBytes())) {
+    ConnectionSettings brief = connection.withSessionTimeout(connected.left());
+    try (EnsembleClient alone = EnsembleClient.toward(server, brief, budget.maxRequestBytes())) {
       if (!alone.awaitConnected(connected)) {
         throw new NoAnswerException("it let no client in within " + connected, null);
       }
@@ -89,7 +89,8 @@ final class ServerBuffers {
         cause);
   }
 
-  private LimitExceededException tooLarge(int requestBytes, OneServer server, Batch batch) {
+  private LimitExceededException tooLarge(
+      int requestBytes, SingleServerClients server, Batch batch) {
     BatchSize usual = budget.usual();
     String why =
         "the ZooKeeper server "

@@ -29,33 +29,33 @@ final class ZooKeeperSession implements StorageSession {
   private static final int SMALL_REQUEST_BYTES = 64 << 10;
 
   private final OpenCalls calls;
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
-  private final HeadNodes nodes;
-  private final Failures failures;
+  private final HeadReader nodes;
+  private final ZooKeeperFailures failures;
   private final Limits limits;
   private final ServerBuffers buffers;
   private final long floorVersion;
   private final KnownNodes known;
   private final FencedSnapshot snapshot;
   private final ReentrantLock turn = new ReentrantLock();
-  private Position at;
+  private FenceAndHead at;
   private @Nullable StorageException over;
 
   ZooKeeperSession(
       OpenCalls calls,
-      Ensemble ensemble,
+      EnsembleClient ensemble,
       Layout layout,
       MessageBudget budget,
-      Position fence,
+      FenceAndHead fence,
       long floorVersion,
       KnownNodes known,
       FencedSnapshot snapshot) {
     this.calls = calls;
     this.ensemble = ensemble;
     this.layout = layout;
-    this.nodes = new HeadNodes(ensemble, layout);
-    this.failures = new Failures(ensemble);
+    this.nodes = new HeadReader(ensemble, layout);
+    this.failures = new ZooKeeperFailures(ensemble);
     this.limits = budget.limits();
     this.buffers = new ServerBuffers(ensemble.connection(), budget);
     this.floorVersion = floorVersion;
@@ -116,13 +116,13 @@ final class ZooKeeperSession implements StorageSession {
     }
   }
 
-  private long answered(PlannedCommit plan, Answer answer, Deadline deadline)
+  private long answered(PlannedCommit plan, MultiResponse multiResponse, Deadline deadline)
       throws StorageException {
-    Optional<Answer.Failure> failure = answer.failure();
+    Optional<MultiResponse.Failure> failure = multiResponse.failure();
     if (failure.isPresent()) {
       throw refused(plan, failure.get(), deadline);
     }
-    Stat written = HeadNodes.stat(answer, plan.headAt());
+    Stat written = HeadReader.stat(multiResponse, plan.headAt());
     return done(plan, written.getVersion(), written.getMzxid());
   }
 
@@ -132,7 +132,8 @@ final class ZooKeeperSession implements StorageSession {
     return plan.next().version();
   }
 
-  private StorageException refused(PlannedCommit plan, Answer.Failure failure, Deadline deadline)
+  private StorageException refused(
+      PlannedCommit plan, MultiResponse.Failure failure, Deadline deadline)
       throws StorageException {
     if (failure.code() == Code.BADVERSION) {
       return headMoved(deadline);
@@ -146,14 +147,16 @@ final class ZooKeeperSession implements StorageSession {
   /** The head is not as this session left it: who moved it? */
   private StorageException headMoved(Deadline deadline) throws StorageException {
     try {
-      Position now = nodes.latest(deadline);
-      return now.epoch() > epoch() ? fencedBy(now.fence()) : Settlement.foreign(layout, at, now);
+      FenceAndHead now = nodes.latest(deadline);
+      return now.epoch() > epoch()
+          ? fencedBy(now.fence())
+          : ZooKeeperCommitResolver.foreign(layout, at, now);
     } catch (NoAnswerException e) {
       return failures.unanswered("finding out who moved the head", deadline, e);
     }
   }
 
-  private FencedException fencedBy(Fence other) {
+  private FencedException fencedBy(FenceNode other) {
     return new FencedException(
         "the session of epoch "
             + epoch()
@@ -167,23 +170,24 @@ final class ZooKeeperSession implements StorageSession {
   /** Whether the commit took effect after all; if it did not, it never will. */
   private boolean settle(PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
       throws StorageException {
-    Settlement.Verdict verdict = verdict(plan, deadline, doubt);
-    if (verdict instanceof Settlement.Verdict.TookEffect took) {
+    ZooKeeperCommitResolver.Verdict verdict = verdict(plan, deadline, doubt);
+    if (verdict instanceof ZooKeeperCommitResolver.Verdict.TookEffect took) {
       done(plan, took.now().headCount(), took.now().zxid());
       return true;
     }
-    if (verdict instanceof Settlement.Verdict.Fenced fenced) {
+    if (verdict instanceof ZooKeeperCommitResolver.Verdict.Fenced fenced) {
       throw fencedBy(fenced.by());
     }
-    at = ((Settlement.Verdict.NoEffect) verdict).now();
+    at = ((ZooKeeperCommitResolver.Verdict.NoEffect) verdict).now();
     return false;
   }
 
   /** Whatever keeps us from finding out, damage and missing rights included, leaves the doubt. */
-  private Settlement.Verdict verdict(PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
+  private ZooKeeperCommitResolver.Verdict verdict(
+      PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
       throws CommitUnknownException {
     try {
-      return new Settlement(ensemble, layout, nodes).of(at, plan.next(), deadline);
+      return new ZooKeeperCommitResolver(ensemble, layout, nodes).of(at, plan.next(), deadline);
     } catch (NoAnswerException | StorageException e) {
       throw new CommitUnknownException(
           "the commit of version "

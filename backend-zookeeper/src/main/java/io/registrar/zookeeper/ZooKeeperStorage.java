@@ -23,23 +23,24 @@ final class ZooKeeperStorage implements Storage {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperStorage.class);
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
-  private final Ensemble ensemble;
+  private final EnsembleClient ensemble;
   private final Layout layout;
   private final RegistryTree tree;
   private final MessageBudget budget;
-  private final HeadNodes nodes;
-  private final Failures failures;
+  private final HeadReader nodes;
+  private final ZooKeeperFailures failures;
   private final OpenCalls calls;
   private final LatchElection election;
   private final EnsembleClock clock;
 
-  ZooKeeperStorage(Ensemble ensemble, Layout layout, RegistryTree tree, MessageBudget budget) {
+  ZooKeeperStorage(
+      EnsembleClient ensemble, Layout layout, RegistryTree tree, MessageBudget budget) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.tree = tree;
     this.budget = budget;
-    this.nodes = new HeadNodes(ensemble, layout);
-    this.failures = new Failures(ensemble);
+    this.nodes = new HeadReader(ensemble, layout);
+    this.failures = new ZooKeeperFailures(ensemble);
     this.calls = new OpenCalls("the registry " + layout.root() + " in " + ensemble);
     this.election = new LatchElection(calls, ensemble, layout);
     this.clock = new EnsembleClock(ensemble, layout);
@@ -65,10 +66,11 @@ final class ZooKeeperStorage implements Storage {
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (OpenCalls.Call call = calls.begin()) {
-      Position fence = new Takeover(ensemble, layout, nodes).by(owner, beyond, deadline);
-      Listing listing = Listing.of(ensemble, layout, fence, deadline);
+      FenceAndHead fence =
+          new ZooKeeperFencing(ensemble, layout, nodes).by(owner, beyond, deadline);
+      NodeListing listing = NodeListing.of(ensemble, layout, fence, deadline);
       // Overtaken before it had begun: the session is given out, and says so when it is used.
-      Optional<Position> overtaken =
+      Optional<FenceAndHead> overtaken =
           Optional.of(listing.behind()).filter(now -> now.zxid() != fence.zxid());
       KnownNodes known = new KnownNodes(layout, ensemble.connection().access(), listing);
       RecordFetch fetch = new RecordFetch(ensemble, layout, fence, listing.records());

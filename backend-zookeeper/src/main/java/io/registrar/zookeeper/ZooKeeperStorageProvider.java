@@ -13,12 +13,12 @@ import java.util.Optional;
 /** {@code --registry=zookeeper --zk=zk://host1:2181,host2:2181/path}: an existing ensemble. */
 public final class ZooKeeperStorageProvider implements StorageProvider {
   /** Which ensemble, and where in it. */
-  static final StorageOption<Address> ZK =
+  static final StorageOption<ZooKeeperUrl> ZK =
       StorageOption.of(
           "zk",
           "zk://HOST:PORT,.../PATH",
           "the servers and the node below which registries lie; user:password@ may come first",
-          Address::parse);
+          ZooKeeperUrl::parse);
 
   static final StorageOption<Path> CREDENTIALS_FILE =
       StorageOption.path(
@@ -90,7 +90,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    Connection connection = connection(settings);
+    ConnectionSettings connection = connection(settings);
     Layout layout = Layout.of(connection.address().path(), settings.registry());
     if (layout.root().equals("/zookeeper")) {
       throw new IllegalArgumentException(
@@ -98,7 +98,8 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     }
     MessageBudget budget =
         MessageBudget.of(settings.get(MAX_BUFFER), layout.root(), connection.access());
-    Ensemble ensemble = Ensemble.connect(connection, budget.maxRequestBytes(), deadline);
+    EnsembleClient ensemble =
+        EnsembleClient.connect(connection, budget.maxRequestBytes(), deadline);
     Storage opened = null;
     try {
       RegistryTree tree = new RegistryTree(ensemble, layout, settings.registry(), formats);
@@ -107,7 +108,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
       opened = new ZooKeeperStorage(ensemble, layout, tree, budget);
       return opened;
     } catch (NoAnswerException e) {
-      throw new Failures(ensemble).unanswered("opening " + layout.root(), deadline, e);
+      throw new ZooKeeperFailures(ensemble).unanswered("opening " + layout.root(), deadline, e);
     } finally {
       if (opened == null) {
         ensemble.close();
@@ -115,17 +116,21 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     }
   }
 
-  private static Connection connection(StorageSettings settings) {
-    Address address = settings.get(ZK);
-    Optional<Credentials> credentials =
-        settings.find(CREDENTIALS_FILE).map(Credentials::read).or(address::credentials);
+  private static ConnectionSettings connection(StorageSettings settings) {
+    ZooKeeperUrl zooKeeperUrl = settings.get(ZK);
+    Optional<DigestCredentials> credentials =
+        settings.find(CREDENTIALS_FILE).map(DigestCredentials::read).or(zooKeeperUrl::credentials);
     Access access =
         settings.find(ACCESS).orElse(credentials.isPresent() ? Access.READABLE : Access.OPEN);
     if (access != Access.OPEN && credentials.isEmpty()) {
       throw new IllegalArgumentException(
           ACCESS + " other than open needs credentials: give " + CREDENTIALS_FILE);
     }
-    return new Connection(
-        address, credentials, access, settings.get(SESSION_TIMEOUT), settings.find(CLIENT_CONFIG));
+    return new ConnectionSettings(
+        zooKeeperUrl,
+        credentials,
+        access,
+        settings.get(SESSION_TIMEOUT),
+        settings.find(CLIENT_CONFIG));
   }
 }

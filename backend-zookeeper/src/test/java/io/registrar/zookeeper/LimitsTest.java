@@ -119,9 +119,11 @@ class LimitsTest {
   }
 
   private static int requestBytes(Layout layout, Access access, Batch batch) throws Exception {
-    Position position = new Position(Fence.OF_NEW_REGISTRY, -2, Head.OF_NEW_REGISTRY, -2, 0);
-    KnownNodes known = new KnownNodes(layout, access, new Listing(List.of(), Set.of(), position));
-    return WireSize.of(known.plan(batch, position, 1).request());
+    FenceAndHead fenceAndHead =
+        new FenceAndHead(FenceNode.OF_NEW_REGISTRY, -2, HeadNode.OF_NEW_REGISTRY, -2, 0);
+    KnownNodes known =
+        new KnownNodes(layout, access, new NodeListing(List.of(), Set.of(), fenceAndHead));
+    return WireSize.of(known.plan(batch, fenceAndHead, 1).request());
   }
 
   @Test

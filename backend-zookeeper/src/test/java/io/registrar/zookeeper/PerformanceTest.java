@@ -50,20 +50,20 @@ class PerformanceTest {
 
   private final byte[] value = new byte[RECORD_BYTES];
   private TestingServer server;
-  private Ensemble ensemble;
+  private EnsembleClient ensemble;
   private ZooKeeperStorage storage;
 
   @BeforeEach
   void start() throws Exception {
     new Random(1).nextBytes(value);
     server = new TestingServer();
-    Address address = Address.parse("zk://" + server.getConnectString() + "/bench");
-    Connection connection =
-        new Connection(
-            address, Optional.empty(), Access.OPEN, Duration.ofSeconds(10), Optional.empty());
+    ZooKeeperUrl zooKeeperUrl = ZooKeeperUrl.parse("zk://" + server.getConnectString() + "/bench");
+    ConnectionSettings connection =
+        new ConnectionSettings(
+            zooKeeperUrl, Optional.empty(), Access.OPEN, Duration.ofSeconds(10), Optional.empty());
     Deadline deadline = Deadline.after(Registries.TIMEOUT);
-    ensemble = Ensemble.connect(connection, MessageBudget.DEFAULT_BYTES, deadline);
-    Layout layout = Layout.of(address.path(), RegistryName.DEFAULT);
+    ensemble = EnsembleClient.connect(connection, MessageBudget.DEFAULT_BYTES, deadline);
+    Layout layout = Layout.of(zooKeeperUrl.path(), RegistryName.DEFAULT);
     RegistryTree tree = new RegistryTree(ensemble, layout, RegistryName.DEFAULT, TreeFormat.ALL);
     tree.open(deadline);
     storage =

@@ -58,18 +58,19 @@ class ServerBuffersTest {
   private static void require(String servers, Batch batch, Duration timeout)
       throws StorageException {
     Layout layout = Layout.of("/buffers", RegistryName.DEFAULT);
-    Position position = new Position(Fence.OF_NEW_REGISTRY, 1, Head.OF_NEW_REGISTRY, 1, 0);
+    FenceAndHead fenceAndHead =
+        new FenceAndHead(FenceNode.OF_NEW_REGISTRY, 1, HeadNode.OF_NEW_REGISTRY, 1, 0);
     KnownNodes known =
-        new KnownNodes(layout, Access.OPEN, new Listing(List.of(), Set.of(), position));
-    Connection connection =
-        new Connection(
-            Address.parse("zk://" + servers + "/buffers"),
+        new KnownNodes(layout, Access.OPEN, new NodeListing(List.of(), Set.of(), fenceAndHead));
+    ConnectionSettings connection =
+        new ConnectionSettings(
+            ZooKeeperUrl.parse("zk://" + servers + "/buffers"),
             Optional.empty(),
             Access.OPEN,
             Duration.ofMinutes(10),
             Optional.empty());
     new ServerBuffers(connection, MessageBudget.of(BUFFER, layout.root(), Access.OPEN))
-        .require(known.plan(batch, position, 1), batch, Deadline.after(timeout));
+        .require(known.plan(batch, fenceAndHead, 1), batch, Deadline.after(timeout));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.registrar.cli;
 
-import io.registrar.cli.member.MasterFlags;
+import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Header;
@@ -24,14 +24,14 @@ import picocli.CommandLine.ParameterException;
  */
 public final class RegistrySource {
   private final CommandSpec verb;
-  private final RegistryPlace place;
+  private final RegistryLocation place;
 
-  private final MasterFlags master = new MasterFlags();
+  private final ConnectionFlags master = new ConnectionFlags();
 
   private RegistrySource(CommandSpec verb, StorageCatalog catalog) {
     this.verb = verb;
     verb.addMixin("master", CommandSpec.forAnnotatedObject(master));
-    this.place = RegistryPlace.takenBy(verb, catalog);
+    this.place = RegistryLocation.takenBy(verb, catalog);
   }
 
   /** Declares the flags for a verb. */
@@ -68,7 +68,7 @@ public final class RegistrySource {
     }
     Storage storage = place.open();
     try {
-      return new Opened(storage, storage.read(RegistryPlace.TIMEOUT));
+      return new Opened(storage, storage.read(RegistryLocation.TIMEOUT));
     } catch (StorageException | RuntimeException e) {
       storage.close();
       throw e;

@@ -43,7 +43,7 @@ public final class AgentFailover implements AutoCloseable {
   private final FailoverListener listener;
   private final Clock clock;
   private final ScheduledExecutorService timer;
-  private final Pruning pruning;
+  private final AgentPruner agentPruner;
   private final LongSupplier nanoTime;
   private final long start;
 
@@ -73,8 +73,8 @@ public final class AgentFailover implements AutoCloseable {
               thread.setDaemon(true);
               return thread;
             });
-    this.pruning =
-        new Pruning(registrar, ids -> guarded(() -> listener.pruned(ids)), timer::execute);
+    this.agentPruner =
+        new AgentPruner(registrar, ids -> guarded(() -> listener.pruned(ids)), timer::execute);
   }
 
   /**
@@ -210,7 +210,7 @@ public final class AgentFailover implements AutoCloseable {
 
   private void mark(String id) {
     registrar
-        .apply(new GiveUp(id, clock.instant(), () -> isToBeMarked(id)), Principal.MASTER)
+        .apply(new MarkMissingAgent(id, clock.instant(), () -> isToBeMarked(id)), Principal.MASTER)
         .whenCompleteAsync((outcome, failure) -> marked(id, outcome, failure), timer::execute);
   }
 
@@ -244,7 +244,7 @@ public final class AgentFailover implements AutoCloseable {
   private void prune() {
     Registry now = registrar.registry();
     Optional<PruneAgents> choice = PruneChoice.of(now, options, registrar.ages());
-    choice.ifPresent(pruning::begin);
+    choice.ifPresent(agentPruner::begin);
     int doubtful = count(PruneChoice.of(now, options, Ages.by(clock))) - count(choice);
     if (doubtful > 0 && !doubted) {
       LOG.warn(

@@ -22,7 +22,7 @@ public record FailoverOptions(
     Duration pruneInterval,
     Duration maxAge,
     int maxCount) {
-  /** 10 minutes; all; no rate; 15 minutes; 2 weeks; 102,400: the ancestor's defaults. */
+  /** 10 minutes; all; no rate; 15 minutes; 2 weeks; 102,400: Apache Mesos's defaults. */
   public static final FailoverOptions DEFAULT =
       new FailoverOptions(
           Duration.ofMinutes(10),

@@ -29,24 +29,28 @@ final class Candidacy {
   private static final long YIELDS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long LOOKS_AGAIN_MILLIS = 100;
 
-  private final Standby standby;
-  private final StandDown standDown;
-  private final Delays delays;
+  private final StandbyState standby;
+  private final StepDownSignal stepDownSignal;
+  private final PauseDetector pauseDetector;
   private final Duration mostPatience;
-  private final RareWarning warning = new RareWarning(LOG);
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
-  Candidacy(Standby standby, StandDown standDown, Delays delays, Duration mostPatience) {
+  Candidacy(
+      StandbyState standby,
+      StepDownSignal stepDownSignal,
+      PauseDetector pauseDetector,
+      Duration mostPatience) {
     this.standby = standby;
-    this.standDown = standDown;
-    this.delays = delays;
+    this.stepDownSignal = stepDownSignal;
+    this.pauseDetector = pauseDetector;
     this.mostPatience = mostPatience;
   }
 
   /** Whoever has handed over leaves the lead to another, if one comes for it soon. */
-  void leaveItToOthers() throws InterruptedException {
+  void yieldToOthers() throws InterruptedException {
     long began = System.nanoTime();
     while (!anotherLeads() && System.nanoTime() - began < YIELDS_NANOS) {
-      standDown.pause(LOOKS_AGAIN_MILLIS);
+      stepDownSignal.pause(LOOKS_AGAIN_MILLIS);
     }
   }
 
@@ -61,7 +65,7 @@ final class Candidacy {
     long quietSince = System.nanoTime();
     boolean busy = false;
     while (true) {
-      long patience = delays.patience(mostPatience, System.nanoTime()).toNanos();
+      long patience = pauseDetector.patience(mostPatience, System.nanoTime()).toNanos();
       if (patience < BUSY_NANOS || System.nanoTime() - quietSince > share * patience) {
         return busy;
       }
@@ -69,7 +73,7 @@ final class Candidacy {
       if (anotherLeads()) {
         quietSince = System.nanoTime();
       }
-      standDown.pause(LOOKS_AGAIN_MILLIS);
+      stepDownSignal.pause(LOOKS_AGAIN_MILLIS);
     }
   }
 
@@ -91,7 +95,7 @@ final class Candidacy {
    */
   Leadership campaign(OpenStorage storage, Election election)
       throws StorageException, RecoveryException, InterruptedException {
-    if (!standDown.cutShort(() -> storage.awaitCopy(COPY_WITHIN))) {
+    if (!stepDownSignal.cutShort(() -> storage.awaitCopy(COPY_WITHIN))) {
       LOG.info("this master stands for election without a copy of the records");
     }
     while (true) {
@@ -99,18 +103,18 @@ final class Candidacy {
       try {
         Duration round = takeTime() ? SHORT_ROUND : ROUND;
         Optional<Leadership> won =
-            standDown.cutShort(() -> election.campaign(standby.self(), round));
+            stepDownSignal.cutShort(() -> election.campaign(standby.self(), round));
         warning.isOver();
         if (won.isPresent()) {
           LOG.info("{} was elected", name());
           return won.get();
         }
       } catch (UnavailableException e) {
-        if (!standDown.isSaid()) { // or else it was interrupted by that
+        if (!stepDownSignal.isSaid()) { // or else it was interrupted by that
           warning.say(
               "the election cannot be reached; trying again", String.valueOf(e.getMessage()));
         }
-        standDown.pause(PAUSE_MILLIS);
+        stepDownSignal.pause(PAUSE_MILLIS);
       }
     }
   }

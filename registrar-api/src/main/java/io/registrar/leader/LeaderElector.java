@@ -28,10 +28,10 @@ import java.util.concurrent.CompletableFuture;
  * that has not noticed yet that it was deposed changes nothing. Thread-safe.
  */
 public final class LeaderElector implements AutoCloseable {
-  private final Standby standby;
-  private final Life life;
+  private final StandbyState standby;
+  private final ElectorLoop life;
 
-  private LeaderElector(Standby standby, Life life) {
+  private LeaderElector(StandbyState standby, ElectorLoop life) {
     this.standby = standby;
     this.life = life;
   }
@@ -39,9 +39,9 @@ public final class LeaderElector implements AutoCloseable {
   /** Begins, on threads of its own, which do not keep the process alive; does not block. */
   public static LeaderElector start(
       StorageSource storage, LeaderOptions options, LeaderListener listener) {
-    Standby standby = new Standby(options);
+    StandbyState standby = new StandbyState(options);
     LeaderElector elector =
-        new LeaderElector(standby, new Life(storage, options, listener, standby));
+        new LeaderElector(standby, new ElectorLoop(storage, options, listener, standby));
     elector.life.begin();
     return elector;
   }

@@ -20,17 +20,17 @@ final class Term {
   private static final long STOPS_WITHIN_SECONDS = 10;
 
   private final Registrar registrar;
-  private final Optional<HeldLease> lease;
+  private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
   private final AfterLostLead choice;
-  private final CompletableFuture<Verdict> over = new CompletableFuture<>();
-  private final CompletableFuture<Optional<Verdict>> stopped = new CompletableFuture<>();
+  private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
+  private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
   private final Thread master = daemon(this::lead, "leader");
   private boolean starting = true;
 
   Term(
       Registrar registrar,
-      Optional<HeldLease> lease,
+      Optional<ElectionLease> lease,
       LeaderListener listener,
       AfterLostLead choice) {
     this.registrar = registrar;
@@ -59,27 +59,27 @@ final class Term {
   }
 
   /** Ends it; the first reason counts. Does not block. */
-  void end(Verdict why) {
+  void end(TermEnd why) {
     over.complete(lease.isPresent() ? why : why.withoutElection());
   }
 
   /** Leads until this is over, and everything is given back. */
-  Verdict serve() {
-    registrar.terminated().thenAccept(end -> end(Verdict.of(end)));
+  TermEnd serve() {
+    registrar.terminated().thenAccept(end -> end(TermEnd.of(end)));
     lease.ifPresent(
         held -> {
           held.atReturn(this::confirm);
-          held.lost().thenRun(() -> end(Verdict.LEASE_LOST));
+          held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
         });
     try {
       if (isOver()) { // it was told to stand down while it recovered: its master need not know
         return over.join();
       }
       master.start();
-      Verdict why = over.join();
+      TermEnd why = over.join();
       interruptStart();
-      Verdict stuck =
-          Verdict.fault(
+      TermEnd stuck =
+          TermEnd.fault(
               "in the master",
               new IllegalStateException(
                   "it has not stopped leading within " + STOPS_WITHIN_SECONDS + " seconds"));
@@ -89,7 +89,7 @@ final class Term {
           .orElse(why);
     } finally {
       registrar.close();
-      lease.ifPresent(HeldLease::resign);
+      lease.ifPresent(ElectionLease::resign);
     }
   }
 
@@ -111,18 +111,18 @@ final class Term {
     try {
       listener.startLeading(registrar);
     } catch (Exception | Error e) {
-      boolean isReason = over.complete(Verdict.fault("in the master, as it began to lead", e));
+      boolean isReason = over.complete(TermEnd.fault("in the master, as it began to lead", e));
       if (!isReason) { // one that leads until it is interrupted ends like this
         LOG.debug("the master was interrupted", e);
       }
     }
     endStart();
-    Verdict why = over.join();
+    TermEnd why = over.join();
     try {
       listener.stopLeading(why.end(choice));
       stopped.complete(Optional.empty());
     } catch (RuntimeException | Error e) {
-      stopped.complete(Optional.of(Verdict.fault("in the master, as it stopped leading", e)));
+      stopped.complete(Optional.of(TermEnd.fault("in the master, as it stopped leading", e)));
     }
   }
 

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * The keys on which two sets of records differ: both are read once, side by side, in their order.
  */
 final class DifferingKeys implements Iterator<RecordKey> {
-  private final Iterator<Entry> left;
-  private final Iterator<Entry> right;
-  private @Nullable Entry nextLeft;
-  private @Nullable Entry nextRight;
+  private final Iterator<RecordEntry> left;
+  private final Iterator<RecordEntry> right;
+  private @Nullable RecordEntry nextLeft;
+  private @Nullable RecordEntry nextRight;
   private @Nullable RecordKey found;
 
-  DifferingKeys(Iterator<Entry> left, Iterator<Entry> right) {
+  DifferingKeys(Iterator<RecordEntry> left, Iterator<RecordEntry> right) {
     this.left = left;
     this.right = right;
     nextLeft = nextOf(left);
     nextRight = nextOf(right);
   }
 
-  private static @Nullable Entry nextOf(Iterator<Entry> entries) {
+  private static @Nullable RecordEntry nextOf(Iterator<RecordEntry> entries) {
     return entries.hasNext() ? entries.next() : null;
   }
 
@@ -36,7 +36,7 @@ final class DifferingKeys implements Iterator<RecordKey> {
   }
 
   /** Goes on behind the smaller key; answers it if the other side has not the same record. */
-  private @Nullable RecordKey step(@Nullable Entry one, @Nullable Entry other) {
+  private @Nullable RecordKey step(@Nullable RecordEntry one, @Nullable RecordEntry other) {
     int order =
         one == null ? 1 : other == null ? -1 : one == other ? 0 : one.key().compareTo(other.key());
     if (order <= 0) {
@@ -45,7 +45,7 @@ final class DifferingKeys implements Iterator<RecordKey> {
     if (order >= 0) {
       nextRight = nextOf(right);
     }
-    Entry smaller = order <= 0 ? one : other;
+    RecordEntry smaller = order <= 0 ? one : other;
     return smaller == null || (order == 0 && smaller.isSame(other)) ? null : smaller.key();
   }
 

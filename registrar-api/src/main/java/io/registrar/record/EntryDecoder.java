@@ -18,8 +18,8 @@ final class EntryDecoder {
    *
    * @throws IllegalArgumentException if it cannot be decoded; the message names it
    */
-  Entry decode(StoredRecord record) {
-    Entry entry = Entry.of(record);
+  RecordEntry decode(StoredRecord record) {
+    RecordEntry entry = RecordEntry.of(record);
     RecordType<?> type = types.get(record.key().kind());
     if (type != null) {
       Records.valueOf(entry, type);

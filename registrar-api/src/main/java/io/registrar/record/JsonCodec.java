@@ -48,18 +48,18 @@ public final class JsonCodec<V> implements Codec<V> {
 
   private static final ObjectMapper MAPPER = strict();
   private static final ObjectMapper LISTING =
-      MAPPER.copy().registerModule(FormerNames.listing(MAPPER));
+      MAPPER.copy().registerModule(FieldAliases.listing(MAPPER));
 
   private final ObjectReader reader;
   private final ObjectWriter writer;
   private final ObjectWriter listing;
-  private final ReadBack readBack;
+  private final RoundTripCheck roundTripCheck;
 
   private JsonCodec(Class<V> type) {
     reader = MAPPER.readerFor(type);
     writer = MAPPER.writerFor(type);
     listing = LISTING.writerFor(type);
-    readBack = new ReadBack(MAPPER, type);
+    roundTripCheck = new RoundTripCheck(MAPPER, type);
   }
 
   /** A codec for values of this class. */
@@ -116,7 +116,7 @@ public final class JsonCodec<V> implements Codec<V> {
     }
     JsonNode before = MAPPER.readTree(previous);
     JsonNode read = MAPPER.readTree(knownBefore);
-    FormerNames.resolve(before, read);
+    FieldAliases.resolve(before, read);
     return MAPPER.writeValueAsBytes(UnknownFields.keep(MAPPER.readTree(known), before, read));
   }
 
@@ -124,8 +124,8 @@ public final class JsonCodec<V> implements Codec<V> {
    * Whether this value will come back from what {@link #encode} writes of it alone, as far as that
    * can be told without reading it.
    */
-  boolean isSureToComeBack(V value) {
-    return readBack.isSure(value);
+  boolean isKnownToRoundTrip(V value) {
+    return roundTripCheck.isSure(value);
   }
 
   /**
@@ -134,16 +134,16 @@ public final class JsonCodec<V> implements Codec<V> {
    * @throws IllegalArgumentException if it cannot be read, or a component would be lost; the
    *     message names it, and what to do
    */
-  V requireToComeBack(V value, byte[] bytes) {
+  V requireRoundTrip(V value, byte[] bytes) {
     V back;
     try {
       back = reader.readValue(bytes);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(readBack.explain(e), e);
+      throw new IllegalArgumentException(roundTripCheck.explain(e), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    readBack.requireSame(value, back);
+    roundTripCheck.requireSame(value, back);
     return back;
   }
 
@@ -153,7 +153,7 @@ public final class JsonCodec<V> implements Codec<V> {
             .addModule(new JavaTimeModule())
             .addModule(new Jdk8Module())
             .addModule(new StorableText())
-            .addModule(FormerNames.reading())
+            .addModule(FieldAliases.reading())
             .defaultPropertyInclusion(
                 JsonInclude.Value.construct(
                     JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))

@@ -73,7 +73,7 @@ public final class RecordType<V> {
    * Whether a value will come back from what its codec writes of it, so that it need not be tried.
    */
   boolean isSure(V value) {
-    return tried && codec instanceof JsonCodec<V> json && json.isSureToComeBack(value);
+    return tried && codec instanceof JsonCodec<V> json && json.isKnownToRoundTrip(value);
   }
 
   /**
@@ -82,10 +82,10 @@ public final class RecordType<V> {
    * @throws IllegalArgumentException if it cannot be read, or something of the value would be lost;
    *     the message says what, and what to do
    */
-  void requireToComeBack(RecordKey key, V value, byte[] bytes) {
+  void requireRoundTrip(RecordKey key, V value, byte[] bytes) {
     RecordKey claimed;
     if (codec instanceof JsonCodec<V> json) {
-      claimed = keyOf(json.requireToComeBack(value, bytes));
+      claimed = keyOf(json.requireRoundTrip(value, bytes));
     } else {
       try {
         claimed = keyOf(codec.decode(bytes));

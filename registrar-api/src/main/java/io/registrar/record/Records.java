@@ -33,22 +33,22 @@ public final class Records {
 
   private static final Comparator<String> BY_ID = RecordKey::compareIds;
 
-  private final TreePMap<String, TreePMap<String, Entry>> kinds;
+  private final TreePMap<String, TreePMap<String, RecordEntry>> kinds;
   private final int size;
   private final long sizeBytes;
   private final Digest digest;
   private final Digest locator;
 
   // What is looked up first after a change, as a rule: found without a search.
-  private final @Nullable Entry newest;
+  private final @Nullable RecordEntry newest;
 
   private Records(
-      TreePMap<String, TreePMap<String, Entry>> kinds,
+      TreePMap<String, TreePMap<String, RecordEntry>> kinds,
       int size,
       long sizeBytes,
       Digest digest,
       Digest locator,
-      @Nullable Entry newest) {
+      @Nullable RecordEntry newest) {
     this.newest = newest;
     this.kinds = kinds;
     this.size = size;
@@ -72,14 +72,14 @@ public final class Records {
   }
 
   /** The set of entries whose keys differ. */
-  static Records of(Collection<Entry> entries) {
-    Map<String, TreeMap<String, Entry>> loaded = new TreeMap<>();
+  static Records of(Collection<RecordEntry> entries) {
+    Map<String, TreeMap<String, RecordEntry>> loaded = new TreeMap<>();
     long sizeBytes = 0;
     Digest digest = Digest.EMPTY;
     Digest locator = Digest.EMPTY;
-    for (Entry entry : entries) {
+    for (RecordEntry entry : entries) {
       RecordKey key = entry.key();
-      TreeMap<String, Entry> ofKind =
+      TreeMap<String, RecordEntry> ofKind =
           loaded.computeIfAbsent(key.kind(), kind -> new TreeMap<>(BY_ID));
       if (ofKind.put(key.id(), entry) != null) {
         throw new IllegalArgumentException("the record " + key + " came twice");
@@ -88,14 +88,14 @@ public final class Records {
       digest = digest.plus(entry.digest());
       locator = locator.plus(entry.located());
     }
-    TreePMap<String, TreePMap<String, Entry>> kinds = TreePMap.empty();
-    for (Map.Entry<String, TreeMap<String, Entry>> kind : loaded.entrySet()) {
+    TreePMap<String, TreePMap<String, RecordEntry>> kinds = TreePMap.empty();
+    for (Map.Entry<String, TreeMap<String, RecordEntry>> kind : loaded.entrySet()) {
       kinds = kinds.plus(kind.getKey(), TreePMap.fromSortedMap(kind.getValue()));
     }
     return new Records(kinds, entries.size(), sizeBytes, digest, locator, null);
   }
 
-  static <V> V valueOf(Entry entry, RecordType<V> type) {
+  static <V> V valueOf(RecordEntry entry, RecordType<V> type) {
     try {
       return entry.value(type);
     } catch (RuntimeException e) {
@@ -126,7 +126,7 @@ public final class Records {
 
   /** How long the stored value of a record is, in bytes; -1 if there is no such record. */
   public int valueBytes(RecordKey key) {
-    Entry entry = find(key);
+    RecordEntry entry = find(key);
     return entry == null ? -1 : entry.bytes().length;
   }
 
@@ -168,7 +168,7 @@ public final class Records {
         new EntriesInOrder(others.kinds.values().iterator()));
   }
 
-  private Stream<Entry> entries() {
+  private Stream<RecordEntry> entries() {
     return StreamSupport.stream(
         Spliterators.spliterator(
             new EntriesInOrder(kinds.values().iterator()),
@@ -186,11 +186,11 @@ public final class Records {
   }
 
   /** One by one: the iterator of a flat map would hold all records of a kind at once. */
-  private static final class EntriesInOrder implements Iterator<Entry> {
-    private final Iterator<TreePMap<String, Entry>> kinds;
-    private Iterator<Entry> ofKind = Collections.emptyIterator();
+  private static final class EntriesInOrder implements Iterator<RecordEntry> {
+    private final Iterator<TreePMap<String, RecordEntry>> kinds;
+    private Iterator<RecordEntry> ofKind = Collections.emptyIterator();
 
-    EntriesInOrder(Iterator<TreePMap<String, Entry>> kinds) {
+    EntriesInOrder(Iterator<TreePMap<String, RecordEntry>> kinds) {
       this.kinds = kinds;
     }
 
@@ -203,7 +203,7 @@ public final class Records {
     }
 
     @Override
-    public Entry next() {
+    public RecordEntry next() {
       if (!hasNext()) {
         throw new NoSuchElementException("all records were given");
       }
@@ -248,7 +248,7 @@ public final class Records {
     return kinds.values().stream()
         .flatMap(ofKind -> ofKind.values().stream())
         .filter(entry -> difference.times(entry.weight()).equals(located))
-        .map(Entry::key)
+        .map(RecordEntry::key)
         .findFirst();
   }
 
@@ -260,21 +260,21 @@ public final class Records {
    */
   public <V> Records with(RecordType<V> type, V value) {
     RecordKey key = type.keyOf(value);
-    Entry before = find(key);
+    RecordEntry before = find(key);
     if (before != null && valueOf(before, type).equals(value)) {
       return this;
     }
-    return replace(key, before, Entry.of(key, type, value, before));
+    return replace(key, before, RecordEntry.of(key, type, value, before));
   }
 
   /** These records with one put as it is stored. */
-  Records with(Entry entry) {
+  Records with(RecordEntry entry) {
     return replace(entry.key(), find(entry.key()), entry);
   }
 
   /** These records without the one under this key. */
   public Records without(RecordKey key) {
-    Entry before = find(key);
+    RecordEntry before = find(key);
     return before == null ? this : replace(key, before, null);
   }
 
@@ -284,15 +284,16 @@ public final class Records {
    * @throws IllegalArgumentException if there is no such record
    */
   public Records withMoved(RecordKey from, RecordKey to) {
-    Entry entry = find(from);
+    RecordEntry entry = find(from);
     if (entry == null) {
       throw new IllegalArgumentException("there is no record " + from);
     }
-    return without(from).with(Entry.of(new StoredRecord(to, entry.bytes())));
+    return without(from).with(RecordEntry.of(new StoredRecord(to, entry.bytes())));
   }
 
-  private Records replace(RecordKey key, @Nullable Entry before, @Nullable Entry after) {
-    TreePMap<String, Entry> ofKind = ofKind(key.kind());
+  private Records replace(
+      RecordKey key, @Nullable RecordEntry before, @Nullable RecordEntry after) {
+    TreePMap<String, RecordEntry> ofKind = ofKind(key.kind());
     ofKind = after == null ? ofKind.minus(key.id()) : ofKind.plus(key.id(), after);
     int newSize = size;
     long newBytes = sizeBytes;
@@ -319,16 +320,16 @@ public final class Records {
         after);
   }
 
-  private @Nullable Entry find(RecordKey key) {
+  private @Nullable RecordEntry find(RecordKey key) {
     if (newest != null && newest.key().equals(key)) {
       return newest;
     }
-    TreePMap<String, Entry> ofKind = kinds.get(key.kind());
+    TreePMap<String, RecordEntry> ofKind = kinds.get(key.kind());
     return ofKind == null ? null : ofKind.get(key.id());
   }
 
-  private TreePMap<String, Entry> ofKind(String kind) {
-    TreePMap<String, Entry> ofKind = kinds.get(kind);
+  private TreePMap<String, RecordEntry> ofKind(String kind) {
+    TreePMap<String, RecordEntry> ofKind = kinds.get(kind);
     return ofKind == null ? TreePMap.empty(BY_ID) : ofKind;
   }
 }

@@ -23,7 +23,7 @@ public final class RecordsLoader {
   private static final int CHUNK = 1_000;
 
   private final EntryDecoder decoder;
-  private final List<ForkJoinTask<List<Entry>>> decoding = new ArrayList<>();
+  private final List<ForkJoinTask<List<RecordEntry>>> decoding = new ArrayList<>();
   private final Set<RecordKey> dispensable;
   private final Queue<RecordKey> unreadable = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable IllegalArgumentException> failure =
@@ -62,8 +62,8 @@ public final class RecordsLoader {
    */
   public Records finish() {
     decodeChunk();
-    List<Entry> entries = new ArrayList<>();
-    for (ForkJoinTask<List<Entry>> part : decoding) {
+    List<RecordEntry> entries = new ArrayList<>();
+    for (ForkJoinTask<List<RecordEntry>> part : decoding) {
       entries.addAll(part.join());
     }
     IllegalArgumentException first = failure.get();
@@ -84,11 +84,11 @@ public final class RecordsLoader {
     decoding.add(ForkJoinPool.commonPool().submit(() -> decode(full)));
   }
 
-  private List<Entry> decode(List<StoredRecord> records) {
+  private List<RecordEntry> decode(List<StoredRecord> records) {
     return records.stream().map(this::decode).toList();
   }
 
-  private Entry decode(StoredRecord record) {
+  private RecordEntry decode(StoredRecord record) {
     try {
       return decoder.decode(record);
     } catch (IllegalArgumentException e) {
@@ -96,7 +96,7 @@ public final class RecordsLoader {
         failure.compareAndSet(null, e); // a pool would hand out a copy with another message
       }
       unreadable.add(record.key());
-      return Entry.of(record);
+      return RecordEntry.of(record);
     }
   }
 }

@@ -96,13 +96,13 @@ public final class SnapshotFile {
   public static SnapshotHeader receive(InputStream sent, Path file, Progress progress)
       throws StorageException, IOException {
     try (PendingFile pending = PendingFile.of(file);
-        Copying copying = new Copying(sent, pending.out())) {
+        TeeInputStream teeInputStream = new TeeInputStream(sent, pending.out())) {
       SnapshotHeader header;
-      try (SnapshotReader reader = new SnapshotReader("what was sent", copying)) {
+      try (SnapshotReader reader = new SnapshotReader("what was sent", teeInputStream)) {
         readThrough(reader, progress);
         header = reader.describedAs();
       } catch (StorageException e) {
-        copying.requireWritten();
+        teeInputStream.requireWritten();
         throw e;
       }
       pending.publish();

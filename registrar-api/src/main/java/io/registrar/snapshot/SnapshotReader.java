@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotReader implements Snapshot {
   private static final JsonCodec<Kind> KIND = JsonCodec.of(Kind.class);
-  private static final byte[] END = LastLine.BEGINNING.getBytes(StandardCharsets.UTF_8);
+  private static final byte[] END = SnapshotTrailer.BEGINNING.getBytes(StandardCharsets.UTF_8);
 
   private final String name;
   private final InputStream in;
-  private final Lines lines;
-  private final MessageDigest read = LastLine.sha256OfLines();
+  private final LineReader lineReader;
+  private final MessageDigest read = SnapshotTrailer.sha256OfLines();
   private final SnapshotHeader header;
   private long records;
   private Digest digest = Digest.EMPTY;
@@ -54,7 +54,7 @@ public final class SnapshotReader implements Snapshot {
     this.name = name;
     this.in = in;
     try {
-      lines = new Lines(new GZIPInputStream(in, 1 << 16));
+      lineReader = new LineReader(new GZIPInputStream(in, 1 << 16));
     } catch (ZipException | EOFException e) {
       throw new IncompatibleException(name + " is no snapshot: it is not compressed by gzip", e);
     } catch (IOException e) {
@@ -136,7 +136,7 @@ public final class SnapshotReader implements Snapshot {
     }
   }
 
-  private void requireWhole(LastLine last) throws StorageException {
+  private void requireWhole(SnapshotTrailer last) throws StorageException {
     String found = HexFormat.of().formatHex(read.digest());
     boolean asSaid = records == header.records() && digest.equals(header.digest());
     if (last.end() != records
@@ -165,7 +165,7 @@ public final class SnapshotReader implements Snapshot {
 
   private Optional<byte[]> line() throws StorageException {
     try {
-      Optional<byte[]> line = lines.next();
+      Optional<byte[]> line = lineReader.next();
       if (line.isPresent() && !isEnd(line.get())) {
         read.update(line.get());
         read.update((byte) '\n');

@@ -18,11 +18,11 @@ import java.util.zip.GZIPOutputStream;
  */
 final class SnapshotWriter {
   static final JsonCodec<SnapshotHeader> HEADER = JsonCodec.of(SnapshotHeader.class);
-  static final JsonCodec<LastLine> LAST = JsonCodec.of(LastLine.class);
+  static final JsonCodec<SnapshotTrailer> LAST = JsonCodec.of(SnapshotTrailer.class);
 
   private final SnapshotHeader header;
   private final GZIPOutputStream out;
-  private final MessageDigest lines = LastLine.sha256OfLines();
+  private final MessageDigest lines = SnapshotTrailer.sha256OfLines();
   private long records;
   private Digest digest = Digest.EMPTY;
 
@@ -59,7 +59,7 @@ final class SnapshotWriter {
               + "; 'registrar verify' names what it can, and an earlier snapshot brings it back");
     }
     String sha256 = HexFormat.of().formatHex(lines.digest());
-    out.write(LAST.encode(new LastLine(records, digest, sha256), null));
+    out.write(LAST.encode(new SnapshotTrailer(records, digest, sha256), null));
     out.write('\n');
     out.finish();
     out.flush();

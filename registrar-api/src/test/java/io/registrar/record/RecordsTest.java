@@ -81,7 +81,7 @@ class RecordsTest {
         RecordKey key = each.next();
         made =
             after.bytes(key).isPresent()
-                ? made.with(Entry.of(new StoredRecord(key, after.bytes(key).orElseThrow())))
+                ? made.with(RecordEntry.of(new StoredRecord(key, after.bytes(key).orElseThrow())))
                 : made.without(key);
       }
       assertThat(made.digest()).isEqualTo(after.digest());

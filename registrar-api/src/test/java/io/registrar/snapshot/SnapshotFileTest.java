@@ -239,9 +239,10 @@ class SnapshotFileTest {
     assertThatThrownBy(() -> SnapshotFile.write(registrar.snapshot(), full, Progress.NONE))
         .isInstanceOf(IOException.class)
         .hasMessage("No space left on device");
-    Copying copying = new Copying(new ByteArrayInputStream(new byte[10]), full);
-    assertThatThrownBy(copying::read).isInstanceOf(IOException.class);
-    assertThatThrownBy(copying::requireWritten).hasMessage("No space left on device");
+    TeeInputStream teeInputStream =
+        new TeeInputStream(new ByteArrayInputStream(new byte[10]), full);
+    assertThatThrownBy(teeInputStream::read).isInstanceOf(IOException.class);
+    assertThatThrownBy(teeInputStream::requireWritten).hasMessage("No space left on device");
   }
 
   @Test

@@ -25,7 +25,7 @@ interface CapabilityRules extends RuleGroup {
     if (storage.capabilities().contains(Capability.ELECTION)) {
       Assertions.assertNotNull(storage.election(), "the election that is declared");
     } else {
-      Refusals.refused(NotSupportedException.class, "election()", storage::election);
+      ExpectedFailures.refused(NotSupportedException.class, "election()", storage::election);
     }
   }
 
@@ -38,7 +38,7 @@ interface CapabilityRules extends RuleGroup {
     if (storage.capabilities().contains(Capability.CHANGES)) {
       storage.changes(0).close();
     } else {
-      Refusals.refused(NotSupportedException.class, "changes(0)", () -> storage.changes(0));
+      ExpectedFailures.refused(NotSupportedException.class, "changes(0)", () -> storage.changes(0));
     }
   }
 

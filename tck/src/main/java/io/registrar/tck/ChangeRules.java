@@ -37,7 +37,7 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_1_eachCommitIsToldOnceAndInOrder() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
-    try (Follower follower = Follower.of(followed(storage), RegistryState.EMPTY)) {
+    try (FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
       SteadySession session = RegistryUnderTest.leadSteadily(storage);
       for (int n = 1; n <= 40; n += 2) {
         if (n % 8 == 1) {
@@ -50,18 +50,18 @@ interface ChangeRules extends RuleGroup {
         long epoch = session.epoch();
         long version = RegistryUnderTest.commit(session, ofEachKind(n));
         RegistryUnderTest.commit(session, ofEachKind(n + 1));
-        follower.mustBeTold(version, ofEachKind(n));
-        follower.mustBeTold(version + 1, ofEachKind(n + 1));
+        feedChecker.mustBeTold(version, ofEachKind(n));
+        feedChecker.mustBeTold(version + 1, ofEachKind(n + 1));
         Assertions.assertTrue(
-            session.epoch() != epoch || follower.epoch() == epoch,
-            () -> "epoch " + follower.epoch() + " was told of a commit of epoch " + epoch);
+            session.epoch() != epoch || feedChecker.epoch() == epoch,
+            () -> "epoch " + feedChecker.epoch() + " was told of a commit of epoch " + epoch);
       }
-      follower.mustBeQuiet();
-      RegistryState end = RegistryUnderTest.read(storage);
-      follower.state().mustBe(end, "what was told, one after the other");
+      feedChecker.mustBeQuiet();
+      RegistryContents end = RegistryUnderTest.read(storage);
+      feedChecker.state().mustBe(end, "what was told, one after the other");
       // Several commits wait for whoever begins in the middle.
       for (long version : List.of(end.version() - 3, end.version() - 12)) {
-        List<Long> told = Follower.versionsAfter(version, end.version(), followed(storage));
+        List<Long> told = FeedChecker.versionsAfter(version, end.version(), followed(storage));
         for (int i = 0; i < told.size(); i++) {
           long expected = version + 1 + i;
           Assertions.assertEquals(expected, told.get(i), "told after version " + version);
@@ -88,7 +88,7 @@ interface ChangeRules extends RuleGroup {
     Markers markers = new Markers(5);
     int batches = 150;
     try (Workers workers = new Workers();
-        Follower follower = Follower.of(followed(storage), RegistryState.EMPTY)) {
+        FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
       Future<Long> writer =
           workers.start(
               () -> {
@@ -99,13 +99,13 @@ interface ChangeRules extends RuleGroup {
                 }
                 return version;
               });
-      while (follower.state().version() < batches && !(writer.isDone() && failed(writer))) {
-        follower.follow();
-        markers.last(follower.state(), "a follower");
+      while (feedChecker.state().version() < batches && !(writer.isDone() && failed(writer))) {
+        feedChecker.follow();
+        markers.last(feedChecker.state(), "a follower");
       }
       Assertions.assertEquals(batches, Workers.result(writer), "the last version");
-      follower.mustBeQuiet();
-      follower.state().mustBe(RegistryUnderTest.read(storage), "what was told");
+      feedChecker.mustBeQuiet();
+      feedChecker.state().mustBe(RegistryUnderTest.read(storage), "what was told");
     }
   }
 
@@ -120,18 +120,18 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_1_whatTookNoEffectIsNotTold() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
-    try (Follower follower = Follower.of(followed(storage), RegistryState.EMPTY)) {
+    try (FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
       StorageSession fenced = RegistryUnderTest.lead(storage);
       StorageSession session = RegistryUnderTest.lead(storage);
       for (int n = 1; n <= 5; n++) {
-        Refusals.refused(
+        ExpectedFailures.refused(
             FencedException.class,
             "a commit of a fenced session",
             () -> RegistryUnderTest.commit(fenced, Samples.put("a", "fenced")));
         Batch batch = Samples.put("a", "value " + n);
-        follower.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
+        feedChecker.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
       }
-      follower.mustBeQuiet();
+      feedChecker.mustBeQuiet();
     }
   }
 
@@ -190,10 +190,10 @@ interface ChangeRules extends RuleGroup {
         version = RegistryUnderTest.commit(session, Samples.put("a", "value " + n));
       }
     }
-    try (Follower follower =
-        Follower.of(followed(storage), RegistryUnderTest.read(followed(storage)))) {
+    try (FeedChecker feedChecker =
+        FeedChecker.of(followed(storage), RegistryUnderTest.read(followed(storage)))) {
       Batch batch = Samples.put("a", "followed");
-      follower.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
+      feedChecker.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
     }
   }
 
@@ -210,16 +210,16 @@ interface ChangeRules extends RuleGroup {
         for (int n = 1; n <= LARGE_BATCHES; n++) {
           last = RegistryUnderTest.commit(session, large(n));
         }
-        Follower.mustTellAllOrNothing(behind, 0, last);
+        FeedChecker.mustTellAllOrNothing(behind, 0, last);
       }
-      Follower.mustTellAllOrNothing(followed(storage), 0, last);
+      FeedChecker.mustTellAllOrNothing(followed(storage), 0, last);
     }
     Storage again = underTest().open();
     if (again.capabilities().contains(Capability.DURABLE)) {
       long next =
           RegistryUnderTest.commit(RegistryUnderTest.lead(again), Samples.put("a", "again"));
       for (long after : List.of(0L, last - 2, last)) {
-        Follower.mustTellAllOrNothing(followed(again), after, next);
+        FeedChecker.mustTellAllOrNothing(followed(again), after, next);
       }
     }
   }
@@ -239,7 +239,7 @@ interface ChangeRules extends RuleGroup {
             workers.start(
                 () -> {
                   waits.countDown();
-                  return Refusals.refused(
+                  return ExpectedFailures.refused(
                       ClosedException.class, "next, beside a close", () -> untilItFails(feed));
                 });
         waits.await();
@@ -255,16 +255,18 @@ interface ChangeRules extends RuleGroup {
         OutcomeRules.mustBeInTime("next, beside a close,", Duration.ZERO, began);
       }
       feed.close();
-      Refusals.refused(ClosedException.class, "next, after a close", () -> Follower.next(feed));
+      ExpectedFailures.refused(
+          ClosedException.class, "next, after a close", () -> FeedChecker.next(feed));
     }
-    Refusals.refused(ClosedException.class, "changes, after close", () -> storage.changes(0));
+    ExpectedFailures.refused(
+        ClosedException.class, "changes, after close", () -> storage.changes(0));
   }
 
   /** One that ends a wait by saying that all is quiet must say the truth the next time. */
   private static void untilItFails(ChangeFeed feed) throws StorageException {
     Assertions.assertInstanceOf(
         ChangeEvent.Quiet.class, feed.next(Deadline.scaled(Workers.WAIT)), "of no commit");
-    Follower.next(feed);
+    FeedChecker.next(feed);
   }
 
   private static Batch large(int n) {

@@ -52,7 +52,7 @@ interface CommitRules extends RuleGroup {
       long version =
           RegistryUnderTest.commit(
               session, Batch.of(header).put(Samples.key("a"), new byte[0]).build());
-      RegistryState state = RegistryUnderTest.read(storage);
+      RegistryContents state = RegistryUnderTest.read(storage);
       Assertions.assertEquals(version, state.version(), "the version that was read");
       Assertions.assertEquals(header, state.header(), "the header of version " + version);
     }
@@ -165,7 +165,7 @@ interface CommitRules extends RuleGroup {
   default void rule_2_5_aDeletedRecordIsAbsent() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState state = RegistryState.EMPTY;
+    RegistryContents state = RegistryContents.EMPTY;
     Batch mixed =
         Batch.of(Samples.HEADER)
             .delete(Samples.key("n3"))
@@ -196,7 +196,7 @@ interface CommitRules extends RuleGroup {
   default void rule_2_5_putsAndDeletesOfAKeyFollowEachOtherAtOnce() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState state = RegistryState.EMPTY;
+    RegistryContents state = RegistryContents.EMPTY;
     Deadline end = Deadline.after(GOES_ON);
     for (int n = 0; n < LEAST_TURNS || (n < MOST_TURNS && !end.hasPassed()); n++) {
       RecordKey stays = Samples.key("stays-" + n);
@@ -225,8 +225,8 @@ interface CommitRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     Batch absent = Samples.delete("absent", "absent too");
-    RegistryState state =
-        RegistryState.EMPTY.after(absent, RegistryUnderTest.commit(session, absent));
+    RegistryContents state =
+        RegistryContents.EMPTY.after(absent, RegistryUnderTest.commit(session, absent));
     RegistryUnderTest.read(storage).mustBe(state, "after absent keys were deleted");
     Batch put = Samples.put("a", "1");
     state = state.after(put, RegistryUnderTest.commit(session, put));

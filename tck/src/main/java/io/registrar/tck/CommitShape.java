@@ -33,7 +33,7 @@ enum CommitShape {
    * @param latest what was committed last by anyone
    * @param now the state that it would meet, of one record at least
    */
-  Batch batch(Batch own, Batch latest, RegistryState now) {
+  Batch batch(Batch own, Batch latest, RegistryContents now) {
     StoredRecord there = now.records().values().iterator().next();
     Header other = Header.of(Samples.text("of a session that was fenced"));
     return switch (this) {

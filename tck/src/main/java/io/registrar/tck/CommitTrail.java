@@ -130,7 +130,7 @@ final class CommitTrail {
    *
    * @param now what the registry holds after the failure
    */
-  synchronized Optional<String> cause(RegistryState now) {
+  synchronized Optional<String> cause(RegistryContents now) {
     List<Told> known = new ArrayList<>(commits);
     Optional<String> cause =
         known.stream()
@@ -143,7 +143,7 @@ final class CommitTrail {
         .or(() -> Optional.ofNullable(behind));
   }
 
-  private Optional<String> unknownVersion(RegistryState now) {
+  private Optional<String> unknownVersion(RegistryContents now) {
     return now.version() > latest() && latest() > 0 && !mayJump && !othersCommit
         ? Optional.of(
             "version "
@@ -156,7 +156,7 @@ final class CommitTrail {
   }
 
   /** Whether what the last commit wrote is as another commit has it. */
-  private static Optional<String> overwritten(RegistryState now, Told last, List<Told> known) {
+  private static Optional<String> overwritten(RegistryContents now, Told last, List<Told> known) {
     for (Told other : known) {
       if (!now.header().equals(last.header) && now.header().equals(other.header)) {
         return Optional.of(came("the header is", other, last));
@@ -164,10 +164,10 @@ final class CommitTrail {
       for (StoredRecord put : other.puts) {
         boolean there = put.equals(now.records().get(put.key()));
         if (there && last.hasOtherwise(put)) {
-          return Optional.of(came(RegistryState.shown(put) + " is", other, last));
+          return Optional.of(came(RegistryContents.shown(put) + " is", other, last));
         } else if (there && last.deletes.contains(put.key())) {
           return Optional.of(
-              came(RegistryState.shown(put) + " is", other, last) + ", unless deletes are lost");
+              came(RegistryContents.shown(put) + " is", other, last) + ", unless deletes are lost");
         }
       }
     }

@@ -55,7 +55,7 @@ interface ConnectionRules extends RuleGroup {
       long before = proxy.passed(direction);
       Batch whole = new Markers(10).batch(n - 1);
       Duration timeout = RegistryUnderTest.timeout();
-      Patience.with("commit", timeout, () -> session.commit(whole, timeout));
+      RetryBudget.with("commit", timeout, () -> session.commit(whole, timeout));
       // The next one is as long, so the cut is in it: at its first byte, in between, at its last.
       long bytes = Math.max(1, proxy.passed(direction) - before);
       proxy.cutAfter(direction, (bytes - 1) * (n / 4 % 3) / 2);
@@ -69,7 +69,7 @@ interface ConnectionRules extends RuleGroup {
   private static void mustStay(Storage direct, Markers markers, int n, OutcomeRules.Outcome told)
       throws StorageException {
     try (StorageSession session = direct.acquire("tck", Floor.NONE, RegistryUnderTest.timeout())) {
-      RegistryState fence = RegistryState.drain(session.snapshot());
+      RegistryContents fence = RegistryContents.drain(session.snapshot());
       markers.last(fence, "after a cut commit that was told " + told);
       if (told != OutcomeRules.Outcome.UNKNOWN) {
         Assertions.assertEquals(
@@ -100,14 +100,14 @@ interface ConnectionRules extends RuleGroup {
         for (int n = 1; n <= 2; n++) {
           long before = proxy.passed(Direction.TO_SERVER);
           Batch batch = new Markers(10).batch(n);
-          Patience.with(
+          RetryBudget.with(
               "commit", timeout, () -> session.commit(batch, RegistryUnderTest.timeout()));
           bytes = proxy.passed(Direction.TO_SERVER) - before;
         }
         proxy.holdAfter(Direction.TO_SERVER, Math.max(0, bytes - 1));
         OutcomeRules.Outcome told = OutcomeRules.outcome(session, 3, timeout);
         mustStay(direct, new Markers(10), 3, told);
-        RegistryState settled = RegistryUnderTest.read(direct);
+        RegistryContents settled = RegistryUnderTest.read(direct);
         proxy.release(Direction.TO_SERVER);
         // The time is the fault itself: what was held up arrives in it.
         LockSupport.parkNanos(OutcomeRules.STRAGGLES.toNanos());
@@ -130,7 +130,7 @@ interface ConnectionRules extends RuleGroup {
   default void rule_7_3_aLostConnectionFailsCommitsCleanly() throws Exception {
     Faults.Connection connection = offeredConnection();
     Duration timeout = Deadline.scaled(Duration.ofSeconds(2));
-    ToldBatches told = new ToldBatches();
+    ReportedOutcomes told = new ReportedOutcomes();
     try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
       StorageTarget far = connection.detour().through(underTest().target(), proxy.address());
       try (Storage storage = far.open()) {
@@ -148,7 +148,7 @@ interface ConnectionRules extends RuleGroup {
       }
       try (Storage storage = far.openSteadily()) {
         StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-        told.mustAllow(RegistryState.drain(session.snapshot()), "after reopening");
+        told.mustAllow(RegistryContents.drain(session.snapshot()), "after reopening");
         RegistryUnderTest.commit(session, Samples.put("b", "works again"));
       }
     }

@@ -77,7 +77,7 @@ interface DamageRules extends RuleGroup {
             .orElseThrow(() -> new NotApplicable("the backend offers no other format"));
     disguise.lay(underTest().target());
     for (int i = 0; i < 2; i++) {
-      Refusals.refused(
+      ExpectedFailures.refused(
           IncompatibleException.class,
           "using another format",
           () -> RegistryUnderTest.lead(underTest().open()));

@@ -27,7 +27,8 @@ interface DistanceRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession old = RegistryUnderTest.lead(storage);
     Batch first = Samples.put("a", "before");
-    RegistryState state = RegistryState.EMPTY.after(first, RegistryUnderTest.commit(old, first));
+    RegistryContents state =
+        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(old, first));
     // Most go by one from an acquire to the next; what they go by, a floor has to leave out.
     long step = old.epoch();
     for (long distance : DISTANCES) {
@@ -49,11 +50,11 @@ interface DistanceRules extends RuleGroup {
 
   private static void mustBeFenced(StorageSession old, StorageSession later) {
     String what = " of epoch " + old.epoch() + ", where " + later.epoch() + " is the latest";
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class,
         "a commit" + what,
         () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class, "confirm" + what, () -> old.confirm(RegistryUnderTest.timeout()));
   }
 
@@ -69,8 +70,8 @@ interface DistanceRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     Batch first = Samples.put("a", "before");
-    RegistryState state =
-        RegistryState.EMPTY.after(first, RegistryUnderTest.commit(session, first));
+    RegistryContents state =
+        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(session, first));
     for (long distance : DISTANCES) {
       // The commit goes beyond the floor by one: once as far as it says, and once one further.
       for (long below : new long[] {1, 0}) {
@@ -90,7 +91,7 @@ interface DistanceRules extends RuleGroup {
     mustGoOnAfterARestart(storage, session.epoch(), state);
   }
 
-  private void mustGoOnAfterARestart(Storage storage, long epoch, RegistryState state)
+  private void mustGoOnAfterARestart(Storage storage, long epoch, RegistryContents state)
       throws StorageException {
     if (!storage.capabilities().contains(Capability.DURABLE)) {
       return;

@@ -108,7 +108,7 @@ interface DurabilityRules extends RuleGroup {
   /** Checks what a new process would find, and answers which batch was the last. */
   private int mustHoldThrough(int least, int most) throws Exception {
     try (Storage storage = underTest().target().openSteadily()) {
-      RegistryState state = RegistryUnderTest.read(storage);
+      RegistryContents state = RegistryUnderTest.read(storage);
       int last = new Markers(TargetProcess.SHARED_RECORDS).last(state, "after SIGKILL");
       Assertions.assertTrue(
           last >= least && last <= most,

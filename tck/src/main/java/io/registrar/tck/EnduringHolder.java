@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class EnduringHolder {
   private final Storage storage;
   private final Duration timeout;
-  private final ToldBatches told;
+  private final ReportedOutcomes told;
   private final BiConsumer<Integer, Outcome> listener;
   private @Nullable StorageSession session;
   private int last;
@@ -34,7 +34,10 @@ final class EnduringHolder {
    *     settled
    */
   EnduringHolder(
-      Storage storage, Duration timeout, ToldBatches told, BiConsumer<Integer, Outcome> listener) {
+      Storage storage,
+      Duration timeout,
+      ReportedOutcomes told,
+      BiConsumer<Integer, Outcome> listener) {
     this.storage = storage;
     this.timeout = timeout;
     this.told = told;
@@ -66,7 +69,7 @@ final class EnduringHolder {
 
   private Outcome commit(StorageSession held, int n) throws StorageException {
     try {
-      long version = held.commit(ToldBatches.batch(n), timeout);
+      long version = held.commit(ReportedOutcomes.batch(n), timeout);
       if (version != told.nextVersion()) {
         throw new AssertionError(
             "batch " + n + " became version " + version + " instead of " + told.nextVersion());
@@ -83,7 +86,7 @@ final class EnduringHolder {
   private @Nullable StorageSession lead() throws StorageException {
     try {
       StorageSession taken = storage.acquire("enduring", Floor.NONE, timeout);
-      allow(RegistryState.drain(taken.snapshot()), "at the fence of the next session");
+      allow(RegistryContents.drain(taken.snapshot()), "at the fence of the next session");
       // What the fence does not show can never come.
       told.inDoubt().ifPresent(n -> tell(n, Outcome.NO_EFFECT));
       session = taken;
@@ -95,16 +98,16 @@ final class EnduringHolder {
 
   /** What is there must be what was told; a storage that cannot be read now says nothing wrong. */
   private void look(String when) throws StorageException {
-    RegistryState seen;
+    RegistryContents seen;
     try {
-      seen = RegistryState.drain(storage.read(timeout));
+      seen = RegistryContents.drain(storage.read(timeout));
     } catch (UnavailableException | ClosedException needsAnOpening) {
       return;
     }
     allow(seen, when);
   }
 
-  private void allow(RegistryState seen, String when) {
+  private void allow(RegistryContents seen, String when) {
     told.mustAllow(seen, when).ifPresent(n -> tell(n, Outcome.COMMITTED));
   }
 

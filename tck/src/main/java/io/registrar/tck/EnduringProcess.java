@@ -34,7 +34,7 @@ public final class EnduringProcess {
         new EnduringHolder(
             storage,
             Deadline.scaled(CALL),
-            new ToldBatches(),
+            new ReportedOutcomes(),
             (n, outcome) -> out.println("told " + n + " " + outcome));
   }
 

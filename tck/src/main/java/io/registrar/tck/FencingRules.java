@@ -91,7 +91,7 @@ interface FencingRules extends RuleGroup {
   default void rule_3_2_aFencedSessionCannotCommit() throws Exception {
     List<Storage> openings = openings();
     StorageSession old = RegistryUnderTest.lead(openings.get(0));
-    RegistryState state = RegistryState.EMPTY;
+    RegistryContents state = RegistryContents.EMPTY;
     int turn = 0;
     for (boolean written : new boolean[] {false, true}) {
       for (CommitShape shape : CommitShape.values()) {
@@ -107,7 +107,8 @@ interface FencingRules extends RuleGroup {
         Batch late = shape.batch(own, latest, state);
         StorageSession fenced = old;
         String what = shape + ", committed by the earlier session";
-        Refusals.refused(FencedException.class, what, () -> RegistryUnderTest.commit(fenced, late));
+        ExpectedFailures.refused(
+            FencedException.class, what, () -> RegistryUnderTest.commit(fenced, late));
         RegistryUnderTest.read(openings.get(0)).mustBe(state, "after " + what);
         old = later;
       }
@@ -136,8 +137,8 @@ interface FencingRules extends RuleGroup {
         RegistryUnderTest.commit(later, Samples.put("a", "new"));
       }
       later.close();
-      RegistryState before = RegistryUnderTest.read(storage);
-      Refusals.refused(
+      RegistryContents before = RegistryUnderTest.read(storage);
+      ExpectedFailures.refused(
           FencedException.class,
           "a commit of the earlier session, after the later has closed",
           () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
@@ -155,18 +156,18 @@ interface FencingRules extends RuleGroup {
     StorageSession idle = RegistryUnderTest.lead(storage);
     StorageSession latest = RegistryUnderTest.lead(storage);
     for (int i = 0; i < 5; i++) {
-      Refusals.refused(
+      ExpectedFailures.refused(
           FencedException.class, "confirm", () -> old.confirm(RegistryUnderTest.timeout()));
-      Refusals.refused(
+      ExpectedFailures.refused(
           FencedException.class,
           "commit",
           () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
       RegistryUnderTest.commit(latest, Samples.put("a", "latest " + i));
     }
     latest.close();
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class, "confirm", () -> idle.confirm(RegistryUnderTest.timeout()));
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class,
         "commit",
         () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
@@ -181,7 +182,7 @@ interface FencingRules extends RuleGroup {
     StorageSession session = RegistryUnderTest.lead(storage);
     session.confirm(RegistryUnderTest.timeout());
     RegistryUnderTest.commit(session, Samples.put("a", "1"));
-    RegistryState before = RegistryUnderTest.read(storage);
+    RegistryContents before = RegistryUnderTest.read(storage);
     for (int i = 0; i < 10; i++) {
       session.confirm(RegistryUnderTest.timeout());
     }
@@ -204,7 +205,7 @@ interface FencingRules extends RuleGroup {
       }
       StorageSession later = RegistryUnderTest.lead(openings.get(n % openings.size()));
       StorageSession fenced = old;
-      Refusals.refused(
+      ExpectedFailures.refused(
           FencedException.class,
           "confirm, once another has acquired",
           () -> fenced.confirm(RegistryUnderTest.timeout()));

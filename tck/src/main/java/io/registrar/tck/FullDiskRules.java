@@ -42,7 +42,7 @@ interface FullDiskRules extends RuleGroup {
     Path asClosed = underTest().directory("disk");
     try (SmallDisk disk = SmallDisk.mount(asClosed, bytes)) {
       StorageTarget target = underTest().targetIn(disk.directory());
-      ToldBatches told = new ToldBatches();
+      ReportedOutcomes told = new ReportedOutcomes();
       try (ChildJvm child = underTest().child(EnduringProcess.class, target)) {
         endure(child, told, "try 30");
         disk.fillUntilFree(0);
@@ -64,7 +64,8 @@ interface FullDiskRules extends RuleGroup {
   }
 
   /** Has the child do something, and answers how its last commit ended. */
-  private static Outcome endure(ChildJvm child, ToldBatches told, String command) throws Exception {
+  private static Outcome endure(ChildJvm child, ReportedOutcomes told, String command)
+      throws Exception {
     child.send(command);
     Outcome last = Outcome.COMMITTED;
     int latest = 0;
@@ -87,11 +88,11 @@ interface FullDiskRules extends RuleGroup {
     return last;
   }
 
-  private static void mustHold(StorageTarget target, ToldBatches told, String when)
+  private static void mustHold(StorageTarget target, ReportedOutcomes told, String when)
       throws Exception {
     try (Storage storage = target.openSteadily()) {
       StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-      told.mustAllow(RegistryState.drain(session.snapshot()), when);
+      told.mustAllow(RegistryContents.drain(session.snapshot()), when);
       RegistryUnderTest.commit(session, Samples.put("works", "again"));
     }
   }

@@ -41,7 +41,7 @@ final class LedRegistry {
   private final Path witnessDirectory;
   private byte[] witness = {};
   private List<Agent> agents = List.of();
-  private RegistryState state = RegistryState.EMPTY;
+  private RegistryContents state = RegistryContents.EMPTY;
 
   private LedRegistry(RegistryUnderTest underTest, Path files) {
     this.target = underTest.target();
@@ -121,9 +121,9 @@ final class LedRegistry {
    */
   private boolean isWholeOrRefused(String what) {
     try (Storage storage = target.openSteadily()) {
-      RegistryState read = RegistryUnderTest.read(storage);
+      RegistryContents read = RegistryUnderTest.read(storage);
       StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-      RegistryState fence = RegistryState.drain(session.snapshot());
+      RegistryContents fence = RegistryContents.drain(session.snapshot());
       return read.equals(state) && fence.equals(state);
     } catch (StorageException refused) {
       Assertions.assertNotNull(refused.getMessage(), "a refusal says why");

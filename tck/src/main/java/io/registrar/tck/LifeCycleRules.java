@@ -28,14 +28,15 @@ interface LifeCycleRules extends RuleGroup {
     storage.close();
     storage.close();
     Duration timeout = RegistryUnderTest.timeout();
-    Map<String, Refusals.Call> calls = new LinkedHashMap<>();
+    Map<String, ExpectedFailures.Call> calls = new LinkedHashMap<>();
     calls.put("read", () -> storage.read(timeout));
     calls.put("acquire", () -> storage.acquire("tck", Floor.NONE, timeout));
     calls.put("commit", () -> session.commit(Samples.put("a", "closed"), timeout));
     calls.put("confirm", () -> session.confirm(timeout));
     calls.put("next", snapshot::next);
-    for (Map.Entry<String, Refusals.Call> call : calls.entrySet()) {
-      Refusals.refused(ClosedException.class, call.getKey() + " after close", call.getValue());
+    for (Map.Entry<String, ExpectedFailures.Call> call : calls.entrySet()) {
+      ExpectedFailures.refused(
+          ClosedException.class, call.getKey() + " after close", call.getValue());
     }
     snapshot.close();
     session.close();
@@ -53,17 +54,18 @@ interface LifeCycleRules extends RuleGroup {
     StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
     session.close();
     session.close();
-    Refusals.refused(
+    ExpectedFailures.refused(
         ClosedException.class,
         "a commit of a closed session",
         () -> RegistryUnderTest.commit(session, Samples.put("a", "closed")));
-    Refusals.refused(
+    ExpectedFailures.refused(
         ClosedException.class,
         "confirm of a closed session",
         () -> session.confirm(RegistryUnderTest.timeout()));
-    Refusals.refused(
+    ExpectedFailures.refused(
         ClosedException.class, "the snapshot of a closed session", () -> session.snapshot().next());
-    RegistryUnderTest.read(storage).mustBe(RegistryState.EMPTY, "after a closed session's commit");
+    RegistryUnderTest.read(storage)
+        .mustBe(RegistryContents.EMPTY, "after a closed session's commit");
     RegistryUnderTest.commit(RegistryUnderTest.lead(storage), Samples.put("a", "1"));
   }
 
@@ -109,7 +111,7 @@ interface LifeCycleRules extends RuleGroup {
             "b".repeat(63),
             "B".repeat(64));
     Map<String, Storage> storages = new LinkedHashMap<>();
-    Map<String, RegistryState> states = new LinkedHashMap<>();
+    Map<String, RegistryContents> states = new LinkedHashMap<>();
     List<StorageSession> sessions = new ArrayList<>();
     for (String name : names) {
       Storage storage = underTest().open(underTest().target().named(name));
@@ -117,7 +119,8 @@ interface LifeCycleRules extends RuleGroup {
       StorageSession session = RegistryUnderTest.lead(storage);
       sessions.add(session);
       var batch = Samples.put(Samples.key("whose"), Samples.text(name));
-      states.put(name, RegistryState.EMPTY.after(batch, RegistryUnderTest.commit(session, batch)));
+      states.put(
+          name, RegistryContents.EMPTY.after(batch, RegistryUnderTest.commit(session, batch)));
     }
     var delete = Samples.delete("whose");
     states.computeIfPresent("a_b", (name, state) -> state.after(delete, state.version() + 1));

@@ -98,7 +98,8 @@ interface LimitRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     Batch puts = Samples.puts(Limits.LEAST_BATCH_KEYS, "four thousand");
-    RegistryState state = RegistryState.EMPTY.after(puts, RegistryUnderTest.commit(session, puts));
+    RegistryContents state =
+        RegistryContents.EMPTY.after(puts, RegistryUnderTest.commit(session, puts));
     RegistryUnderTest.read(storage).mustBe(state, "after 4,000 puts");
     Batch.Builder builder = Batch.of(Samples.HEADER);
     puts.puts().forEach(put -> builder.delete(put.key()));
@@ -109,7 +110,7 @@ interface LimitRules extends RuleGroup {
 
   private static void takesOneCommit(Storage storage, Batch batch) throws Exception {
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState before = RegistryUnderTest.read(storage);
+    RegistryContents before = RegistryUnderTest.read(storage);
     long version = RegistryUnderTest.commit(session, batch);
     Assertions.assertEquals(before.version() + 1, version, "the version of one commit");
     RegistryUnderTest.read(storage).mustBe(before.after(batch, version), "after " + batch);
@@ -118,10 +119,10 @@ interface LimitRules extends RuleGroup {
   private static LimitExceededException refusedWithoutEffect(
       Storage storage, StorageSession session, Batch batch) throws Exception {
     Batch first = Samples.put("first", "before");
-    RegistryState before =
-        RegistryState.EMPTY.after(first, RegistryUnderTest.commit(session, first));
+    RegistryContents before =
+        RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(session, first));
     LimitExceededException refusal =
-        Refusals.refused(
+        ExpectedFailures.refused(
             LimitExceededException.class,
             "a commit over a limit",
             () -> RegistryUnderTest.commit(session, batch));

@@ -38,12 +38,12 @@ final class Markers {
   }
 
   /** Whether batch n took effect in this state. */
-  static boolean has(RegistryState state, int n) {
+  static boolean has(RegistryContents state, int n) {
     return state.records().containsKey(key(n));
   }
 
   /** The numbers of the batches that took effect. */
-  static TreeSet<Integer> in(RegistryState state) {
+  static TreeSet<Integer> in(RegistryContents state) {
     TreeSet<Integer> numbers = new TreeSet<>();
     for (RecordKey key : state.records().keySet()) {
       if (key.kind().equals(OWN)) {
@@ -57,7 +57,7 @@ final class Markers {
    * The number of the batch that took effect last, 0 if none did; fails if this state holds a part
    * of any.
    */
-  int last(RegistryState state, String when) {
+  int last(RegistryContents state, String when) {
     byte[] header = state.header().bytes();
     int last = header.length == 0 ? 0 : number(header);
     int shared = 0;

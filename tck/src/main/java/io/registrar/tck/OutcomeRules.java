@@ -41,9 +41,9 @@ interface OutcomeRules extends RuleGroup {
     StorageSession latest = RegistryUnderTest.lead(storage);
     RegistryUnderTest.commit(latest, Samples.put("a", "1"));
     closed.close();
-    RegistryState before = RegistryUnderTest.read(storage);
+    RegistryContents before = RegistryUnderTest.read(storage);
     for (int i = 0; i < 3; i++) {
-      Refusals.refused(
+      ExpectedFailures.refused(
           FencedException.class,
           "a commit of a fenced session",
           () -> RegistryUnderTest.commit(fenced, Samples.put("a", "fenced")));
@@ -111,7 +111,7 @@ interface OutcomeRules extends RuleGroup {
       if (told == Outcome.UNKNOWN) {
         unknown++;
         mustBeOver(session);
-        RegistryState settled = mustStaySettled(storage, unknown);
+        RegistryContents settled = mustStaySettled(storage, unknown);
         if (unknown == WAITED_FOR && storage.capabilities().contains(Capability.DURABLE)) {
           storage.close();
           storage = underTest().openBare();
@@ -127,13 +127,13 @@ interface OutcomeRules extends RuleGroup {
   }
 
   /** Nobody commits meanwhile: that alone may keep a straggler away. */
-  private static RegistryState mustStaySettled(Storage storage, int unknown)
+  private static RegistryContents mustStaySettled(Storage storage, int unknown)
       throws StorageException {
     if (unknown == 2) {
       LockSupport.parkNanos(STRAGGLES.toNanos());
     }
     StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-    RegistryState fence = RegistryState.drain(session.snapshot());
+    RegistryContents fence = RegistryContents.drain(session.snapshot());
     RegistryUnderTest.read(storage).mustBe(fence, "read after the acquire that settled it");
     if (unknown <= WAITED_FOR) {
       // The time is the fault itself: what was under way may arrive in it.
@@ -147,7 +147,7 @@ interface OutcomeRules extends RuleGroup {
   private static void mustBeOver(StorageSession over) throws StorageException {
     for (int i = 0; i < 2; i++) {
       ClosedException refusal =
-          Refusals.refused(
+          ExpectedFailures.refused(
               ClosedException.class,
               "a commit of a session that is over",
               () -> RegistryUnderTest.commit(over, Samples.put("a", "over")));
@@ -211,9 +211,9 @@ interface OutcomeRules extends RuleGroup {
       if (told == Outcome.UNKNOWN) {
         session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
       }
-      RegistryState state =
+      RegistryContents state =
           told == Outcome.UNKNOWN
-              ? RegistryState.drain(session.snapshot())
+              ? RegistryContents.drain(session.snapshot())
               : RegistryUnderTest.read(storage);
       markers.last(state, "after a commit that was told " + told);
       boolean there = Markers.has(state, n);
@@ -238,7 +238,7 @@ interface OutcomeRules extends RuleGroup {
     }
   }
 
-  private static void inTime(String what, Duration timeout, Refusals.Call call)
+  private static void inTime(String what, Duration timeout, ExpectedFailures.Call call)
       throws StorageException {
     long began = System.nanoTime();
     try {

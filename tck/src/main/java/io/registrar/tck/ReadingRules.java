@@ -32,9 +32,9 @@ interface ReadingRules extends RuleGroup {
       Assertions.assertEquals(
           Header.EMPTY, snapshot.header(), "the header before the first commit");
     }
-    RegistryUnderTest.read(storage).mustBe(RegistryState.EMPTY, "before the first acquire");
+    RegistryUnderTest.read(storage).mustBe(RegistryContents.EMPTY, "before the first acquire");
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryUnderTest.read(storage).mustBe(RegistryState.EMPTY, "before the first commit");
+    RegistryUnderTest.read(storage).mustBe(RegistryContents.EMPTY, "before the first commit");
     RegistryUnderTest.commit(session, Samples.put("a", "1"));
   }
 
@@ -45,7 +45,7 @@ interface ReadingRules extends RuleGroup {
   default void rule_4_2_readFencesNobodyAndIsNotStale() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState expected = RegistryState.EMPTY;
+    RegistryContents expected = RegistryContents.EMPTY;
     for (int n = 1; n <= 50; n++) {
       Batch batch = Samples.put("n" + n % 7, "value " + n);
       expected = expected.after(batch, RegistryUnderTest.commit(session, batch));
@@ -61,7 +61,7 @@ interface ReadingRules extends RuleGroup {
   default void rule_4_2_manyRecordsAreReadWhole() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState expected = RegistryState.EMPTY;
+    RegistryContents expected = RegistryContents.EMPTY;
     for (int first = 0; first < 12_288; first += 2_048) {
       Batch.Builder builder = Batch.of(Samples.HEADER);
       for (int i = first; i < first + 2_048; i++) {
@@ -90,7 +90,7 @@ interface ReadingRules extends RuleGroup {
         int before = load.acknowledged();
         long began = System.nanoTime();
         load.readBegins();
-        RegistryState state = RegistryUnderTest.read(storage);
+        RegistryContents state = RegistryUnderTest.read(storage);
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         int last = load.markers().last(state, "a read beside commits");
         Assertions.assertEquals(last, state.version(), "batch n is version n");

@@ -27,7 +27,8 @@ interface RecordRules extends RuleGroup {
     Batch batch = all.build();
     long version = RegistryUnderTest.commit(session, batch);
     RegistryUnderTest.read(storage)
-        .mustBe(RegistryState.EMPTY.after(batch, version), "after all keys were written at once");
+        .mustBe(
+            RegistryContents.EMPTY.after(batch, version), "after all keys were written at once");
   }
 
   @Rule(
@@ -38,7 +39,7 @@ interface RecordRules extends RuleGroup {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
     List<String> ids = KeyCorpus.ids();
-    RegistryState expected = RegistryState.EMPTY;
+    RegistryContents expected = RegistryContents.EMPTY;
     Batch.Builder all = Batch.of(Samples.HEADER);
     ids.forEach(id -> all.put(Samples.key(id), Samples.text(id)));
     Batch written = all.build();
@@ -69,8 +70,8 @@ interface RecordRules extends RuleGroup {
       ids.forEach(id -> all.put(new RecordKey(kind, id), Samples.text(kind + "|" + id)));
     }
     Batch written = all.build();
-    RegistryState expected =
-        RegistryState.EMPTY.after(written, RegistryUnderTest.commit(session, written));
+    RegistryContents expected =
+        RegistryContents.EMPTY.after(written, RegistryUnderTest.commit(session, written));
     Batch.Builder some = Batch.of(Samples.HEADER);
     ids.forEach(id -> some.delete(new RecordKey("a", id)));
     Batch deletes = some.build();
@@ -136,7 +137,7 @@ interface RecordRules extends RuleGroup {
     RegistryUnderTest.commit(session, Samples.put("a", "as committed"));
     Arrays.fill(only(RegistryUnderTest.read(storage)).value(), (byte) 'x');
     Arrays.fill(RegistryUnderTest.read(storage).header().bytes(), (byte) 'x');
-    RegistryState again = RegistryUnderTest.read(storage);
+    RegistryContents again = RegistryUnderTest.read(storage);
     Assertions.assertEquals("as committed", text(only(again)));
     Assertions.assertEquals(Samples.HEADER, again.header());
   }
@@ -154,7 +155,7 @@ interface RecordRules extends RuleGroup {
         .toArray();
   }
 
-  private static StoredRecord only(RegistryState state) {
+  private static StoredRecord only(RegistryContents state) {
     Assertions.assertEquals(1, state.records().size(), "records that are there");
     return Objects.requireNonNull(state.records().get(state.records().firstKey()));
   }

@@ -193,14 +193,14 @@ final class RegistryUnderTest {
   }
 
   /** All records as of now, and the head with them. */
-  static RegistryState read(Storage storage) throws StorageException {
-    Patience patience = new Patience("read", timeout());
+  static RegistryContents read(Storage storage) throws StorageException {
+    RetryBudget retryBudget = new RetryBudget("read", timeout());
     while (true) {
       Snapshot snapshot = storage.read(timeout());
       try {
-        return RegistryState.drain(snapshot);
+        return RegistryContents.drain(snapshot);
       } catch (UnavailableException inTheStream) {
-        patience.bear(inTheStream);
+        retryBudget.bear(inTheStream);
       }
     }
   }

@@ -19,7 +19,7 @@ interface ReopeningRules extends RuleGroup {
   default void rule_6_2_aReopenedStorageIsAsItWas() throws Exception {
     underTest().requires(Capability.DURABLE, "nothing outlives the process");
     Random random = new Random(62);
-    RegistryState expected = RegistryState.EMPTY;
+    RegistryContents expected = RegistryContents.EMPTY;
     for (int life = 0; life < 12; life++) {
       try (Storage storage = underTest().target().openSteadily()) {
         RegistryUnderTest.read(storage)
@@ -45,10 +45,10 @@ interface ReopeningRules extends RuleGroup {
     Batch.Builder all = Batch.of(Samples.HEADER);
     KeyCorpus.ids().forEach(id -> all.put(Samples.key(id), Samples.text(id)));
     Batch batch = all.build();
-    RegistryState expected;
+    RegistryContents expected;
     try (Storage storage = underTest().target().openSteadily()) {
       long version = RegistryUnderTest.commit(RegistryUnderTest.lead(storage), batch);
-      expected = RegistryState.EMPTY.after(batch, version);
+      expected = RegistryContents.EMPTY.after(batch, version);
     }
     RegistryUnderTest.read(underTest().open()).mustBe(expected, "after a restart");
   }
@@ -77,7 +77,7 @@ interface ReopeningRules extends RuleGroup {
     try (ChildJvm holder = underTest().child()) {
       TargetProcess.tell(holder, "open", "opened");
       InUseException refusal =
-          Refusals.refused(
+          ExpectedFailures.refused(
               InUseException.class, "opening what another process holds", () -> underTest().open());
       String message = String.valueOf(refusal.getMessage());
       Assertions.assertTrue(
@@ -102,7 +102,8 @@ interface ReopeningRules extends RuleGroup {
     underTest().requiresNot(Capability.SHARED, "several may have the registry open");
     Storage first = underTest().open();
     StorageSession session = RegistryUnderTest.lead(first);
-    Refusals.refused(InUseException.class, "opening it once more", () -> underTest().open());
+    ExpectedFailures.refused(
+        InUseException.class, "opening it once more", () -> underTest().open());
     RegistryUnderTest.commit(session, Samples.put("a", "1"));
     first.close();
     Assertions.assertEquals(1, RegistryUnderTest.read(underTest().open()).version());
@@ -122,7 +123,8 @@ interface ReopeningRules extends RuleGroup {
     for (int n = 1; n <= 3; n++) {
       first.close();
       if (exclusive) {
-        Refusals.refused(InUseException.class, "opening it once more", () -> underTest().open());
+        ExpectedFailures.refused(
+            InUseException.class, "opening it once more", () -> underTest().open());
       }
       Assertions.assertEquals(n, RegistryUnderTest.commit(session, Samples.put("a", "" + n)));
     }

@@ -29,7 +29,7 @@ final class RunRecord {
   private final List<RuleResult> results = new ArrayList<>();
   private final Map<String, String> facts = new LinkedHashMap<>();
   private final long began = System.nanoTime();
-  private final Map<String, Long> borneBefore = Patience.borne();
+  private final Map<String, Long> borneBefore = RetryBudget.borne();
   private @Nullable StorageProvider provider;
 
   synchronized void add(
@@ -43,7 +43,7 @@ final class RunRecord {
   synchronized void know(RegistryUnderTest underTest) {
     facts.putAll(underTest.findings());
     String borne =
-        Patience.borne().entrySet().stream()
+        RetryBudget.borne().entrySet().stream()
             .map(
                 e -> Map.entry(e.getKey(), e.getValue() - borneBefore.getOrDefault(e.getKey(), 0L)))
             .filter(call -> call.getValue() > 0)

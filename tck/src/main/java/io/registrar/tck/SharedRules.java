@@ -28,7 +28,7 @@ interface SharedRules extends RuleGroup {
         holder.stop();
         // Not blocked by the one that stands still (3.4), whatever it was doing.
         StorageSession later = RegistryUnderTest.lead(storage);
-        RegistryState fence = RegistryUnderTest.read(storage);
+        RegistryContents fence = RegistryUnderTest.read(storage);
         holder.resume();
         String end = holder.readLine();
         while (end.startsWith("committed ")) {
@@ -72,7 +72,7 @@ interface SharedRules extends RuleGroup {
           last += step.equals("commit") ? 1 : 0;
           end(later, step, last);
         }
-        RegistryState before = RegistryUnderTest.read(storage);
+        RegistryContents before = RegistryUnderTest.read(storage);
         Assertions.assertEquals(last, markers.last(before, "after " + end), "the last batch");
         mustBeFenced(old, "after the later process had ended by " + end);
         RegistryUnderTest.read(storage).mustBe(before, "after the commit of a fenced session");
@@ -89,11 +89,11 @@ interface SharedRules extends RuleGroup {
   }
 
   private static void mustBeFenced(StorageSession old, String when) {
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class,
         "a commit of the earlier session, " + when,
         () -> RegistryUnderTest.commit(old, Samples.put("a", "fenced")));
-    Refusals.refused(
+    ExpectedFailures.refused(
         FencedException.class,
         "confirm of the earlier session, " + when,
         () -> old.confirm(RegistryUnderTest.timeout()));
@@ -112,7 +112,7 @@ interface SharedRules extends RuleGroup {
       for (int n = 1; n <= 50; n++) {
         writer.send("commit " + n);
         writer.await("committed " + n);
-        RegistryState state = RegistryUnderTest.read(storage);
+        RegistryContents state = RegistryUnderTest.read(storage);
         Assertions.assertTrue(Markers.has(state, n), "commit " + n + " was acknowledged before");
       }
     }
@@ -141,7 +141,7 @@ interface SharedRules extends RuleGroup {
         collect(child, acknowledged);
       }
     }
-    RegistryState state = RegistryUnderTest.read(underTest().open());
+    RegistryContents state = RegistryUnderTest.read(underTest().open());
     new Markers(TargetProcess.SHARED_RECORDS).last(state, "after the race");
     Assertions.assertEquals(2 * each, state.version(), "the version after the race");
     Assertions.assertEquals(2 * each, Markers.in(state).size(), "batches that are there");

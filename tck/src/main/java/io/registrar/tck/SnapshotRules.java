@@ -26,13 +26,14 @@ interface SnapshotRules extends RuleGroup {
   default void rule_4_3_aSnapshotNeverChanges() throws Exception {
     Storage storage = underTest().open();
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryState expected = write(session, RegistryState.EMPTY, Samples.puts(RECORDS, "before"));
+    RegistryContents expected =
+        write(session, RegistryContents.EMPTY, Samples.puts(RECORDS, "before"));
     try (Snapshot untouched = storage.read(RegistryUnderTest.timeout());
         Snapshot begun = storage.read(RegistryUnderTest.timeout())) {
       SortedMap<RecordKey, StoredRecord> first = begin(begun, 10);
-      RegistryState now = write(session, expected, changeAll());
-      RegistryState.drain(begun, first).mustBe(expected, "a snapshot read on after a commit");
-      RegistryState.drain(untouched).mustBe(expected, "a snapshot taken before a commit");
+      RegistryContents now = write(session, expected, changeAll());
+      RegistryContents.drain(begun, first).mustBe(expected, "a snapshot read on after a commit");
+      RegistryContents.drain(untouched).mustBe(expected, "a snapshot taken before a commit");
       RegistryUnderTest.read(storage).mustBe(now, "a snapshot taken after the commit");
     }
   }
@@ -45,16 +46,18 @@ interface SnapshotRules extends RuleGroup {
       lookAt = "a session's stream that reads the records of the session after it")
   default void rule_4_3_anOvertakenSnapshotIsNoMixture() throws Exception {
     Storage storage = underTest().open();
-    RegistryState expected =
+    RegistryContents expected =
         write(
-            RegistryUnderTest.lead(storage), RegistryState.EMPTY, Samples.puts(RECORDS, "before"));
+            RegistryUnderTest.lead(storage),
+            RegistryContents.EMPTY,
+            Samples.puts(RECORDS, "before"));
     StorageSession overtaken = storage.acquire("old", Floor.NONE, RegistryUnderTest.timeout());
     SortedMap<RecordKey, StoredRecord> first = begin(overtaken.snapshot(), 10);
     StorageSession later = RegistryUnderTest.lead(storage);
     write(later, expected, changeAll());
-    RegistryState seen;
+    RegistryContents seen;
     try {
-      seen = RegistryState.drain(overtaken.snapshot(), first);
+      seen = RegistryContents.drain(overtaken.snapshot(), first);
     } catch (FencedException allowed) {
       return;
     }
@@ -78,7 +81,7 @@ interface SnapshotRules extends RuleGroup {
     begin(closed, 2);
     closed.close();
     closed.close();
-    Refusals.refused(ClosedException.class, "next() of a closed snapshot", closed::next);
+    ExpectedFailures.refused(ClosedException.class, "next() of a closed snapshot", closed::next);
     Assertions.assertEquals(1, closed.version(), "the version of a closed snapshot");
   }
 
@@ -89,8 +92,8 @@ interface SnapshotRules extends RuleGroup {
       lookAt = "the check for an open snapshot at the beginning of commit()")
   default void rule_4_3_aCommitBesideTheOpenSnapshotIsRefused() throws Exception {
     Storage storage = underTest().open();
-    RegistryState before =
-        write(RegistryUnderTest.lead(storage), RegistryState.EMPTY, Samples.puts(5, "before"));
+    RegistryContents before =
+        write(RegistryUnderTest.lead(storage), RegistryContents.EMPTY, Samples.puts(5, "before"));
     StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
     begin(session.snapshot(), 2);
     Assertions.assertThrows(
@@ -105,7 +108,7 @@ interface SnapshotRules extends RuleGroup {
       throws Exception {
     SortedMap<RecordKey, StoredRecord> records = new TreeMap<>();
     for (int i = 0; i < count; i++) {
-      RegistryState.take(snapshot.next().orElseThrow(), records);
+      RegistryContents.take(snapshot.next().orElseThrow(), records);
     }
     return records;
   }
@@ -123,8 +126,8 @@ interface SnapshotRules extends RuleGroup {
     return batch.put(Samples.key("n3999a"), Samples.text("new")).build();
   }
 
-  private static RegistryState write(StorageSession session, RegistryState before, Batch batch)
-      throws Exception {
+  private static RegistryContents write(
+      StorageSession session, RegistryContents before, Batch batch) throws Exception {
     return before.after(batch, RegistryUnderTest.commit(session, batch));
   }
 }

@@ -116,7 +116,7 @@ final class SpeedProfile {
     }
     long began = System.nanoTime();
     StorageSession next = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-    int records = RegistryState.drain(next.snapshot()).records().size();
+    int records = RegistryContents.drain(next.snapshot()).records().size();
     speeds.put(
         "acquire and read " + records + " records",
         (System.nanoTime() - began) / 1_000_000 + " ms");

@@ -48,20 +48,20 @@ final class SteadySession implements StorageSession {
 
   @Override
   public long commit(Batch batch, Duration timeout) throws StorageException {
-    Patience patience = new Patience("commit", timeout);
+    RetryBudget retryBudget = new RetryBudget("commit", timeout);
     while (true) {
       try {
         version = session.commit(batch, timeout);
         floor = Floor.NONE;
         return version;
       } catch (UnavailableException e) {
-        patience.bear(e);
+        retryBudget.bear(e);
       } catch (CommitUnknownException e) {
         if (tookEffect(timeout)) {
           floor = Floor.NONE;
           return version;
         }
-        patience.bear(e);
+        retryBudget.bear(e);
       }
     }
   }

@@ -20,10 +20,10 @@ final class SteadyStorage implements Storage {
   private final Storage storage;
 
   SteadyStorage(Storage storage) {
-    this(new PatientStorage(storage, new CommitTrail()));
+    this(new RetryingStorage(storage, new CommitTrail()));
   }
 
-  SteadyStorage(PatientStorage storage) {
+  SteadyStorage(RetryingStorage storage) {
     this.storage = storage;
   }
 

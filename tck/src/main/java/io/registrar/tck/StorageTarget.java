@@ -61,8 +61,8 @@ public record StorageTarget(
   }
 
   /** Opens it for rules about failed commits: those alone end as they end. */
-  PatientStorage openPatiently() throws StorageException {
-    return new PatientStorage(open(), CommitTrail.of(this));
+  RetryingStorage openPatiently() throws StorageException {
+    return new RetryingStorage(open(), CommitTrail.of(this));
   }
 
   /** A new provider. */

@@ -30,7 +30,7 @@ interface TakeoverRules extends RuleGroup {
         holder.awaitCommits();
         StorageSession later = storage.acquire("later", Floor.NONE, RegistryUnderTest.timeout());
         holder.overtake();
-        RegistryState fence = RegistryState.drain(later.snapshot());
+        RegistryContents fence = RegistryContents.drain(later.snapshot());
         Workers.result(committing);
         RegistryUnderTest.read(storage).mustBe(fence, "after the earlier session gave up");
         last = markers.last(fence, "the state at the fence");
@@ -50,10 +50,10 @@ interface TakeoverRules extends RuleGroup {
     Storage storage = underTest().open();
     for (int round = 0; round < 10; round++) {
       TreeMap<Long, StorageSession> sessions = acquireTogether(storage, 6);
-      RegistryState before = RegistryUnderTest.read(storage);
+      RegistryContents before = RegistryUnderTest.read(storage);
       StorageSession latest = sessions.pollLastEntry().getValue();
       for (StorageSession earlier : sessions.values()) {
-        Refusals.refused(
+        ExpectedFailures.refused(
             FencedException.class,
             "a commit of epoch " + earlier.epoch() + ", where " + latest.epoch() + " is the latest",
             () -> RegistryUnderTest.commit(earlier, Samples.put("a", "earlier")));
@@ -104,11 +104,11 @@ interface TakeoverRules extends RuleGroup {
   default void rule_4_1_theSnapshotIsTheStateAtTheFence() throws Exception {
     Storage storage = underTest().open();
     Markers markers = new Markers(10);
-    RegistryState expected = RegistryState.EMPTY;
+    RegistryContents expected = RegistryContents.EMPTY;
     for (int n = 1; n <= 20; n++) {
       StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
       Assertions.assertSame(session.snapshot(), session.snapshot(), "a session has one snapshot");
-      RegistryState.drain(session.snapshot()).mustBe(expected, "at the fence before batch " + n);
+      RegistryContents.drain(session.snapshot()).mustBe(expected, "at the fence before batch " + n);
       long version = RegistryUnderTest.commit(session, markers.batch(n));
       Assertions.assertEquals(expected.version() + 1, version, "the commit after the snapshot");
       expected = expected.after(markers.batch(n), version);

@@ -114,14 +114,14 @@ public final class TargetProcess {
 
   private void open() throws StorageException {
     Duration timeout = RegistryUnderTest.timeout();
-    storage = Patience.with("open", timeout, target::openSteadily);
+    storage = RetryBudget.with("open", timeout, target::openSteadily);
     out.println("opened");
   }
 
   private void acquire() throws StorageException {
     SteadySession taken = opened().acquire("child", Floor.NONE, RegistryUnderTest.timeout());
     session = taken;
-    int last = markers.last(RegistryState.drain(taken.snapshot()), "a child's acquire");
+    int last = markers.last(RegistryContents.drain(taken.snapshot()), "a child's acquire");
     out.println("acquired " + taken.epoch() + " " + taken.snapshot().version() + " " + last);
   }
 
@@ -199,7 +199,7 @@ public final class TargetProcess {
   private boolean raced(int n) throws StorageException {
     try (StorageSession taken =
         opened().acquire("child", Floor.NONE, RegistryUnderTest.timeout())) {
-      markers.last(RegistryState.drain(taken.snapshot()), "a child's acquire");
+      markers.last(RegistryContents.drain(taken.snapshot()), "a child's acquire");
       long fence = taken.snapshot().version();
       long version = RegistryUnderTest.commit(taken, markers.batch(n));
       if (version != fence + 1) {
@@ -218,7 +218,7 @@ public final class TargetProcess {
   }
 
   private void read() throws StorageException {
-    RegistryState state = RegistryUnderTest.read(opened());
+    RegistryContents state = RegistryUnderTest.read(opened());
     out.println("state " + state.version() + " " + markers.last(state, "a child's read"));
   }
 

@@ -114,7 +114,8 @@ class CauseOfFailuresTest {
   void longKeysAreCut() {
     Batch batch = Samples.put("k".repeat(500) + "end", "x");
     assertThatThrownBy(
-            () -> RegistryState.EMPTY.mustBe(RegistryState.EMPTY.after(batch, 0), "by chance"))
+            () ->
+                RegistryContents.EMPTY.mustBe(RegistryContents.EMPTY.after(batch, 0), "by chance"))
         .hasMessageContaining("sample/kkkk")
         .hasMessageContaining("kend (an id of 503 bytes)")
         .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(250));

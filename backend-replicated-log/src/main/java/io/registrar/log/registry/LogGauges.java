@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The figures of one member, as the ancestor named those that it had. */
+/** The figures of one member, as Apache Mesos named those that it had. */
 final class LogGauges {
   /** A storage has the same figures while it is open, so there is one for each likely place. */
   private static final int PLACES = 9;

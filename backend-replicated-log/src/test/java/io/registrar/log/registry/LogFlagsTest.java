@@ -42,7 +42,7 @@ class LogFlagsTest {
     }
   }
 
-  /** Three masters with the ancestor's flags would each lead a log of their own. */
+  /** Three masters with Apache Mesos's flags would each lead a log of their own. */
   @Test
   void nobodyBeginsAloneWhereSeveralAreSpokenOf() throws Exception {
     for (int start = 1; start <= 2; start++) {

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** What all masters of a cluster have answered, together. */
-record Cluster(List<MasterAnswer> masters) {
+record Cluster(List<MasterReport> masters) {
   /** The master that leads, if one does that has answered. */
-  Optional<MasterAnswer> leader() {
-    return masters.stream().filter(MasterAnswer::leads).findFirst();
+  Optional<MasterReport> leader() {
+    return masters.stream().filter(MasterReport::leads).findFirst();
   }
 
   /** The leader knows best; else whoever has answered. */
   private JsonNode best() {
     return leader()
-        .or(() -> masters.stream().filter(MasterAnswer::isThere).findFirst())
-        .map(MasterAnswer::status)
+        .or(() -> masters.stream().filter(MasterReport::isThere).findFirst())
+        .map(MasterReport::status)
         .orElse(MissingNode.getInstance());
   }
 
@@ -36,26 +36,26 @@ record Cluster(List<MasterAnswer> masters) {
   }
 
   /** By how much a master's clock is ahead of the leader's. */
-  Duration clockOffset(MasterAnswer master) {
+  Duration clockOffset(MasterReport master) {
     return master.isThere() && leader().isPresent()
         ? master.clock().minus(leader().get().clock())
         : Duration.ZERO;
   }
 
   /** By how much that may be wrong: a master that is slow to answer tells an older time. */
-  Duration clockDoubt(MasterAnswer master) {
+  Duration clockDoubt(MasterReport master) {
     return leader()
         .map(leads -> leads.took().plus(master.took()).dividedBy(2))
         .orElse(Duration.ZERO);
   }
 
   /** How long a certificate is valid yet, by this machine's clock. */
-  static Optional<Duration> certificateLeft(MasterAnswer master, String flag) {
-    return MasterAnswer.time(master.status().path("certificates"), flag)
+  static Optional<Duration> certificateLeft(MasterReport master, String flag) {
+    return MasterReport.time(master.status().path("certificates"), flag)
         .map(until -> Duration.between(Instant.now(), until));
   }
 
-  static int freePercent(MasterAnswer master, String flag) {
+  static int freePercent(MasterReport master, String flag) {
     JsonNode disk = master.status().path("disks").path(flag);
     double total = disk.path("totalBytes").asDouble();
     return total > 0 ? (int) (100 * disk.path("freeBytes").asDouble() / total) : 100;

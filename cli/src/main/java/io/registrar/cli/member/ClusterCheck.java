@@ -37,7 +37,7 @@ final class ClusterCheck {
     }
   }
 
-  private void master(MasterAnswer master) {
+  private void master(MasterReport master) {
     if (!master.isThere()) {
       found.add(
           "the master at " + master.asked() + " does not tell how it is: " + master.failure());
@@ -66,7 +66,7 @@ final class ClusterCheck {
     master.status().path("disks").properties().forEach(each -> disk(master, each.getKey()));
   }
 
-  private void certificate(MasterAnswer master, String flag) {
+  private void certificate(MasterReport master, String flag) {
     Optional<Duration> left = Cluster.certificateLeft(master, flag);
     if (left.filter(it -> it.compareTo(CERTIFICATE_SOON) < 0).isPresent()) {
       found.add(
@@ -80,7 +80,7 @@ final class ClusterCheck {
     }
   }
 
-  private void disk(MasterAnswer master, String flag) {
+  private void disk(MasterReport master, String flag) {
     int free = Cluster.freePercent(master, flag);
     if (free < DISK_LEAST_PERCENT) {
       found.add(
@@ -103,7 +103,7 @@ final class ClusterCheck {
 
   /** Twice the interval: one may be under way. */
   private void backup() {
-    Optional<MasterAnswer> leader = cluster.leader();
+    Optional<MasterReport> leader = cluster.leader();
     if (leader.isEmpty()) {
       return;
     }
@@ -111,7 +111,7 @@ final class ClusterCheck {
     if (backup.has("intervalSeconds")) {
       Instant now = leader.get().time("time").orElseGet(Instant::now);
       Instant last =
-          MasterAnswer.time(backup, "at").or(() -> leader.get().time("since")).orElse(now);
+          MasterReport.time(backup, "at").or(() -> leader.get().time("since")).orElse(now);
       long most = 2 * backup.get("intervalSeconds").asLong();
       if (Duration.between(last, now).toSeconds() > most) {
         found.add(

@@ -21,7 +21,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
 
   void print(PrintWriter out) {
     line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK LEFT", "CLOCK", "CERTIFICATE");
-    for (MasterAnswer master : cluster.masters()) {
+    for (MasterReport master : cluster.masters()) {
       if (master.isThere()) {
         line(
             out,
@@ -70,13 +70,13 @@ record ClusterReport(Cluster cluster, List<String> found) {
                 : backup.has("intervalSeconds") ? "none yet" : "none; --backup_dir makes them"));
   }
 
-  private static String diskLeft(MasterAnswer master) {
+  private static String diskLeft(MasterReport master) {
     return least(master.status().path("disks"), flag -> (long) Cluster.freePercent(master, flag))
         .map(percent -> percent + " %")
         .orElse("-");
   }
 
-  private static String certificateLeft(MasterAnswer master) {
+  private static String certificateLeft(MasterReport master) {
     return least(
             master.status().path("certificates"),
             flag -> Cluster.certificateLeft(master, flag).map(Duration::toDays).orElse(0L))
@@ -84,7 +84,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
         .orElse("-");
   }
 
-  private String clock(MasterAnswer master) {
+  private String clock(MasterReport master) {
     long tenths = Math.round(cluster.clockOffset(master).toMillis() / 100.0);
     return String.format(Locale.ROOT, "%+.1fs", tenths / 10.0);
   }
@@ -103,7 +103,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
   ObjectNode json() {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     cluster.leader().ifPresent(leads -> all.put("leader", leads.address()));
-    for (MasterAnswer master : cluster.masters()) {
+    for (MasterReport master : cluster.masters()) {
       ObjectNode one = all.withArray("masters").addObject();
       one.put("address", master.address());
       if (master.isThere()) {

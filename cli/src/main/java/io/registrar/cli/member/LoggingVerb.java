@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     })
 public final class LoggingVerb implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private final MasterFlags master = new MasterFlags();
+  @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Parameters(
       arity = "0..1",

@@ -151,7 +151,7 @@ public final class MasterClient {
           throw new CannotRunException(refusal(response.statusCode(), said) + hint(response), null);
         }
       }
-      return new WatchedStream(response.body(), patience);
+      return new IdleTimeoutStream(response.body(), patience);
     } catch (IOException e) {
       throw new CannotRunException(
           "the master at "

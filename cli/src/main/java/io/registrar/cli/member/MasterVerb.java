@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 abstract class MasterVerb extends VerbGroup {
   private final String telling;
 
-  @Mixin private final MasterFlags master = new MasterFlags();
+  @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   /**
    * @param verbs all of them, as a sentence names them

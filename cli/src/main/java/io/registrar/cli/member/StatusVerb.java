@@ -25,7 +25,7 @@ public final class StatusVerb implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private final MasterFlags master = new MasterFlags();
+  @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Option(
       names = "--output",
@@ -46,8 +46,8 @@ public final class StatusVerb implements Callable<Integer> {
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     MasterClient client = master.client(spec.commandLine(), "registrar status", PATIENCE);
-    Cluster cluster = new Cluster(new ClusterLook(client).ask(master.given()));
-    if (cluster.masters().stream().noneMatch(MasterAnswer::isThere)) {
+    Cluster cluster = new Cluster(new ClusterProbe(client).ask(master.given()));
+    if (cluster.masters().stream().noneMatch(MasterReport::isThere)) {
       throw new CannotRunException(cluster.masters().get(0).failure(), null);
     }
     List<String> found = ClusterCheck.of(cluster);

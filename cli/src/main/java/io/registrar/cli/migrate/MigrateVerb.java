@@ -9,9 +9,9 @@ import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.RegistryPlace;
-import io.registrar.cli.Reporting;
-import io.registrar.cli.member.MasterFlags;
+import io.registrar.cli.ProgressReporter;
+import io.registrar.cli.RegistryLocation;
+import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Storage;
@@ -49,9 +49,9 @@ public final class MigrateVerb implements Callable<Integer> {
 
   private final CommandSpec spec;
   private final StorageCatalog catalog;
-  private final RegistryPlace target;
+  private final RegistryLocation target;
 
-  @Mixin private final MasterFlags master = new MasterFlags();
+  @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Option(
       names = "--from",
@@ -73,7 +73,7 @@ public final class MigrateVerb implements Callable<Integer> {
   public MigrateVerb(StorageCatalog catalog) {
     this.catalog = catalog;
     spec = CommandSpec.forAnnotatedObject(this);
-    target = RegistryPlace.neededBy(spec, catalog);
+    target = RegistryLocation.neededBy(spec, catalog);
   }
 
   /** The verb as its command knows it. */
@@ -85,7 +85,7 @@ public final class MigrateVerb implements Callable<Integer> {
   public Integer call() throws CannotRunException, InterruptedException {
     Path flagsFile = from;
     if (flagsFile != null) {
-      withoutMaster(RegistryPlace.of(flagsFile, catalog));
+      withoutMaster(RegistryLocation.of(flagsFile, catalog));
     } else if (back) {
       throw new ParameterException(spec.commandLine(), "--back needs --from=FLAGS_FILE");
     } else {
@@ -101,18 +101,18 @@ public final class MigrateVerb implements Callable<Integer> {
     return ExitStatus.OK.status();
   }
 
-  private void withoutMaster(RegistryPlace old) throws CannotRunException, InterruptedException {
+  private void withoutMaster(RegistryLocation old) throws CannotRunException, InterruptedException {
     try (Storage source = old.open();
         Storage there = target.make()) {
       requireNobodyLeads(source);
-      MovedRegistry both = new MovedRegistry(source, there, RegistryPlace.TIMEOUT);
+      MovedRegistry both = new MovedRegistry(source, there, RegistryLocation.TIMEOUT);
       if (back) {
         RegistryHead head = both.takeBack(old.place());
         out().println("the registry " + head.registry() + " is at its old place again");
         out().println("start the masters with " + old.flags());
         return;
       }
-      if (MovedRegistry.hasLeft(source, RegistryPlace.TIMEOUT)) {
+      if (MovedRegistry.hasLeft(source, RegistryLocation.TIMEOUT)) {
         out().println("the registry " + both.finish().registry() + " is at its new place");
       } else {
         tell(move(source, old, there));
@@ -128,7 +128,7 @@ public final class MigrateVerb implements Callable<Integer> {
   private static void requireNobodyLeads(Storage source)
       throws StorageException, CannotRunException {
     if (source.capabilities().contains(Capability.ELECTION)) {
-      var leader = source.election().leader(RegistryPlace.TIMEOUT);
+      var leader = source.election().leader(RegistryLocation.TIMEOUT);
       if (leader.isPresent()) {
         throw new CannotRunException(
             "a master leads at "
@@ -140,7 +140,7 @@ public final class MigrateVerb implements Callable<Integer> {
     }
   }
 
-  private Moved move(Storage source, RegistryPlace old, Storage there)
+  private Moved move(Storage source, RegistryLocation old, Storage there)
       throws CannotRunException, StorageException, RegistrarException, InterruptedException {
     RegistrarOptions.Builder options =
         RegistrarOptions.leading(
@@ -150,8 +150,8 @@ public final class MigrateVerb implements Callable<Integer> {
       return new RegistryMove(
               there,
               target.place(),
-              new Reporting(spec.commandLine().getErr(), "sent"),
-              RegistryPlace.TIMEOUT)
+              new ProgressReporter(spec.commandLine().getErr(), "sent"),
+              RegistryLocation.TIMEOUT)
           .run(registrar);
     }
   }

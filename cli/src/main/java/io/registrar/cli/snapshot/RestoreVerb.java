@@ -5,8 +5,8 @@ import io.registrar.RegistryImport.Imported;
 import io.registrar.RegistryOrigin.Role;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.RegistryPlace;
-import io.registrar.cli.Reporting;
+import io.registrar.cli.ProgressReporter;
+import io.registrar.cli.RegistryLocation;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Storage;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     })
 final class RestoreVerb implements Callable<Integer> {
   private final CommandSpec spec;
-  private final RegistryPlace place;
+  private final RegistryLocation place;
 
   @Parameters(paramLabel = "FILE", description = "A snapshot.")
   private @Nullable Path file;
@@ -49,7 +49,7 @@ final class RestoreVerb implements Callable<Integer> {
 
   RestoreVerb(StorageCatalog catalog) {
     spec = CommandSpec.forAnnotatedObject(this);
-    place = RegistryPlace.neededBy(spec, catalog);
+    place = RegistryLocation.neededBy(spec, catalog);
   }
 
   CommandSpec spec() {
@@ -70,8 +70,8 @@ final class RestoreVerb implements Callable<Integer> {
                   () -> SnapshotFile.open(from),
                   target,
                   replace ? Role.SUCCESSOR : Role.COPY,
-                  new Reporting(err, "restored"),
-                  RegistryPlace.TIMEOUT)
+                  new ProgressReporter(err, "restored"),
+                  RegistryLocation.TIMEOUT)
               .run();
       place.remember(target);
       tell(made);
@@ -84,7 +84,7 @@ final class RestoreVerb implements Callable<Integer> {
   /** Before a storage is made, perhaps, for nothing. */
   private static void verify(Path file, PrintWriter err) throws CannotRunException {
     try {
-      SnapshotFile.verify(file, new Reporting(err, "verified"));
+      SnapshotFile.verify(file, new ProgressReporter(err, "verified"));
     } catch (StorageException e) {
       throw new CannotRunException(e.getMessage() + "; nothing was changed", e);
     }

@@ -3,8 +3,8 @@ package io.registrar.cli.snapshot;
 import io.registrar.Progress;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistrySource;
-import io.registrar.cli.Reporting;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;
@@ -54,7 +54,7 @@ final class SaveVerb implements Callable<Integer> {
     if (directory == null || !Files.isDirectory(directory)) {
       throw new CannotRunException(directory + " is no directory: make it first", null);
     }
-    Progress progress = new Reporting(spec.commandLine().getErr(), "saved");
+    Progress progress = new ProgressReporter(spec.commandLine().getErr(), "saved");
     try {
       SnapshotHeader saved = save(target, progress);
       spec.commandLine().getOut().println("saved " + SnapshotTable.sentence(saved) + " to " + file);

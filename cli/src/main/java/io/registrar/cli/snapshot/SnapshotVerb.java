@@ -3,7 +3,7 @@ package io.registrar.cli.snapshot;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
-import io.registrar.cli.Reporting;
+import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.VerbGroup;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;
@@ -64,7 +64,7 @@ public final class SnapshotVerb extends VerbGroup {
   int verify(@Parameters(paramLabel = "FILE", description = "A snapshot.") Path file)
       throws CannotRunException {
     try {
-      SnapshotHeader header = SnapshotFile.verify(file, new Reporting(err(), "verified"));
+      SnapshotHeader header = SnapshotFile.verify(file, new ProgressReporter(err(), "verified"));
       out().println(file + " is whole: " + SnapshotTable.sentence(header));
       return ExitStatus.OK.status();
     } catch (DamagedException e) {

@@ -158,7 +158,8 @@ final class HistoryCheck {
     State state = history.before().copy();
     compare(byVersion.remove(state.version()), state);
     for (Call.Commit commit : chain.inOrder()) {
-      state = state.after(Operation.batch(commit.op(), commit.base()), chain.position(commit.op()));
+      state =
+          state.after(NumberedBatch.batch(commit.op(), commit.base()), chain.position(commit.op()));
       compare(byVersion.remove(state.version()), state);
     }
     byVersion

@@ -213,9 +213,10 @@ final class HistoryRun {
     StorageSession session =
         steady.apply(storage).acquire("tck", Floor.NONE, Deadline.scaled(CALL));
     State old = State.of(session.snapshot());
-    Batch.Builder batch = Batch.of(Header.of(Operation.text(0))).delete(Operation.marker(0));
+    Batch.Builder batch =
+        Batch.of(Header.of(NumberedBatch.text(0))).delete(NumberedBatch.marker(0));
     for (Integer op : old.markers().keySet()) {
-      RecordKey marker = Operation.marker(op);
+      RecordKey marker = NumberedBatch.marker(op);
       batch.delete(marker);
     }
     session.commit(batch.build(), Deadline.scaled(CALL));

@@ -97,14 +97,15 @@ public final class HistoryWorker {
         new Workload(callsLeft, operations, Recorder.onto(out), timeout, ACQUIRE_ONE_IN);
     CountDownLatch ended = clients;
     for (int i = 0; i < CLIENTS; i++) {
-      Client client = new Client(firstClient + i, storage, new Random(seed * 31 + i), workload);
+      HistoryClient client =
+          new HistoryClient(firstClient + i, storage, new Random(seed * 31 + i), workload);
       Thread thread = new Thread(() -> work(client, ended), "tck-client-" + i);
       thread.setDaemon(true);
       thread.start();
     }
   }
 
-  private void work(Client client, CountDownLatch ended) {
+  private void work(HistoryClient client, CountDownLatch ended) {
     try {
       client.call();
     } catch (StorageException | RuntimeException | AssertionError e) {
@@ -137,8 +138,9 @@ public final class HistoryWorker {
   private State settle() throws StorageException {
     try (StorageSession session = storage.acquire("tck", Floor.NONE, Deadline.scaled(CALL))) {
       State old = State.of(session.snapshot());
-      Batch.Builder batch = Batch.of(Header.of(Operation.text(0))).delete(Operation.marker(0));
-      old.markers().keySet().forEach(op -> batch.delete(Operation.marker(op)));
+      Batch.Builder batch =
+          Batch.of(Header.of(NumberedBatch.text(0))).delete(NumberedBatch.marker(0));
+      old.markers().keySet().forEach(op -> batch.delete(NumberedBatch.marker(op)));
       session.commit(batch.build(), Deadline.scaled(CALL));
     }
     return State.of(storage.read(Deadline.scaled(CALL)));

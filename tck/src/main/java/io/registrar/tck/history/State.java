@@ -41,11 +41,11 @@ record State(
         Digest digest = DIGESTS.of(record.key(), record.value());
         records.put(record.key(), digest);
         sum = sum.plus(digest);
-        if (record.key().kind().equals(Operation.MARKER)) {
-          markers.put(Integer.valueOf(record.key().id()), Operation.number(record.value()));
+        if (record.key().kind().equals(NumberedBatch.MARKER)) {
+          markers.put(Integer.valueOf(record.key().id()), NumberedBatch.number(record.value()));
         }
       }
-      long head = Operation.number(snapshot.header().bytes());
+      long head = NumberedBatch.number(snapshot.header().bytes());
       return new State(snapshot.version(), head, records, sum, markers);
     }
   }
@@ -64,7 +64,7 @@ record State(
       Digest added = Digest.of(put.key(), put.value());
       sum = minus(sum, records.put(put.key(), added)).plus(added);
     }
-    long head = Operation.number(batch.header().bytes());
+    long head = NumberedBatch.number(batch.header().bytes());
     return new State(newVersion, head, records, sum, markers);
   }
 

@@ -42,7 +42,7 @@ record Workload(
       List<Future<Void>> clients = new ArrayList<>();
       for (int i = 0; i < storages.size(); i++) {
         Random random = new Random(seed * 31 + i);
-        clients.add(threads.submit(new Client(i, storages.get(i), random, this)));
+        clients.add(threads.submit(new HistoryClient(i, storages.get(i), random, this)));
       }
       for (Future<Void> client : clients) {
         client.get(timeout.multipliedBy(CLIENTS).toMillis(), TimeUnit.MILLISECONDS);
@@ -59,7 +59,7 @@ record Workload(
 
   /** One client more, whose commit is acknowledged: the last call of all. */
   void endAcknowledged(Storage storage) throws StorageException {
-    new Client(CLIENTS, storage, new Random(CLIENTS), this).commitAcknowledged();
+    new HistoryClient(CLIENTS, storage, new Random(CLIENTS), this).commitAcknowledged();
   }
 
   private static Thread thread(Runnable client) {

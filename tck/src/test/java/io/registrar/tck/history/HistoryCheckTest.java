@@ -142,7 +142,7 @@ class HistoryCheckTest {
   @Test
   void aStaleReadIsFound() {
     State old = State.empty();
-    old = old.after(Operation.batch(1, 0), 1);
+    old = old.after(NumberedBatch.batch(1, 0), 1);
     calls.add(new Call.Read(3, ++clock, ++clock, old.seen()));
     assertThat(rules()).containsExactly("H6");
   }
@@ -158,7 +158,7 @@ class HistoryCheckTest {
   @Test
   void aClientThatGoesBackIsFound() {
     long began = ++clock;
-    State old = State.empty().after(Operation.batch(1, 0), 1);
+    State old = State.empty().after(NumberedBatch.batch(1, 0), 1);
     calls.clear();
     calls.add(new Call.Acquired(1, 1, 2, 1, State.empty().seen()));
     calls.add(new Call.Commit(1, 1, 1, 0, 3, 4, Outcome.COMMITTED, 1));
@@ -215,7 +215,7 @@ class HistoryCheckTest {
   }
 
   private State afterOneMore() {
-    return after.copy().after(Operation.batch(3, 2), 3);
+    return after.copy().after(NumberedBatch.batch(3, 2), 3);
   }
 
   private void acquired(int client, long epoch) {
@@ -241,7 +241,7 @@ class HistoryCheckTest {
   private void takesEffect(int op, long base) {
     TreeMap<Integer, Long> markers = new TreeMap<>(after.markers());
     markers.put(op, base);
-    State next = after.copy().after(Operation.batch(op, base), base + 1);
+    State next = after.copy().after(NumberedBatch.batch(op, base), base + 1);
     after = new State(base + 1, op, next.records(), next.digest(), markers);
   }
 }

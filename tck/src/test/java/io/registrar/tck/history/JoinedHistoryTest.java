@@ -12,7 +12,7 @@ class JoinedHistoryTest {
   private static final Duration CALL = Duration.ofSeconds(1);
 
   private final JoinedHistory history = new JoinedHistory(7, CALL);
-  private final Batch batch = Operation.batch(5, 0);
+  private final Batch batch = NumberedBatch.batch(5, 0);
   private final State after = marked(State.empty().after(batch, 1));
 
   private static State marked(State state) {

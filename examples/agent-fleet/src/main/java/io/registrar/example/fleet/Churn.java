@@ -1,7 +1,7 @@
 package io.registrar.example.fleet;
 
-import io.registrar.example.fleet.Ledger.Account;
-import io.registrar.example.fleet.Status.Presence;
+import io.registrar.example.fleet.AgentStatus.Presence;
+import io.registrar.example.fleet.ExpectedStates.Account;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 final class Churn {
   private final SplittableRandom random;
   private final int agents;
-  private final Map<Integer, Status> planned = new HashMap<>();
+  private final Map<Integer, AgentStatus> planned = new HashMap<>();
   private int left;
 
   /**
@@ -29,7 +29,7 @@ final class Churn {
   }
 
   /** An agent that is to change now, marked as busy; empty if there is none. */
-  Optional<Integer> next(Set<Integer> busy, Ledger ledger) {
+  Optional<Integer> next(Set<Integer> busy, ExpectedStates expectedStates) {
     if (left == 0 || busy.size() >= agents) {
       return Optional.empty();
     }
@@ -38,7 +38,7 @@ final class Churn {
       agent = (agent + 1) % agents;
     }
     left--;
-    planned.put(agent, change(ledger.account(agent).possible().get(0)));
+    planned.put(agent, change(expectedStates.account(agent).possible().get(0)));
     return Optional.of(agent);
   }
 
@@ -46,23 +46,23 @@ final class Churn {
    * What an agent asks for: what it asked for before, if that was not answered; else what is
    * planned for it; else to be registered as it is.
    */
-  Status target(int agent, Account account) {
+  AgentStatus target(int agent, Account account) {
     if (!account.isCertain()) {
       return account.asked();
     }
-    Status now = account.possible().get(0);
-    Status plan = planned.remove(agent);
-    return plan != null ? plan : new Status(Presence.REGISTERED, now.generation());
+    AgentStatus now = account.possible().get(0);
+    AgentStatus plan = planned.remove(agent);
+    return plan != null ? plan : new AgentStatus(Presence.REGISTERED, now.generation());
   }
 
-  private Status change(Status now) {
+  private AgentStatus change(AgentStatus now) {
     if (now.presence() != Presence.REGISTERED) {
-      return new Status(Presence.REGISTERED, now.generation() + 1);
+      return new AgentStatus(Presence.REGISTERED, now.generation() + 1);
     }
     int dice = random.nextInt(10);
     if (dice < 6) {
-      return new Status(Presence.REGISTERED, now.generation() + 1);
+      return new AgentStatus(Presence.REGISTERED, now.generation() + 1);
     }
-    return new Status(dice < 8 ? Presence.ABSENT : Presence.UNREACHABLE, now.generation());
+    return new AgentStatus(dice < 8 ? Presence.ABSENT : Presence.UNREACHABLE, now.generation());
   }
 }

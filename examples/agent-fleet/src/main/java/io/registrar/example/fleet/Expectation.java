@@ -1,7 +1,7 @@
 package io.registrar.example.fleet;
 
-import io.registrar.example.fleet.MasterClient.Answer;
-import io.registrar.example.fleet.Status.Presence;
+import io.registrar.example.fleet.AgentClient.Answer;
+import io.registrar.example.fleet.AgentStatus.Presence;
 
 /**
  * What a request may be answered with by a master that keeps its word.
@@ -10,7 +10,7 @@ import io.registrar.example.fleet.Status.Presence;
  * @param before that status, or one of those possible
  * @param target what was asked for
  */
-record Expectation(boolean certain, Status before, Status target) {
+record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
   /** What an answer means. */
   enum Verdict {
     /** It is done, and durable. */

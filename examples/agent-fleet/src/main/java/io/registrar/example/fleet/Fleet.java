@@ -1,8 +1,8 @@
 package io.registrar.example.fleet;
 
-import io.registrar.example.fleet.Ledger.Account;
-import io.registrar.example.fleet.MasterClient.Answer;
-import io.registrar.example.fleet.Status.Presence;
+import io.registrar.example.fleet.AgentClient.Answer;
+import io.registrar.example.fleet.AgentStatus.Presence;
+import io.registrar.example.fleet.ExpectedStates.Account;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -25,22 +25,27 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Fleet {
   private final FleetPlan plan;
-  private final MasterClient master;
-  private final Journal journal;
-  private final Ledger ledger;
+  private final AgentClient master;
+  private final FleetJournal journal;
+  private final ExpectedStates expectedStates;
   private final Churn churn;
-  private final Tally tally = new Tally();
+  private final FleetCounters fleetCounters = new FleetCounters();
   private final CompletableFuture<Void> settled = new CompletableFuture<>();
   private final Deque<Integer> queue = new ArrayDeque<>();
   private final Set<Integer> busy = new HashSet<>();
   private int inFlight;
   private boolean away;
 
-  Fleet(FleetPlan plan, MasterClient master, Journal journal, Ledger ledger, Churn churn) {
+  Fleet(
+      FleetPlan plan,
+      AgentClient master,
+      FleetJournal journal,
+      ExpectedStates expectedStates,
+      Churn churn) {
     this.plan = plan;
     this.master = master;
     this.journal = journal;
-    this.ledger = ledger;
+    this.expectedStates = expectedStates;
     this.churn = churn;
     for (int agent = 0; agent < plan.agents(); agent++) {
       queue.add(agent);
@@ -49,8 +54,8 @@ final class Fleet {
   }
 
   /** What has happened so far. */
-  Tally tally() {
-    return tally;
+  FleetCounters tally() {
+    return fleetCounters;
   }
 
   /**
@@ -84,9 +89,10 @@ final class Fleet {
 
   /** The master has restarted: whoever was registered registers again. */
   synchronized void masterRestarted() {
-    tally.restarts++;
+    fleetCounters.restarts++;
     for (int agent = 0; agent < plan.agents(); agent++) {
-      if (ledger.account(agent).asked().presence() == Presence.REGISTERED && busy.add(agent)) {
+      if (expectedStates.account(agent).asked().presence() == Presence.REGISTERED
+          && busy.add(agent)) {
         queue.add(agent);
       }
     }
@@ -102,7 +108,7 @@ final class Fleet {
       }
       send(next.get());
     }
-    tally.inFlight = inFlight;
+    fleetCounters.inFlight = inFlight;
     if (isIdle()) {
       settled.complete(null);
       notifyAll();
@@ -110,14 +116,14 @@ final class Fleet {
   }
 
   private Optional<Integer> churned() {
-    return churn.next(busy, ledger);
+    return churn.next(busy, expectedStates);
   }
 
   private void send(int agent) {
-    Account account = ledger.account(agent);
-    Status target = churn.target(agent, account);
+    Account account = expectedStates.account(agent);
+    AgentStatus target = churn.target(agent, account);
     boolean certain = account.isCertain();
-    Status before = account.possible().get(0);
+    AgentStatus before = account.possible().get(0);
     try {
       journal.sent(agent, target);
     } catch (IOException e) {
@@ -137,22 +143,22 @@ final class Fleet {
     try {
       switch (expected.judge(answer)) {
         case DONE -> {
-          ledger.account(agent).acknowledged();
+          expectedStates.account(agent).acknowledged();
           journal.acknowledged(agent);
-          tally.acknowledged++;
+          fleetCounters.acknowledged++;
           busy.remove(agent);
         }
         case NO_EFFECT -> {
-          ledger.account(agent).failed();
+          expectedStates.account(agent).failed();
           journal.failed(agent);
           again(agent);
         }
         case UNKNOWN -> {
-          tally.unknown++;
+          fleetCounters.unknown++;
           again(agent);
         }
         case BROKEN_WORD -> {
-          tally.broken(
+          fleetCounters.broken(
               "the master answered "
                   + answer
                   + " to agent "

@@ -159,8 +159,8 @@ public final class Main implements Callable<Integer> {
       MasterAccess access =
           MasterAccess.open(
               masters, new MasterAccess.Files(credential, authority, null, null), System.getenv());
-      Program program = new Program(masters, access, file);
-      return check ? check(program) : work(program);
+      FleetCommands fleetCommands = new FleetCommands(masters, access, file);
+      return check ? check(fleetCommands) : work(fleetCommands);
     } catch (ConnectException e) {
       return cannot(
           "there is no master at "
@@ -176,28 +176,29 @@ public final class Main implements Callable<Integer> {
     return CANNOT;
   }
 
-  private int work(Program program) throws IOException, InterruptedException, TimeoutException {
+  private int work(FleetCommands fleetCommands)
+      throws IOException, InterruptedException, TimeoutException {
     FleetPlan plan = new FleetPlan(agents, concurrency, churn, hold, patience);
     long start = System.nanoTime();
-    Tally tally = program.work(seed, plan, System.err);
+    FleetCounters fleetCounters = fleetCommands.work(seed, plan, System.err);
     double seconds = (System.nanoTime() - start) / 1e9;
     System.out.printf(
         Locale.ROOT,
         "agent-fleet: %,d acknowledged in %.1f s (%,.0f/s), %d unanswered and asked again,"
             + " %d restarts seen, %d answers that cannot be%n",
-        tally.acknowledged,
+        fleetCounters.acknowledged,
         seconds,
-        tally.acknowledged / seconds,
-        tally.unknown,
-        tally.restarts,
-        tally.brokenCount());
-    tally.broken().forEach(System.out::println);
-    return tally.brokenCount() == 0 ? OK : BROKEN_WORD;
+        fleetCounters.acknowledged / seconds,
+        fleetCounters.unknown,
+        fleetCounters.restarts,
+        fleetCounters.brokenCount());
+    fleetCounters.broken().forEach(System.out::println);
+    return fleetCounters.brokenCount() == 0 ? OK : BROKEN_WORD;
   }
 
-  private int check(Program program) throws IOException, InterruptedException {
+  private int check(FleetCommands fleetCommands) throws IOException, InterruptedException {
     require(Files.exists(file), "--file=" + file + " does not exist: there is nothing to compare");
-    Findings findings = program.check();
+    Findings findings = fleetCommands.check();
     System.out.println("agent-fleet: " + findings);
     findings.problems().forEach(System.out::println);
     return findings.isClean() ? OK : BROKEN_WORD;

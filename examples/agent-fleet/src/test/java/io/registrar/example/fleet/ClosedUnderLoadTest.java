@@ -60,7 +60,7 @@ class ClosedUnderLoadTest {
               secured, new MasterAccess.Files(secrets, authority, null, null), Map.of());
       try (FleetProcess fleet =
           FleetProcess.start(
-              new Program(secured, access, journal),
+              new FleetCommands(secured, access, journal),
               AGENTS,
               "--credential=" + secrets,
               "--tls-ca=" + authority)) {

@@ -2,15 +2,15 @@ package io.registrar.example.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.example.fleet.AgentClient.Answer;
+import io.registrar.example.fleet.AgentStatus.Presence;
 import io.registrar.example.fleet.Expectation.Verdict;
-import io.registrar.example.fleet.MasterClient.Answer;
-import io.registrar.example.fleet.Status.Presence;
 import org.junit.jupiter.api.Test;
 
 class ExpectationTest {
-  private static final Status ABSENT = new Status(Presence.ABSENT, 0);
-  private static final Status THERE = new Status(Presence.REGISTERED, 0);
-  private static final Status LOST = new Status(Presence.UNREACHABLE, 0);
+  private static final AgentStatus ABSENT = new AgentStatus(Presence.ABSENT, 0);
+  private static final AgentStatus THERE = new AgentStatus(Presence.REGISTERED, 0);
+  private static final AgentStatus LOST = new AgentStatus(Presence.UNREACHABLE, 0);
 
   @Test
   void anAgentThatWasAcknowledgedMustNotBeNewToTheMaster() {
@@ -50,11 +50,11 @@ class ExpectationTest {
     assertThat(any.judge(new Answer.Missing("reset"))).isEqualTo(Verdict.UNKNOWN);
   }
 
-  private static Verdict certainly(Status before, Status target, int code) {
+  private static Verdict certainly(AgentStatus before, AgentStatus target, int code) {
     return new Expectation(true, before, target).judge(new Answer.Status(code, ""));
   }
 
-  private static Verdict repeated(Status target, int code) {
+  private static Verdict repeated(AgentStatus target, int code) {
     return new Expectation(false, ABSENT, target).judge(new Answer.Status(code, ""));
   }
 }

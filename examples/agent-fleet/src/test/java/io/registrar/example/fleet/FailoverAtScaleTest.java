@@ -152,10 +152,11 @@ class FailoverAtScaleTest {
   private double register(ChildMaster master, int agents) throws Exception {
     FleetPlan plan = new FleetPlan(agents, 64, 0, Duration.ZERO, Duration.ofMinutes(1));
     long start = System.nanoTime();
-    Tally tally =
-        new Program(List.of(master.address()), directory.resolve("fleet.log")).work(1, plan, QUIET);
-    assertThat(tally.broken()).isEmpty();
-    assertThat(tally.acknowledged).isEqualTo(agents);
+    FleetCounters fleetCounters =
+        new FleetCommands(List.of(master.address()), directory.resolve("fleet.log"))
+            .work(1, plan, QUIET);
+    assertThat(fleetCounters.broken()).isEmpty();
+    assertThat(fleetCounters.acknowledged).isEqualTo(agents);
     return (System.nanoTime() - start) / 1e9;
   }
 

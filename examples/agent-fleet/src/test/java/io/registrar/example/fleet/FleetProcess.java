@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 /** A fleet at work in a process of its own, until it is closed; its journal outlives it. */
 final class FleetProcess implements AutoCloseable {
   private final ChildJvm process;
-  private final Program program;
+  private final FleetCommands fleetCommands;
   private final Path file;
   private final StringBuilder line = new StringBuilder();
   private @Nullable BufferedReader journal;
   private long acknowledged;
 
-  private FleetProcess(ChildJvm process, Program program, Path file) {
+  private FleetProcess(ChildJvm process, FleetCommands fleetCommands, Path file) {
     this.process = process;
-    this.program = program;
+    this.fleetCommands = fleetCommands;
     this.file = file;
   }
 
   static FleetProcess start(List<URI> masters, int agents, Path file) throws IOException {
-    return start(new Program(masters, file), agents);
+    return start(new FleetCommands(masters, file), agents);
   }
 
   /**
@@ -38,8 +38,10 @@ final class FleetProcess implements AutoCloseable {
    *
    * @param login the options that say how, which its own access comes from, too
    */
-  static FleetProcess start(Program program, int agents, String... login) throws IOException {
-    String masters = program.masters().stream().map(URI::toString).collect(Collectors.joining(","));
+  static FleetProcess start(FleetCommands fleetCommands, int agents, String... login)
+      throws IOException {
+    String masters =
+        fleetCommands.masters().stream().map(URI::toString).collect(Collectors.joining(","));
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -47,11 +49,11 @@ final class FleetProcess implements AutoCloseable {
                 "--agents=" + agents,
                 "--churn=2000000000",
                 "--patience=3mins",
-                "--file=" + program.file()));
+                "--file=" + fleetCommands.file()));
     arguments.addAll(List.of(login));
     ChildJvm process =
         ChildJvm.start(Main.class, Duration.ofMinutes(25), arguments.toArray(String[]::new));
-    return new FleetProcess(process, program, program.file());
+    return new FleetProcess(process, fleetCommands, fleetCommands.file());
   }
 
   /** Waits until this many more requests have been acknowledged. */
@@ -96,7 +98,7 @@ final class FleetProcess implements AutoCloseable {
       if (process.errorText().contains("answers that cannot be")) {
         throw new AssertionError("a master broke its word: " + process.errorText());
       }
-      Findings findings = program.check();
+      Findings findings = fleetCommands.check();
       if (findings.givenUp > 0) { // no leader here is old enough for that
         throw new AssertionError("a master gave up agents that have come back: " + findings);
       }

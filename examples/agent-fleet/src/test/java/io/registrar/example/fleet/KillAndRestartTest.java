@@ -33,19 +33,21 @@ class KillAndRestartTest {
     Path work = directory.resolve("work");
     ChildMaster master = ChildMaster.start(work, 0);
     int port = master.address().getPort();
-    Program program = new Program(List.of(master.address()), directory.resolve("fleet.log"));
-    CompletableFuture<Tally> fleet = CompletableFuture.supplyAsync(() -> work(program));
+    FleetCommands fleetCommands =
+        new FleetCommands(List.of(master.address()), directory.resolve("fleet.log"));
+    CompletableFuture<FleetCounters> fleet =
+        CompletableFuture.supplyAsync(() -> work(fleetCommands));
     try {
       for (int kill = 1; kill <= 2; kill++) {
         awaitAcknowledged(kill * AGENTS / 4, fleet);
         master.kill();
         master = ChildMaster.start(work, port);
-        assertThat(program.check().problems()).isEmpty();
+        assertThat(fleetCommands.check().problems()).isEmpty();
       }
-      Tally tally = fleet.get(120, TimeUnit.SECONDS);
-      assertThat(tally.broken()).isEmpty();
-      assertThat(tally.restarts).isEqualTo(2);
-      Findings findings = program.check();
+      FleetCounters fleetCounters = fleet.get(120, TimeUnit.SECONDS);
+      assertThat(fleetCounters.broken()).isEmpty();
+      assertThat(fleetCounters.restarts).isEqualTo(2);
+      Findings findings = fleetCommands.check();
       assertThat(findings.problems()).isEmpty();
       assertThat(findings.toString()).startsWith(AGENTS + " as acknowledged, 0 of unknown");
       assertThat(master.terminate()).isZero();
@@ -58,28 +60,30 @@ class KillAndRestartTest {
   void aMasterThatIsToldToStopAnswersWhatIsInFlightAndEndsWithZero() throws Exception {
     Path work = directory.resolve("work");
     try (ChildMaster master = ChildMaster.start(work, 0)) {
-      Program program = new Program(List.of(master.address()), directory.resolve("fleet.log"));
-      CompletableFuture<Tally> fleet = CompletableFuture.supplyAsync(() -> work(program));
+      FleetCommands fleetCommands =
+          new FleetCommands(List.of(master.address()), directory.resolve("fleet.log"));
+      CompletableFuture<FleetCounters> fleet =
+          CompletableFuture.supplyAsync(() -> work(fleetCommands));
       awaitAcknowledged(AGENTS / 4, fleet);
       assertThat(master.terminate()).isZero();
       try (ChildMaster next = ChildMaster.start(work, master.address().getPort())) {
-        Tally tally = fleet.get(120, TimeUnit.SECONDS);
-        assertThat(tally.broken()).isEmpty();
-        assertThat(program.check().problems()).isEmpty();
+        FleetCounters fleetCounters = fleet.get(120, TimeUnit.SECONDS);
+        assertThat(fleetCounters.broken()).isEmpty();
+        assertThat(fleetCommands.check().problems()).isEmpty();
       }
     }
   }
 
-  private static Tally work(Program program) {
+  private static FleetCounters work(FleetCommands fleetCommands) {
     FleetPlan plan = new FleetPlan(AGENTS, 16, AGENTS, Duration.ZERO, Duration.ofMinutes(1));
     try {
-      return program.work(SEED, plan, QUIET);
+      return fleetCommands.work(SEED, plan, QUIET);
     } catch (IOException | InterruptedException | TimeoutException e) {
       throw new CompletionException(e);
     }
   }
 
-  private void awaitAcknowledged(int many, CompletableFuture<Tally> fleet) {
+  private void awaitAcknowledged(int many, CompletableFuture<FleetCounters> fleet) {
     await()
         .atMost(Duration.ofSeconds(60))
         .pollInterval(Duration.ofMillis(10))

@@ -56,7 +56,8 @@ class LogFailoverTest {
       masters.cluster().giveMemory(1024);
       masters.together(3);
       masters.cluster().awaitLeader();
-      Program fleet = new Program(masters.cluster().addresses(), directory.resolve("fleet.log"));
+      FleetCommands fleet =
+          new FleetCommands(masters.cluster().addresses(), directory.resolve("fleet.log"));
       int restarts = fill(masters, fleet);
       System.out.printf(
           "%,d agents, three masters, default times, load %.1f; %d had to be restarted meanwhile%n",
@@ -87,8 +88,8 @@ class LogFailoverTest {
    *
    * @return how many had to be started again
    */
-  private static int fill(LogMasters masters, Program fleet) throws Exception {
-    FutureTask<Tally> work =
+  private static int fill(LogMasters masters, FleetCommands fleet) throws Exception {
+    FutureTask<FleetCounters> work =
         new FutureTask<>(
             () ->
                 fleet.work(

@@ -113,7 +113,8 @@ class LoginCostTest {
     Optional<String> login =
         loggedIn ? access.authorization(master.address(), id) : Optional.empty();
     long answered = 0;
-    try (Connection connection = Connection.to(master.address(), access.tls(), WITHIN, WITHIN)) {
+    try (HttpConnection connection =
+        HttpConnection.to(master.address(), access.tls(), WITHIN, WITHIN)) {
       while (System.nanoTime() - end < 0) {
         int status = connection.exchange("PUT", "/agents/" + id, login, body).code();
         assertThat(status).isIn(200, 201);

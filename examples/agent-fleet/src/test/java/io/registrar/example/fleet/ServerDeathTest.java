@@ -119,17 +119,17 @@ class ServerDeathTest {
       cluster.awaitLeader();
       Population population = new Population(1);
       URI address = cluster.addresses().get(0);
-      try (MasterClient client =
-          new MasterClient(
+      try (AgentClient client =
+          new AgentClient(
               List.of(address),
               MasterAccess.open(List.of(address), MasterAccess.Files.NONE, Map.of()),
               population,
               Runnable::run)) {
         for (int agent = from; agent < to; agent++) {
-          Status registered = new Status(Status.Presence.REGISTERED, 0);
+          AgentStatus registered = new AgentStatus(AgentStatus.Presence.REGISTERED, 0);
           assertThat(client.ask(agent, registered).join())
               .isInstanceOfSatisfying(
-                  MasterClient.Answer.Status.class,
+                  AgentClient.Answer.Status.class,
                   status -> assertThat(status.code()).isEqualTo(201));
         }
       }

@@ -36,7 +36,7 @@ public final class LastHour {
   private final Leader leader;
   private final RegistrarMetrics metrics;
   private final AgentCensus census;
-  private final Latest<Moment> moments = new Latest<>(MOST);
+  private final RingBuffer<Moment> moments = new RingBuffer<>(MOST);
   private long lookedAt = System.nanoTime();
 
   @Inject

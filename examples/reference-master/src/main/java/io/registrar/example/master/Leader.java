@@ -2,8 +2,8 @@ package io.registrar.example.master;
 
 import io.registrar.Registrar;
 import io.registrar.example.master.access.AccessHistory;
-import io.registrar.example.master.flag.KeepingFlags;
 import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.example.master.flag.RetentionFlags;
 import io.registrar.example.master.metric.LeadMetrics;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.snapshot.ScheduledBackups;
@@ -48,7 +48,7 @@ public final class Leader {
   void leads(Registrar recovered) {
     role = new Role(recovered, null);
     metrics.begun();
-    KeepingFlags keeping = flags.keeping();
+    RetentionFlags keeping = flags.keeping();
     keeping
         .backups()
         .ifPresent(options -> ScheduledBackups.start(recovered, options, Clock.systemUTC()));

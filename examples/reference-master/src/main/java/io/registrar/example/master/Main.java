@@ -32,7 +32,7 @@ public final class Main {
       Optional<MasterFlags> flags = reader.read(arguments, System.getenv());
       if (flags.isPresent()) {
         setLogLevel(flags.get().logLevel());
-        HangUp.does(() -> readAgain(flags.get(), reader, arguments));
+        SighupHandler.does(() -> readAgain(flags.get(), reader, arguments));
         end = run(flags.get());
       } else {
         System.out.print(reader.help());
@@ -55,17 +55,17 @@ public final class Main {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(master), "master-stop"));
     try (master) {
       master.start(new Spoken());
-      Ending ending = master.ended().join();
-      if (ending.code() != ExitCode.OK) {
-        END.complete(ending.code());
-        LoggerFactory.getLogger(NAME).error("it stops: {}", ending.lastLine());
+      ExitReason exitReason = master.ended().join();
+      if (exitReason.code() != ExitCode.OK) {
+        END.complete(exitReason.code());
+        LoggerFactory.getLogger(NAME).error("it stops: {}", exitReason.lastLine());
       }
-      return ending.code();
+      return exitReason.code();
     }
   }
 
   /** Scripts and supervisors wait for these lines. */
-  private static final class Spoken implements Announcer {
+  private static final class Spoken implements RoleListener {
     @Override
     public void standsBy(URI address) {
       System.out.println("reference-master stands by at " + address);

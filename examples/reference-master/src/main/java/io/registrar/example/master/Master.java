@@ -34,13 +34,13 @@ final class Master implements AutoCloseable {
   private final HttpServer http;
   private final LastHour lastHour;
   private final Leader leader;
-  private final RollCall rollCall;
-  private final Accession accession;
+  private final AgentReregistration agentReregistration;
+  private final LeaderStartup leaderStartup;
   private final MasterStorage storage;
-  private final Standing standing;
+  private final MasterRole masterRole;
   private final CompletableFuture<LeaderElector> elector = new CompletableFuture<>();
   private final CompletableFuture<Registry> leads = new CompletableFuture<>();
-  private final CompletableFuture<Ending> ended = new CompletableFuture<>();
+  private final CompletableFuture<ExitReason> ended = new CompletableFuture<>();
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private volatile boolean started;
 
@@ -50,28 +50,28 @@ final class Master implements AutoCloseable {
       HttpServer http,
       LastHour lastHour,
       Leader leader,
-      RollCall rollCall,
-      Accession accession,
+      AgentReregistration agentReregistration,
+      LeaderStartup leaderStartup,
       MasterStorage storage,
-      Standing standing) {
+      MasterRole masterRole) {
     this.flags = flags;
     this.http = http;
     this.lastHour = lastHour;
     this.leader = leader;
-    this.rollCall = rollCall;
-    this.accession = accession;
+    this.agentReregistration = agentReregistration;
+    this.leaderStartup = leaderStartup;
     this.storage = storage;
-    this.standing = standing;
+    this.masterRole = masterRole;
   }
 
   /**
    * Begins. On return it leads, or it stands by and may lead later. If it fails, close this master.
    *
-   * @param announcer is told how it stands
+   * @param roleListener is told how it stands
    * @return the address at which it listens
    * @throws CannotStartException if anything that it needs is refused or not reached
    */
-  synchronized URI start(Announcer announcer) throws CannotStartException {
+  synchronized URI start(RoleListener roleListener) throws CannotStartException {
     OwnedDirectory directory = OwnedDirectory.take(flags.workDirectory());
     open.push(directory);
     open.push(() -> elector.thenAccept(LeaderElector::close));
@@ -79,14 +79,14 @@ final class Master implements AutoCloseable {
     open.push(http);
     open.push(lastHour.begin(leads));
     URI advertised = flags.election().advertised(flags.ip(), address.getPort());
-    standing.isAt(advertised);
-    Service service = new Service(address, announcer);
+    masterRole.isAt(advertised);
+    Service service = new Service(address, roleListener);
     LeaderElector begun =
-        LeaderElector.start(storage, accession.options(directory.path(), advertised), service);
+        LeaderElector.start(storage, leaderStartup.options(directory.path(), advertised), service);
     elector.complete(begun);
-    standing.elects(begun);
+    masterRole.elects(begun);
     open.push(begun::standDown);
-    rollCall.tooManyMissing().thenAccept(ended::complete);
+    agentReregistration.tooManyMissing().thenAccept(ended::complete);
     CompletableFuture.anyOf(service.begun, begun.ended()).join();
     if (!service.begun.isDone()) {
       LeaderEnd end = begun.ended().join();
@@ -108,7 +108,7 @@ final class Master implements AutoCloseable {
   }
 
   /** Completes, with the first reason, when a started master has stopped, or is to stop. */
-  CompletableFuture<Ending> ended() {
+  CompletableFuture<ExitReason> ended() {
     return ended;
   }
 
@@ -128,8 +128,8 @@ final class Master implements AutoCloseable {
     }
   }
 
-  private Ending explain(LeaderEnd end) {
-    return Ending.of(end, flags.storage().name());
+  private ExitReason explain(LeaderEnd end) {
+    return ExitReason.of(end, flags.storage().name());
   }
 
   private URI listen() throws CannotStartException {
@@ -151,29 +151,29 @@ final class Master implements AutoCloseable {
   /** What this master does when it is its turn. */
   private final class Service implements LeaderListener {
     private final URI address;
-    private final Announcer announcer;
+    private final RoleListener roleListener;
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
 
-    Service(URI address, Announcer announcer) {
+    Service(URI address, RoleListener roleListener) {
       this.address = address;
-      this.announcer = announcer;
+      this.roleListener = roleListener;
     }
 
     @Override
     public void standBy() {
       leader.standsBy(new Standby(elector.join()));
-      standing.changes();
-      announcer.standsBy(address);
+      masterRole.changes();
+      roleListener.standsBy(address);
       begun.complete(null);
     }
 
     @Override
     public void startLeading(Registrar registrar) {
-      rollCall.begin(registrar, flags.failover());
+      agentReregistration.begin(registrar, flags.failover());
       leader.leads(registrar);
-      standing.changes();
+      masterRole.changes();
       leads.complete(registrar.registry());
-      announcer.leads(address, registrar.registry());
+      roleListener.leads(address, registrar.registry());
       begun.complete(null);
     }
 
@@ -181,12 +181,12 @@ final class Master implements AutoCloseable {
     @Override
     public void stopLeading(LeaderEnd why) {
       leader.leadsNoLonger(why, new Standby(elector.join()));
-      rollCall.close();
+      agentReregistration.close();
     }
 
     @Override
-    public void rehearse(Registrar registrar) throws Exception {
-      Rehearsal.play(flags, registrar);
+    public void warmUp(Registrar registrar) throws Exception {
+      HttpWarmUp.play(flags, registrar);
     }
   }
 }

@@ -18,13 +18,13 @@ final class MasterStorage implements StorageSource {
 
   private final MasterFlags flags;
   private final MasterGauges gauges;
-  private final Ensemble ensemble;
+  private final StorageInfo storageInfo;
 
   @Inject
-  MasterStorage(MasterFlags flags, MasterGauges gauges, Ensemble ensemble) {
+  MasterStorage(MasterFlags flags, MasterGauges gauges, StorageInfo storageInfo) {
     this.flags = flags;
     this.gauges = gauges;
-    this.ensemble = ensemble;
+    this.storageInfo = storageInfo;
   }
 
   @Override
@@ -45,7 +45,7 @@ final class MasterStorage implements StorageSource {
       }
     }
     gauges.observe(storage);
-    ensemble.observe(storage);
+    storageInfo.observe(storage);
     return storage;
   }
 

@@ -35,9 +35,9 @@ public final class Training {
     MasterFlags flags =
         new FlagReader(StorageCatalog.discover()).read(arguments, Map.of()).orElseThrow();
     try (Master master = Guice.createInjector(new MasterModule(flags)).getInstance(Master.class)) {
-      URI address = master.start(Announcer.NONE);
+      URI address = master.start(RoleListener.NONE);
       master.leads().get(LEADS_WITHIN_SECONDS, TimeUnit.SECONDS);
-      Rehearsal.register(address);
+      HttpWarmUp.register(address);
     }
   }
 }

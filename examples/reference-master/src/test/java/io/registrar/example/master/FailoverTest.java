@@ -60,7 +60,7 @@ class FailoverTest {
     withAgents(4);
     try (RunningMaster master =
         start("--agent_reregister_timeout=100ms", "--recovery_agent_removal_limit=50%")) {
-      Ending end = master.ended().get(60, TimeUnit.SECONDS);
+      ExitReason end = master.ended().get(60, TimeUnit.SECONDS);
       assertThat(end.code()).isEqualTo(ExitCode.TOO_MANY_MISSING);
       assertThat(end.code().status()).isEqualTo(7);
       assertThat(end.explanation()).contains("4 of 4").contains("--recovery_agent_removal_limit");

@@ -27,7 +27,7 @@ class MoveTest {
     try (RunningMaster master = start(directory.resolve("old"))) {
       assertThat(master.awaitLeads().put("/agents/a1", AGENT).status()).isEqualTo(201);
       assertThat(move(master, next)).endsWith("{\"done\":true}\n");
-      Ending end = master.ended().get(30, TimeUnit.SECONDS);
+      ExitReason end = master.ended().get(30, TimeUnit.SECONDS);
       assertThat(end.code()).isEqualTo(ExitCode.MOVED);
       assertThat(end.lastLine())
           .contains("has moved to --registry=replicated_log --work_dir=" + next)

@@ -59,7 +59,7 @@ final class RunningMaster implements AutoCloseable {
                 new MasterModule(new FlagReader(catalog).read(flags, Map.of()).orElseThrow()))
             .getInstance(Master.class);
     try {
-      return new RunningMaster(master, master.start(Announcer.NONE));
+      return new RunningMaster(master, master.start(RoleListener.NONE));
     } catch (CannotStartException e) {
       master.close();
       throw e;
@@ -76,7 +76,7 @@ final class RunningMaster implements AutoCloseable {
     return this;
   }
 
-  CompletableFuture<Ending> ended() {
+  CompletableFuture<ExitReason> ended() {
     return master.ended();
   }
 

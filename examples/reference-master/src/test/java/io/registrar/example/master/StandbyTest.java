@@ -132,7 +132,7 @@ class StandbyTest {
   void aLeaderThatLosesItsLeaseSaysSoAtOnceAndEnds() throws Exception {
     startBoth();
     storage.throne().vacate();
-    Ending end = first.ended().get(30, TimeUnit.SECONDS);
+    ExitReason end = first.ended().get(30, TimeUnit.SECONDS);
     assertThat(end.code()).isEqualTo(ExitCode.LOST_LEADERSHIP);
     second.awaitLeads();
     assertThat(first.get("/health/ready").status()).isEqualTo(503);
@@ -222,7 +222,7 @@ class StandbyTest {
     second = start();
     storage.cutOff(true);
     elected.countDown();
-    Ending end = first.ended().get(30, TimeUnit.SECONDS);
+    ExitReason end = first.ended().get(30, TimeUnit.SECONDS);
     assertThat(end.code()).isEqualTo(ExitCode.CANNOT_START);
     assertThat(end.explanation()).contains("the engine is away");
     first.close();

@@ -120,7 +120,7 @@ class TlsTest {
     MasterFlags read =
         new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
     try (HttpServer server =
-        Guice.createInjector(new MasterModule(read.inPlay())).getInstance(HttpServer.class)) {
+        Guice.createInjector(new MasterModule(read.forWarmUp())).getInstance(HttpServer.class)) {
       URI address = server.start();
       assertThat(address.getScheme()).isEqualTo("http");
       assertThat(get(client(""), address + "/health/live").statusCode()).isEqualTo(200);

@@ -19,15 +19,15 @@ public final class Authenticator {
   private static final int PASSWORDS_AT_ONCE = 4;
 
   /** Takes the place of a password that is not there, so that it takes as long to say no. */
-  private static final Proof.Password NOBODYS =
-      new Proof.Password("$2a$10$0AL2UukiSoZSd6.tY2HoSOn0f6l9UrtNKkyJWo.n1vbY009/g6rda");
+  private static final CredentialHash.Password NOBODYS =
+      new CredentialHash.Password("$2a$10$0AL2UukiSoZSd6.tY2HoSOn0f6l9UrtNKkyJWo.n1vbY009/g6rda");
 
   private final Optional<CredentialsFile> file;
-  private final FailedTries tries = new FailedTries();
+  private final LoginThrottle tries = new LoginThrottle();
   private final Semaphore checking = new Semaphore(PASSWORDS_AT_ONCE);
 
   @Inject
-  Authenticator(DoorRules rules) {
+  Authenticator(AccessRules rules) {
     this.file = rules.credentials();
   }
 
@@ -52,7 +52,7 @@ public final class Authenticator {
   private Authentication byCertificate(String name) {
     return new Authentication.Known(
         file.map(CredentialsFile::current).orElseGet(Credentials::none).named(name).stream()
-            .filter(entry -> entry.proof() instanceof Proof.Certificate)
+            .filter(entry -> entry.proof() instanceof CredentialHash.Certificate)
             .findFirst()
             .map(Credentials.Entry::identity)
             .orElseGet(() -> new Identity(name, Role.AGENT, Identity.Speaks.FOR_ITSELF)));
@@ -85,12 +85,12 @@ public final class Authenticator {
     List<Credentials.Entry> entries = credentials.named(name);
     byte[] hash = DrawnSecret.hash(secret);
     for (Credentials.Entry entry : entries) {
-      if (entry.proof() instanceof Proof.Drawn drawn && drawn.isOf(hash)) {
+      if (entry.proof() instanceof CredentialHash.Drawn drawn && drawn.isOf(hash)) {
         return new Authentication.Known(entry.identity());
       }
     }
     List<Credentials.Entry> people =
-        entries.stream().filter(entry -> entry.proof() instanceof Proof.Password).toList();
+        entries.stream().filter(entry -> entry.proof() instanceof CredentialHash.Password).toList();
     // A name that is not there must look as one that has a password.
     return !people.isEmpty() || entries.isEmpty() && credentials.hasPasswords()
         ? byPassword(people, secret, people.isEmpty() ? address : address + " " + name)
@@ -103,7 +103,7 @@ public final class Authenticator {
       return new Authentication.TooManyTries(seconds);
     }
     for (Credentials.Entry entry : people) {
-      if (entry.proof() instanceof Proof.Password password && password.hasPassed(secret)) {
+      if (entry.proof() instanceof CredentialHash.Password password && password.hasPassed(secret)) {
         return new Authentication.Known(entry.identity());
       }
     }
@@ -112,7 +112,7 @@ public final class Authenticator {
     }
     try {
       for (Credentials.Entry entry : people) {
-        if (entry.proof() instanceof Proof.Password password && password.isOf(secret)) {
+        if (entry.proof() instanceof CredentialHash.Password password && password.isOf(secret)) {
           return new Authentication.Known(entry.identity());
         }
       }

@@ -28,7 +28,7 @@ final class Credentials {
   private Credentials() {}
 
   /** One line. */
-  record Entry(Identity identity, Proof proof) {}
+  record Entry(Identity identity, CredentialHash proof) {}
 
   static Credentials none() {
     return new Credentials();
@@ -65,7 +65,7 @@ final class Credentials {
             Login.decoded(words[0]),
             role(words[1]),
             words.length == 4 ? Identity.Speaks.FOR_OTHERS : Identity.Speaks.FOR_ITSELF),
-        Proof.read(words[2]));
+        CredentialHash.read(words[2]));
   }
 
   private static Role role(String text) {
@@ -85,8 +85,8 @@ final class Credentials {
           "'" + entry.identity().name() + "' is another on a line before; one name has one role");
     }
     same.add(entry);
-    passwords |= entry.proof() instanceof Proof.Password;
-    if (entry.proof() instanceof Proof.Drawn drawn) {
+    passwords |= entry.proof() instanceof CredentialHash.Password;
+    if (entry.proof() instanceof CredentialHash.Drawn drawn) {
       bySecret.put(key(drawn.hash()), entry.identity());
     }
   }

@@ -6,9 +6,9 @@ import java.util.List;
 
 /** The file that says who may do what; changes hold within two seconds. Thread-safe. */
 public final class CredentialsFile {
-  private final Watched<Credentials> watched;
+  private final WatchedFiles<Credentials> watched;
 
-  private CredentialsFile(Watched<Credentials> watched) {
+  private CredentialsFile(WatchedFiles<Credentials> watched) {
     this.watched = watched;
   }
 
@@ -18,7 +18,7 @@ public final class CredentialsFile {
    * @throws IOException if it cannot be used; says why, and no secret
    */
   public static CredentialsFile open(Path file) throws IOException {
-    return new CredentialsFile(new Watched<>(List.of(file), () -> Credentials.read(file)));
+    return new CredentialsFile(new WatchedFiles<>(List.of(file), () -> Credentials.read(file)));
   }
 
   void readAgain() {

@@ -19,9 +19,9 @@ import java.util.Optional;
 public final class TlsFiles {
   private final Path certificate;
   private final boolean believing;
-  private final Watched<Material> watched;
+  private final WatchedFiles<Material> watched;
 
-  private TlsFiles(Path certificate, boolean believing, Watched<Material> watched) {
+  private TlsFiles(Path certificate, boolean believing, WatchedFiles<Material> watched) {
     this.certificate = certificate;
     this.believing = believing;
     this.watched = watched;
@@ -49,7 +49,7 @@ public final class TlsFiles {
     return new TlsFiles(
         certificate,
         authority.isPresent(),
-        new Watched<>(files, () -> read(certificate, key, authority)));
+        new WatchedFiles<>(files, () -> read(certificate, key, authority)));
   }
 
   private static Material read(Path certificate, Path key, Optional<Path> authority)

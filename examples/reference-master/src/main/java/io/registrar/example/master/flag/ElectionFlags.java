@@ -59,7 +59,7 @@ public record ElectionFlags(
         texts.find(ADVERTISE_IP),
         texts.find(ADVERTISE_PORT),
         texts.get(COPY_AGE),
-        DoorFlags.scheme(texts),
+        AccessFlags.scheme(texts),
         texts.get(AFTER_LOST_LEAD));
   }
 

@@ -130,8 +130,8 @@ public final class FlagReader {
           ElectionFlags.read(texts),
           texts.get(MasterFlags.LOG_LEVEL),
           texts.find(MasterFlags.SET_ASIDE).orElse(Set.of()),
-          KeepingFlags.read(texts),
-          DoorFlags.read(texts));
+          RetentionFlags.read(texts),
+          AccessFlags.read(texts));
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }

@@ -1,6 +1,6 @@
 package io.registrar.example.master.flag;
 
-import io.registrar.example.master.access.DoorRules;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.RecordKey;
@@ -49,8 +49,8 @@ public record MasterFlags(
     ElectionFlags election,
     LogLevel logLevel,
     Set<RecordKey> setAside,
-    KeepingFlags keeping,
-    DoorRules door) {
+    RetentionFlags keeping,
+    AccessRules door) {
 
   static final StorageOption<String> REGISTRY =
       StorageOption.text("registry", "NAME", "The storage that keeps the registry; see below.")
@@ -99,10 +99,10 @@ public record MasterFlags(
       Stream.of(
               List.of(REGISTRY, WORK_DIR, REGISTRY_NAME, IP, PORT),
               ElectionFlags.OPTIONS,
-              DoorFlags.OPTIONS,
+              AccessFlags.OPTIONS,
               List.of(FETCH_TIMEOUT, STORE_TIMEOUT, QUEUE_CAPACITY, SET_ASIDE),
               FailoverFlags.OPTIONS,
-              KeepingFlags.OPTIONS,
+              RetentionFlags.OPTIONS,
               List.of(LOG_LEVEL, FLAGS_FILE))
           .<StorageOption<?>>flatMap(List::stream)
           .toList();
@@ -137,12 +137,12 @@ public record MasterFlags(
         election,
         logLevel,
         Set.of(),
-        KeepingFlags.NOTHING,
-        DoorRules.OPEN);
+        RetentionFlags.NOTHING,
+        AccessRules.OPEN);
   }
 
   /** For a master in play: at any free port, for this machine alone, open to every agent. */
-  public MasterFlags inPlay() {
+  public MasterFlags forWarmUp() {
     return new MasterFlags(
         storage,
         settings,

@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;
@@ -24,16 +24,16 @@ final class AgentListResource implements Resource {
   private static final List<String> PARAMETERS =
       Stream.concat(AgentFilter.PARAMETERS.stream(), Stream.of("after", "limit", "skip")).toList();
 
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  AgentListResource(Reads reads) {
-    this.reads = reads;
+  AgentListResource(ReadSource readSource) {
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/agents", Right.READ, this::list);
+    routes.get("/agents", Permission.READ, this::list);
   }
 
   private void list(Context ctx) throws IOException {
@@ -42,11 +42,11 @@ final class AgentListResource implements Resource {
     Optional<String> after = query.find("after").map(RecordId::wellFormed);
     int limit = query.count("limit", MOST, DEFAULT_LIMIT);
     OptionalInt skip = query.findWhole("skip");
-    Registry registry = reads.registry(ctx);
+    Registry registry = readSource.registry(ctx);
     Stream<Agent> agents =
         after.map(id -> registry.after(Agent.TYPE, id)).orElseGet(() -> registry.all(Agent.TYPE));
     Iterator<Agent> matching = agents.filter(filter).iterator();
-    Answers.stream(
+    JsonResponses.stream(
         ctx,
         json -> {
           int skipped = 0;
@@ -70,7 +70,7 @@ final class AgentListResource implements Resource {
     int shown = 0;
     for (; shown < limit && agents.hasNext(); shown++) {
       last = agents.next().id();
-      Answers.writeRaw(json, registry.records().bytes(Agent.TYPE.key(last)).orElseThrow());
+      JsonResponses.writeRaw(json, registry.records().bytes(Agent.TYPE.key(last)).orElseThrow());
     }
     json.writeEndArray();
     if (agents.hasNext()) {

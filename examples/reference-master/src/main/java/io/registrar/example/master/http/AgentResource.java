@@ -2,8 +2,8 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
-import io.registrar.example.master.RollCall;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.AgentReregistration;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
@@ -21,28 +21,32 @@ final class AgentResource implements Resource {
   private static final String NAME = "agent";
 
   private final Changes changes;
-  private final Reads reads;
-  private final RollCall rollCall;
+  private final ReadSource readSource;
+  private final AgentReregistration agentReregistration;
   private final RegisterAgent.Unknown unknownAgents;
 
   @Inject
-  AgentResource(Changes changes, Reads reads, RollCall rollCall, MasterFlags flags) {
+  AgentResource(
+      Changes changes,
+      ReadSource readSource,
+      AgentReregistration agentReregistration,
+      MasterFlags flags) {
     this.changes = changes;
-    this.reads = reads;
-    this.rollCall = rollCall;
+    this.readSource = readSource;
+    this.agentReregistration = agentReregistration;
     this.unknownAgents = flags.unknownAgents();
   }
 
   @Override
   public void install(Routes routes) {
     new RecordRoutes(routes, NAME)
-        .put(Right.REGISTER, this::register)
-        .get(Right.READ_AGENT, this::show)
-        .delete(Right.CHANGE_AGENT, this::remove)
-        .post("unreachable", Right.CHANGE_AGENT, this::unreachable)
-        .post("reachable", Right.CHANGE, this::reachable)
-        .post("gone", Right.CHANGE, this::gone)
-        .post("admit", Right.CHANGE, this::admit);
+        .put(Permission.REGISTER, this::register)
+        .get(Permission.READ_AGENT, this::show)
+        .delete(Permission.CHANGE_AGENT, this::remove)
+        .post("unreachable", Permission.CHANGE_AGENT, this::unreachable)
+        .post("reachable", Permission.CHANGE, this::reachable)
+        .post("gone", Permission.CHANGE, this::gone)
+        .post("admit", Permission.CHANGE, this::admit);
   }
 
   private void register(Context ctx, String id) {
@@ -52,7 +56,7 @@ final class AgentResource implements Resource {
         id,
         body.agreed(changes.now(), id, new RegisterAgent(id, body.info(), unknownAgents)),
         result ->
-            Answer.of(
+            ChangeResponse.of(
                 result.welcome() == RegisterAgent.Welcome.ADMITTED ? 201 : 200,
                 NAME,
                 Agent.TYPE,
@@ -60,7 +64,7 @@ final class AgentResource implements Resource {
   }
 
   private void show(Context ctx, String id) {
-    Answers.record(ctx, reads.registry(ctx), Agent.TYPE.key(id), NAME);
+    JsonResponses.record(ctx, readSource.registry(ctx), Agent.TYPE.key(id), NAME);
   }
 
   private void remove(Context ctx, String id) {
@@ -92,7 +96,7 @@ final class AgentResource implements Resource {
         ctx,
         id,
         body.agreed(changes.now(), id, new AdmitAgent(id, body.info())),
-        agent -> Answer.of(201, NAME, Agent.TYPE, agent));
+        agent -> ChangeResponse.of(201, NAME, Agent.TYPE, agent));
   }
 
   private void gone(Context ctx, String id) {
@@ -100,16 +104,19 @@ final class AgentResource implements Resource {
   }
 
   private <R> void report(
-      Context ctx, String id, Operation<R> registration, Function<R, Answer> answer) {
+      Context ctx, String id, Operation<R> registration, Function<R, ChangeResponse> answer) {
     changes.performBy(
-        ctx, (registrar, principal) -> rollCall.register(id, registration, principal), answer);
+        ctx,
+        (registrar, principal) -> agentReregistration.register(id, registration, principal),
+        answer);
   }
 
   private void decide(Context ctx, String id, Operation<Agent> operation) {
-    changes.perform(ctx, operation, outcome -> rollCall.decided(id, outcome), AgentResource::ok);
+    changes.perform(
+        ctx, operation, outcome -> agentReregistration.decided(id, outcome), AgentResource::ok);
   }
 
-  private static Answer ok(Agent agent) {
-    return Answer.of(200, NAME, Agent.TYPE, agent);
+  private static ChangeResponse ok(Agent agent) {
+    return ChangeResponse.of(200, NAME, Agent.TYPE, agent);
   }
 }

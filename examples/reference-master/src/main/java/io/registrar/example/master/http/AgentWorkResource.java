@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.DeactivateAgent;
 import io.registrar.operation.DrainAgent;
 import io.registrar.operation.ReactivateAgent;
@@ -24,17 +24,18 @@ final class AgentWorkResource implements Resource {
   @Override
   public void install(Routes routes) {
     new RecordRoutes(routes, "agent")
-        .post("drain", Right.CHANGE, (ctx, id) -> change(ctx, drain(id, RequestBody.read(ctx))))
+        .post(
+            "drain", Permission.CHANGE, (ctx, id) -> change(ctx, drain(id, RequestBody.read(ctx))))
         .post(
             "drained",
-            Right.CHANGE_AGENT,
+            Permission.CHANGE_AGENT,
             (ctx, id) -> change(ctx, new FinishDrain(id, Instant.now())))
-        .post("deactivate", Right.CHANGE, (ctx, id) -> change(ctx, new DeactivateAgent(id)))
-        .post("reactivate", Right.CHANGE, (ctx, id) -> change(ctx, new ReactivateAgent(id)));
+        .post("deactivate", Permission.CHANGE, (ctx, id) -> change(ctx, new DeactivateAgent(id)))
+        .post("reactivate", Permission.CHANGE, (ctx, id) -> change(ctx, new ReactivateAgent(id)));
   }
 
   private void change(Context ctx, Operation<Agent> operation) {
-    changes.perform(ctx, operation, agent -> Answer.of(200, "agent", Agent.TYPE, agent));
+    changes.perform(ctx, operation, agent -> ChangeResponse.of(200, "agent", Agent.TYPE, agent));
   }
 
   private static DrainAgent drain(String id, byte[] bytes) {

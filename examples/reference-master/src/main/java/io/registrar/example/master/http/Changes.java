@@ -37,7 +37,7 @@ final class Changes {
    *
    * @param answer what to answer to what the operation told
    */
-  <R> void perform(Context ctx, Operation<R> operation, Function<R, Answer> answer) {
+  <R> void perform(Context ctx, Operation<R> operation, Function<R, ChangeResponse> answer) {
     perform(ctx, operation, outcome -> {}, answer);
   }
 
@@ -48,7 +48,10 @@ final class Changes {
    * @param answer what to answer to what the operation told
    */
   <R> void perform(
-      Context ctx, Operation<R> operation, Consumer<Outcome<R>> first, Function<R, Answer> answer) {
+      Context ctx,
+      Operation<R> operation,
+      Consumer<Outcome<R>> first,
+      Function<R, ChangeResponse> answer) {
     performBy(
         ctx,
         (registrar, principal) ->
@@ -71,7 +74,7 @@ final class Changes {
   <R> void performBy(
       Context ctx,
       BiFunction<Registrar, Principal, CompletableFuture<Outcome<R>>> way,
-      Function<R, Answer> answer) {
+      Function<R, ChangeResponse> answer) {
     Registrar registrar = registrar(leader);
     Principal principal = Caller.of(ctx);
     ctx.future(
@@ -99,7 +102,7 @@ final class Changes {
       Context ctx,
       @Nullable Outcome<R> outcome,
       @Nullable Throwable failure,
-      Function<R, Answer> answer) {
+      Function<R, ChangeResponse> answer) {
     if (failure != null) {
       ErrorMapper.answer(failure, ctx);
     } else if (outcome instanceof Outcome.Applied<R> applied) {
@@ -107,12 +110,12 @@ final class Changes {
     } else if (outcome instanceof Outcome.Unchanged<R> unchanged) {
       send(ctx, answer.apply(unchanged.result()), unchanged.version());
     } else if (outcome instanceof Outcome.Refused<R> refused) {
-      Answers.error(ctx, ErrorMapper.status(refused.cause()), refused.reason());
+      JsonResponses.error(ctx, ErrorMapper.status(refused.cause()), refused.reason());
     }
   }
 
-  private static void send(Context ctx, Answer answer, long version) {
-    Answers.send(
+  private static void send(Context ctx, ChangeResponse answer, long version) {
+    JsonResponses.send(
         ctx,
         answer.status(),
         json -> {

@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import io.javalin.http.Context;
 import io.registrar.Registrar;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.NoteDecision;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -25,13 +25,13 @@ final class ClockResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/clock", Right.READ, this::show);
-    routes.post("/clock", Right.CHANGE, this::confirm);
+    routes.get("/clock", Permission.READ, this::show);
+    routes.post("/clock", Permission.CHANGE, this::confirm);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    Answers.send(ctx, 200, shown(Changes.registrar(leader)));
+    JsonResponses.send(ctx, 200, shown(Changes.registrar(leader)));
   }
 
   private void confirm(Context ctx) {
@@ -42,10 +42,10 @@ final class ClockResource implements Resource {
         ctx,
         new NoteDecision("time confirmed", "clock", registrar.master().id(), said.toString()),
         outcome -> registrar.ages().confirm(said),
-        noted -> new Answer(200, shown(registrar)));
+        noted -> new ChangeResponse(200, shown(registrar)));
   }
 
-  private static Answers.Content shown(Registrar registrar) {
+  private static JsonResponses.Content shown(Registrar registrar) {
     return json -> {
       json.writeStringField("time", Instant.now().toString());
       if (registrar.ages().ahead().isPresent()) {

@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,8 +38,8 @@ final class ConsoleResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/", Right.READ, ConsoleResource::first);
-    routes.get(FOLDER + "{file}", Right.NONE, ConsoleResource::file);
+    routes.get("/", Permission.READ, ConsoleResource::first);
+    routes.get(FOLDER + "{file}", Permission.NONE, ConsoleResource::file);
   }
 
   private static void first(Context ctx) throws IOException {

@@ -61,7 +61,7 @@ final class ErrorMapper {
     if (status == 503) {
       ctx.header("Retry-After", RETRY_AFTER_SECONDS);
     }
-    Answers.error(ctx, status, sentence);
+    JsonResponses.error(ctx, status, sentence);
   }
 
   private static int status(RegistrarException failure) {

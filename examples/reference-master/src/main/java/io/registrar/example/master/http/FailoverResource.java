@@ -1,30 +1,30 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.RollCall;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.AgentReregistration;
+import io.registrar.example.master.access.Permission;
 import io.registrar.failover.FailoverStatus;
 import jakarta.inject.Inject;
 import java.util.List;
 
 /** Which agents have come back since this master leads, in numbers: {@code /failover}. */
 final class FailoverResource implements Resource {
-  private final RollCall rollCall;
+  private final AgentReregistration agentReregistration;
 
   @Inject
-  FailoverResource(RollCall rollCall) {
-    this.rollCall = rollCall;
+  FailoverResource(AgentReregistration agentReregistration) {
+    this.agentReregistration = agentReregistration;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/failover", Right.READ, this::show);
+    routes.get("/failover", Permission.READ, this::show);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    FailoverStatus status = rollCall.status().orElseThrow(NotLeadingException::new);
-    Answers.send(
+    FailoverStatus status = agentReregistration.status().orElseThrow(NotLeadingException::new);
+    JsonResponses.send(
         ctx,
         200,
         json -> {
@@ -33,8 +33,8 @@ final class FailoverResource implements Resource {
           json.writeNumberField("missing", status.missing());
           json.writeNumberField("limited", status.limited());
           json.writeNumberField("unreachable", status.unreachable());
-          json.writeNumberField("refused", rollCall.refused());
-          json.writeNumberField("pruned", rollCall.pruned());
+          json.writeNumberField("refused", agentReregistration.refused());
+          json.writeNumberField("pruned", agentReregistration.pruned());
           json.writeBooleanField("stopped", status.stopped());
         });
   }

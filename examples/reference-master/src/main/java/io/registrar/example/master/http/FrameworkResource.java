@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.AdmitFramework;
 import io.registrar.operation.RemoveFramework;
 import io.registrar.operation.UpdateFramework;
@@ -19,27 +19,27 @@ final class FrameworkResource implements Resource {
       List.of("name", "user", "roles", "capabilities", "failoverTimeout", "labels");
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  FrameworkResource(Changes changes, Reads reads) {
+  FrameworkResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/frameworks", Right.READ, this::list);
+    routes.get("/frameworks", Permission.READ, this::list);
     new RecordRoutes(routes, NAME)
-        .put(Right.CHANGE, this::put)
-        .get(Right.READ, this::show)
-        .delete(Right.CHANGE, this::remove);
+        .put(Permission.CHANGE, this::put)
+        .get(Permission.READ, this::show)
+        .delete(Permission.CHANGE, this::remove);
   }
 
   private void put(Context ctx, String id) {
     RecordBody body = RecordBody.parse(RequestBody.read(ctx), NAME, FIELDS, List.of("id"));
     Framework framework = read(id, body.fields());
-    Operation<Answer> operation =
+    Operation<ChangeResponse> operation =
         edit ->
             edit.get(Framework.TYPE, id).isPresent()
                 ? answer(200, new UpdateFramework(framework).perform(edit))
@@ -49,7 +49,7 @@ final class FrameworkResource implements Resource {
   }
 
   private void show(Context ctx, String id) {
-    Answers.record(ctx, reads.registry(ctx), Framework.TYPE.key(id), NAME);
+    JsonResponses.record(ctx, readSource.registry(ctx), Framework.TYPE.key(id), NAME);
   }
 
   private void remove(Context ctx, String id) {
@@ -58,12 +58,13 @@ final class FrameworkResource implements Resource {
 
   private void list(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.records(ctx, registry, Framework.TYPE, "frameworks", registry.all(Framework.TYPE));
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.records(
+        ctx, registry, Framework.TYPE, "frameworks", registry.all(Framework.TYPE));
   }
 
-  private static Answer answer(int status, Framework framework) {
-    return Answer.of(status, NAME, Framework.TYPE, framework);
+  private static ChangeResponse answer(int status, Framework framework) {
+    return ChangeResponse.of(status, NAME, Framework.TYPE, framework);
   }
 
   private static Framework read(String id, JsonBody body) {

@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import io.javalin.http.Context;
 import io.registrar.Registrar;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;
 
@@ -18,25 +18,25 @@ final class HealthResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/health/live", Right.NONE, HealthResource::live);
-    routes.get("/health/ready", Right.NONE, this::ready);
+    routes.get("/health/live", Permission.NONE, HealthResource::live);
+    routes.get("/health/ready", Permission.NONE, this::ready);
   }
 
   private static void live(Context ctx) {
-    Answers.send(ctx, 200, json -> json.writeStringField("status", "live"));
+    JsonResponses.send(ctx, 200, json -> json.writeStringField("status", "live"));
   }
 
   private void ready(Context ctx) {
     if (leader.standby().isPresent()) {
       throw new RequestException(
-          503, "this master stands by; " + Redirection.PATH + " tells where the leader is");
+          503, "this master stands by; " + LeaderRedirect.PATH + " tells where the leader is");
     }
     Registrar registrar = Changes.registrar(leader);
     if (registrar.terminated().isDone()) {
       throw new RequestException(503, "this master leads no longer; ask the one that does");
     }
     Registry registry = registrar.registry();
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

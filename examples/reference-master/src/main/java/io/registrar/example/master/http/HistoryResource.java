@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Registry;
@@ -16,36 +16,36 @@ import java.util.Optional;
  * {@code latest=N} only the last of it.
  */
 final class HistoryResource implements Resource {
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  HistoryResource(Reads reads) {
-    this.reads = reads;
+  HistoryResource(ReadSource readSource) {
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/history", Right.READ, this::show);
+    routes.get("/history", Permission.READ, this::show);
   }
 
   private void show(Context ctx) throws IOException {
     Query query = Query.of(ctx, List.of("agent", "latest"));
     Optional<String> agent = query.find("agent").map(RecordId::wellFormed);
     int latest = query.count("latest", Integer.MAX_VALUE, Integer.MAX_VALUE);
-    Registry registry = reads.registry(ctx);
+    Registry registry = readSource.registry(ctx);
     List<AuditEntry> found =
         AuditEntry.history(registry)
             .filter(entry -> agent.isEmpty() || isAbout(entry, agent.get()))
             .toList();
     Iterator<AuditEntry> entries =
         found.subList(Math.max(0, found.size() - latest), found.size()).iterator();
-    Answers.stream(
+    JsonResponses.stream(
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
           json.writeArrayFieldStart("entries");
           while (entries.hasNext()) {
-            Answers.writeRaw(json, AuditEntry.TYPE.codec().encode(entries.next(), null));
+            JsonResponses.writeRaw(json, AuditEntry.TYPE.codec().encode(entries.next(), null));
           }
           json.writeEndArray();
         });

@@ -4,7 +4,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.Multibinder;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.registrar.example.master.access.DoorRules;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.metric.BaseUnitGauges;
 import io.registrar.example.master.metric.LeadMetrics;
@@ -45,7 +45,7 @@ public final class HttpModule extends AbstractModule {
           OpenApiResource.class);
 
   @Provides
-  static DoorRules rules(MasterFlags flags) {
+  static AccessRules rules(MasterFlags flags) {
     return flags.door();
   }
 

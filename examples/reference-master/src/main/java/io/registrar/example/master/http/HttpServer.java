@@ -4,7 +4,7 @@ import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinBindException;
 import io.javalin.util.JavalinException;
-import io.registrar.example.master.access.DoorRules;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import io.registrar.example.master.flag.MasterFlags;
 import jakarta.inject.Inject;
@@ -35,9 +35,9 @@ public final class HttpServer implements AutoCloseable {
   HttpServer(
       MasterFlags flags,
       HttpThreads threads,
-      Doorkeeper doorkeeper,
-      WebOrigins origins,
-      Redirection redirection,
+      AccessFilter accessFilter,
+      CrossOriginFilter origins,
+      LeaderRedirect leaderRedirect,
       Set<Resource> resources) {
     this.flags = flags;
     this.javalin =
@@ -50,14 +50,14 @@ public final class HttpServer implements AutoCloseable {
                   new Routes(
                       config.routes,
                       (ctx, right, agent) -> {
-                        doorkeeper.admit(ctx, right, agent);
-                        return !redirection.takes(ctx);
+                        accessFilter.admit(ctx, right, agent);
+                        return !leaderRedirect.takes(ctx);
                       },
                       (ctx, right, agent) -> {
-                        doorkeeper.admit(ctx, right, agent);
+                        accessFilter.admit(ctx, right, agent);
                         return true;
                       });
-              redirection.install(config.routes, routes);
+              leaderRedirect.install(config.routes, routes);
               resources.forEach(resource -> resource.install(routes));
               ErrorMapper.install(config.routes);
             });
@@ -87,10 +87,10 @@ public final class HttpServer implements AutoCloseable {
     } catch (JavalinException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
-    Exposure.tell(flags.ip(), flags.door());
-    flags.door().tls().ifPresent(tls -> Exposure.tell(tls, Instant.now()));
+    ExposureWarning.tell(flags.ip(), flags.door());
+    flags.door().tls().ifPresent(tls -> ExposureWarning.tell(tls, Instant.now()));
     String shown = flags.ip() instanceof Inet6Address ? "[" + host + "]" : host;
-    String scheme = flags.door().plain() == DoorRules.Plain.REFUSED ? "https" : "http";
+    String scheme = flags.door().plain() == AccessRules.Plain.REFUSED ? "https" : "http";
     return URI.create(scheme + "://" + shown + ":" + javalin.port());
   }
 
@@ -124,7 +124,7 @@ public final class HttpServer implements AutoCloseable {
 
   private static void gracefully(Server server) {
     server.setStopTimeout(STOP_MILLIS);
-    server.insertHandler(new TrueMethods());
+    server.insertHandler(new MethodOverrideFilter());
     server.insertHandler(new GracefulHandler());
     server.setErrorHandler(new JettyErrors());
   }

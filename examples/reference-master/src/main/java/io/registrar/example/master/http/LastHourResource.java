@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.example.master.LastHour;
 import io.registrar.example.master.LastHour.Moment;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.metric.Work;
 import io.registrar.record.AgentState;
 import jakarta.inject.Inject;
@@ -28,13 +28,13 @@ final class LastHourResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/metrics/last-hour", Right.READ, this::show);
+    routes.get("/metrics/last-hour", Permission.READ, this::show);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
     List<Moment> moments = lastHour.moments();
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

@@ -2,10 +2,10 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Registrar;
-import io.registrar.example.master.Ensemble;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.Standing;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.MasterRole;
+import io.registrar.example.master.StorageInfo;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
@@ -27,19 +27,19 @@ final class LeaderResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderResource.class);
 
   private final Leader leader;
-  private final Ensemble ensemble;
-  private final Standing standing;
+  private final StorageInfo storageInfo;
+  private final MasterRole masterRole;
 
   @Inject
-  LeaderResource(Leader leader, Ensemble ensemble, Standing standing) {
+  LeaderResource(Leader leader, StorageInfo storageInfo, MasterRole masterRole) {
     this.leader = leader;
-    this.ensemble = ensemble;
-    this.standing = standing;
+    this.storageInfo = storageInfo;
+    this.masterRole = masterRole;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.post("/leader/transfer", Right.ADMINISTER, this::transfer);
+    routes.post("/leader/transfer", Permission.ADMINISTER, this::transfer);
   }
 
   private void transfer(Context ctx) {
@@ -55,7 +55,7 @@ final class LeaderResource implements Resource {
               LOG.warn("the history does not say who had the lead handed over", failure);
               return null;
             });
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {
@@ -64,7 +64,7 @@ final class LeaderResource implements Resource {
             json.writeStringField("to", to.get());
           }
         });
-    standing.handOver();
+    masterRole.handOver();
   }
 
   /**
@@ -75,14 +75,14 @@ final class LeaderResource implements Resource {
   private Optional<String> prepare(Optional<String> to) {
     try {
       Election election =
-          ensemble
+          storageInfo
               .storage()
               .orElseThrow(() -> new RequestException(503, "the storage is not open; try again"))
               .election();
       if (to.isPresent()) {
         return Optional.of(election.nameSuccessor(to.get()));
       }
-      if (ensemble.members().filter(members -> !hasAnother(members)).isPresent()) {
+      if (storageInfo.members().filter(members -> !hasAnother(members)).isPresent()) {
         throw new RequestException(
             409,
             "there is no other member that could lead now; 'registrar member list' shows them");

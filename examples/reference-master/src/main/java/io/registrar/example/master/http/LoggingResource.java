@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.example.master.LogLevels;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.LogLevel;
 import jakarta.inject.Inject;
 import java.util.Arrays;
@@ -33,14 +33,14 @@ final class LoggingResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/logging", Right.READ, this::show);
-    routes.putHere("/logging", Right.ADMINISTER, this::change);
+    routes.get("/logging", Permission.READ, this::show);
+    routes.putHere("/logging", Permission.ADMINISTER, this::change);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
     Map<String, String> current = levels.current();
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

@@ -1,8 +1,8 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.DoorRules;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.AccessRules;
+import io.registrar.example.master.access.Permission;
 import jakarta.inject.Inject;
 import java.util.List;
 
@@ -13,16 +13,16 @@ import java.util.List;
 final class LoginResource implements Resource {
   private static final int SEE_OTHER = 303;
 
-  private final DoorRules rules;
+  private final AccessRules rules;
 
   @Inject
-  LoginResource(DoorRules rules) {
+  LoginResource(AccessRules rules) {
     this.rules = rules;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/login", Right.READ, this::ask);
+    routes.get("/login", Permission.READ, this::ask);
   }
 
   private void ask(Context ctx) {
@@ -33,10 +33,10 @@ final class LoginResource implements Resource {
     }
     if (Caller.known(ctx).isEmpty()) {
       throw new RequestException(401, "log in with a name and a password")
-          .with("WWW-Authenticate", Doorkeeper.CHALLENGE);
+          .with("WWW-Authenticate", AccessFilter.CHALLENGE);
     }
     ctx.header("Location", "/");
-    Answers.send(
+    JsonResponses.send(
         ctx,
         SEE_OTHER,
         json -> json.writeStringField("name", Caller.known(ctx).orElseThrow().name()));

@@ -3,8 +3,8 @@ package io.registrar.example.master.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.Outcome;
-import io.registrar.example.master.RollCall;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.AgentReregistration;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.StartMaintenance;
 import io.registrar.operation.StopMaintenance;
 import io.registrar.record.Agent;
@@ -27,27 +27,27 @@ final class MachineResource implements Resource {
   private static final JsonCodec<MachineId> IDS = JsonCodec.of(MachineId.class);
 
   private final Changes changes;
-  private final Reads reads;
-  private final RollCall rollCall;
+  private final ReadSource readSource;
+  private final AgentReregistration agentReregistration;
 
   @Inject
-  MachineResource(Changes changes, Reads reads, RollCall rollCall) {
+  MachineResource(Changes changes, ReadSource readSource, AgentReregistration agentReregistration) {
     this.changes = changes;
-    this.reads = reads;
-    this.rollCall = rollCall;
+    this.readSource = readSource;
+    this.agentReregistration = agentReregistration;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/maintenance/status", Right.READ, this::status);
-    routes.post("/machine/down", Right.CHANGE, this::down);
-    routes.post("/machine/up", Right.CHANGE, this::up);
+    routes.get("/maintenance/status", Permission.READ, this::status);
+    routes.post("/machine/down", Permission.CHANGE, this::down);
+    routes.post("/machine/up", Permission.CHANGE, this::up);
   }
 
   private void status(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.stream(
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.stream(
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
@@ -56,7 +56,7 @@ final class MachineResource implements Resource {
             Iterator<Machine> machines =
                 registry.all(Machine.TYPE).filter(machine -> machine.mode() == mode).iterator();
             while (machines.hasNext()) {
-              Answers.writeRaw(json, Machine.TYPE.codec().encode(machines.next(), null));
+              JsonResponses.writeRaw(json, Machine.TYPE.codec().encode(machines.next(), null));
             }
             json.writeEndArray();
           }
@@ -73,7 +73,7 @@ final class MachineResource implements Resource {
 
   private void settle(Outcome<StartMaintenance.Result> outcome) {
     if (outcome instanceof Outcome.Applied<StartMaintenance.Result> applied) {
-      applied.result().removed().forEach(agent -> rollCall.decided(agent.id(), outcome));
+      applied.result().removed().forEach(agent -> agentReregistration.decided(agent.id(), outcome));
     }
   }
 
@@ -82,8 +82,9 @@ final class MachineResource implements Resource {
         ctx, new StopMaintenance(read(ctx)), machines -> answer(machines, Optional.empty()));
   }
 
-  private static Answer answer(List<MachineId> machines, Optional<StartMaintenance.Result> down) {
-    return new Answer(
+  private static ChangeResponse answer(
+      List<MachineId> machines, Optional<StartMaintenance.Result> down) {
+    return new ChangeResponse(
         200,
         json -> {
           write(json, "machines", machines);
@@ -114,7 +115,7 @@ final class MachineResource implements Resource {
       throws IOException {
     json.writeArrayFieldStart(field);
     for (MachineId machine : machines) {
-      Answers.writeRaw(json, IDS.encode(machine, null));
+      JsonResponses.writeRaw(json, IDS.encode(machine, null));
     }
     json.writeEndArray();
   }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.NotKnownException;
-import io.registrar.example.master.Program;
+import io.registrar.example.master.ProgramInfo;
 import io.registrar.example.master.Standby;
-import io.registrar.example.master.access.Door;
+import io.registrar.example.master.access.Authorizer;
 import io.registrar.example.master.access.Identity;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -21,32 +21,32 @@ import java.util.Optional;
 final class MasterResource implements Resource {
   private final Leader leader;
   private final MasterFlags flags;
-  private final Door door;
-  private final String hostname = Program.hostname();
+  private final Authorizer authorizer;
+  private final String hostname = ProgramInfo.hostname();
 
   @Inject
-  MasterResource(Leader leader, MasterFlags flags, Door door) {
+  MasterResource(Leader leader, MasterFlags flags, Authorizer authorizer) {
     this.leader = leader;
     this.flags = flags;
-    this.door = door;
+    this.authorizer = authorizer;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/master", Right.READ, this::show);
+    routes.get("/master", Permission.READ, this::show);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
     boolean leads = leader.registrar().filter(one -> !one.terminated().isDone()).isPresent();
     Optional<Identity> who = Caller.known(ctx);
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {
           json.writeBooleanField("leads", leads);
           json.writeStringField("hostname", hostname);
-          json.writeStringField("version", Program.version());
+          json.writeStringField("version", ProgramInfo.version());
           json.writeStringField("storage", flags.storage().name());
           json.writeStringField("registry", flags.settings().registry().text());
           if (!leads) {
@@ -58,7 +58,7 @@ final class MasterResource implements Resource {
             json.writeStringField("role", who.get().role().name().toLowerCase(Locale.ROOT));
             json.writeEndObject();
           }
-          json.writeBooleanField("mayChange", door.wouldLetIn(Right.CHANGE, who));
+          json.writeBooleanField("mayChange", authorizer.wouldLetIn(Permission.CHANGE, who));
           json.writeBooleanField("canLogIn", flags.door().credentials().isPresent());
         });
   }
@@ -69,7 +69,7 @@ final class MasterResource implements Resource {
       Optional<Standby> standby = leader.standby();
       Optional<URI> there = standby.isPresent() ? standby.get().leader() : Optional.empty();
       if (there.isPresent()) {
-        json.writeStringField("leader", Redirection.asAsked(ctx, there.get().toString()));
+        json.writeStringField("leader", LeaderRedirect.asAsked(ctx, there.get().toString()));
       } else {
         json.writeStringField("noLeader", "no master leads at the moment");
       }

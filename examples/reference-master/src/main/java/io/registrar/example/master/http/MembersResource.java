@@ -2,11 +2,11 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Registrar;
-import io.registrar.example.master.Ensemble;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.NotKnownException;
 import io.registrar.example.master.Standby;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.StorageInfo;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
@@ -34,22 +34,22 @@ final class MembersResource implements Resource {
   private static final List<String> FIELDS =
       List.of("address", "id", "role", "position", "state", "lag", "lastHeardMillis", "master");
 
-  private final Ensemble ensemble;
+  private final StorageInfo storageInfo;
   private final Leader leader;
 
   @Inject
-  MembersResource(Ensemble ensemble, Leader leader) {
-    this.ensemble = ensemble;
+  MembersResource(StorageInfo storageInfo, Leader leader) {
+    this.storageInfo = storageInfo;
     this.leader = leader;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/members", Right.READ, this::list);
-    routes.put("/members/{id}", Right.ADMINISTER, this::add);
-    routes.putHere("/members/{id}/address", Right.ADMINISTER, this::move);
-    routes.post("/members/{id}/promote", Right.ADMINISTER, this::promote);
-    routes.delete("/members/{id}", Right.ADMINISTER, this::remove);
+    routes.get("/members", Permission.READ, this::list);
+    routes.put("/members/{id}", Permission.ADMINISTER, this::add);
+    routes.putHere("/members/{id}/address", Permission.ADMINISTER, this::move);
+    routes.post("/members/{id}/promote", Permission.ADMINISTER, this::promote);
+    routes.delete("/members/{id}", Permission.ADMINISTER, this::remove);
   }
 
   private void list(Context ctx) {
@@ -58,7 +58,7 @@ final class MembersResource implements Resource {
       throw new NotLeadingException();
     }
     List<MemberReport> members = members().members();
-    Answers.send(ctx, 200, json -> MemberFields.write(json, members));
+    JsonResponses.send(ctx, 200, json -> MemberFields.write(json, members));
   }
 
   /**
@@ -86,7 +86,7 @@ final class MembersResource implements Resource {
     try {
       String flags = telling.flags();
       remember(ctx, action, id, address);
-      Answers.send(ctx, 200, json -> json.writeStringField("flags", flags));
+      JsonResponses.send(ctx, 200, json -> json.writeStringField("flags", flags));
     } catch (IllegalArgumentException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
     } catch (StorageException e) {
@@ -175,7 +175,7 @@ final class MembersResource implements Resource {
   }
 
   private MembershipAdmin members() {
-    return ensemble
+    return storageInfo
         .members()
         .orElseThrow(
             () ->

@@ -4,8 +4,8 @@ import io.javalin.http.Context;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.registrar.example.master.access.Right;
-import io.registrar.example.master.metric.DoorMetrics;
+import io.registrar.example.master.access.Permission;
+import io.registrar.example.master.metric.AccessMetrics;
 import io.registrar.example.master.metric.MasterGauges;
 import io.registrar.example.master.metric.RegistrarMetrics;
 import jakarta.inject.Inject;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * All metrics: flat JSON by the ancestor's names at {@code /metrics/snapshot}, and the same numbers
+ * All metrics: flat JSON by Apache Mesos's names at {@code /metrics/snapshot}, and the same numbers
  * for Prometheus at {@code /metrics}.
  */
 final class MetricsResource implements Resource {
@@ -24,7 +24,7 @@ final class MetricsResource implements Resource {
 
   private final RegistrarMetrics registrarMetrics;
   private final MasterGauges gauges;
-  private final DoorMetrics door;
+  private final AccessMetrics door;
   private final PrometheusMeterRegistry prometheus =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -35,7 +35,7 @@ final class MetricsResource implements Resource {
   MetricsResource(
       RegistrarMetrics registrarMetrics,
       MasterGauges gauges,
-      DoorMetrics door,
+      AccessMetrics door,
       Set<MeterBinder> forPrometheus) {
     this.registrarMetrics = registrarMetrics;
     this.gauges = gauges;
@@ -48,8 +48,8 @@ final class MetricsResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/metrics", Right.READ, this::scrape);
-    routes.get("/metrics/snapshot", Right.READ, this::snapshot);
+    routes.get("/metrics", Permission.READ, this::scrape);
+    routes.get("/metrics/snapshot", Permission.READ, this::snapshot);
   }
 
   private void scrape(Context ctx) {
@@ -62,7 +62,7 @@ final class MetricsResource implements Resource {
     registrarMetrics.writeTo(metrics);
     gauges.writeTo(metrics);
     door.writeTo(metrics);
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

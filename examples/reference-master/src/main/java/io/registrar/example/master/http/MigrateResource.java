@@ -7,7 +7,7 @@ import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
 import io.registrar.Witness;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.spi.Capability;
 import io.registrar.spi.RegistryName;
@@ -49,7 +49,7 @@ final class MigrateResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.post("/migrate", Right.ADMINISTER, this::move);
+    routes.post("/migrate", Permission.ADMINISTER, this::move);
   }
 
   private void move(Context ctx) throws IOException {

@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,7 @@ final class OpenApiResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get(FILE, Right.NONE, OpenApiResource::show);
+    routes.get(FILE, Permission.NONE, OpenApiResource::show);
   }
 
   private static void show(Context ctx) throws IOException {

@@ -40,7 +40,7 @@ final class ProgressLines implements AutoCloseable {
     line(json -> json.writeStringField("error", sentence));
   }
 
-  private synchronized void line(Answers.Content content) {
+  private synchronized void line(JsonResponses.Content content) {
     if (clientGone.get()) {
       return;
     }

@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import io.javalin.http.Context;
 import io.registrar.Operation;
 import io.registrar.Refusal;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.UpdateQuota;
 import io.registrar.record.Quota;
 import io.registrar.record.Registry;
@@ -21,25 +21,25 @@ final class QuotaResource implements Resource {
   private static final String ONE = PREFIX + "<role>";
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  QuotaResource(Changes changes, Reads reads) {
+  QuotaResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/quota", Right.READ, this::list);
-    routes.put(ONE, Right.CHANGE, this::put);
-    routes.delete(ONE, Right.CHANGE, this::remove);
+    routes.get("/quota", Permission.READ, this::list);
+    routes.put(ONE, Permission.CHANGE, this::put);
+    routes.delete(ONE, Permission.CHANGE, this::remove);
   }
 
   private void list(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.records(ctx, registry, Quota.TYPE, "quotas", registry.all(Quota.TYPE));
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.records(ctx, registry, Quota.TYPE, "quotas", registry.all(Quota.TYPE));
   }
 
   private void put(Context ctx) {
@@ -76,8 +76,8 @@ final class QuotaResource implements Resource {
     changes.perform(ctx, operation, QuotaResource::answer);
   }
 
-  private static Answer answer(Quota quota) {
-    return Answer.of(200, NAME, Quota.TYPE, quota);
+  private static ChangeResponse answer(Quota quota) {
+    return ChangeResponse.of(200, NAME, Quota.TYPE, quota);
   }
 
   private static String role(Context ctx) {

@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import java.util.function.Function;
 
 /**
@@ -29,37 +29,41 @@ final class RecordRoutes {
     void handle(Context ctx, String id);
   }
 
-  RecordRoutes get(Right right, About about) {
-    return add(HandlerType.GET, right, about);
+  RecordRoutes get(Permission permission, About about) {
+    return add(HandlerType.GET, permission, about);
   }
 
-  RecordRoutes put(Right right, About about) {
-    return add(HandlerType.PUT, right, about);
+  RecordRoutes put(Permission permission, About about) {
+    return add(HandlerType.PUT, permission, about);
   }
 
-  RecordRoutes delete(Right right, About about) {
-    return add(HandlerType.DELETE, right, about);
+  RecordRoutes delete(Permission permission, About about) {
+    return add(HandlerType.DELETE, permission, about);
   }
 
   /** Something that is done to a record, by its name below the record's path. */
-  RecordRoutes post(String action, Right right, About about) {
-    return add(HandlerType.POST, "/" + action, right, about);
+  RecordRoutes post(String action, Permission permission, About about) {
+    return add(HandlerType.POST, "/" + action, permission, about);
   }
 
-  private RecordRoutes add(HandlerType method, Right right, About about) {
+  private RecordRoutes add(HandlerType method, Permission permission, About about) {
     // What a client makes of an empty id; the route with {id} does not see it.
-    routes.add(method, prefix, right, ctx -> "", ctx -> RecordId.wellFormed(""));
-    return add(method, "", right, about);
+    routes.add(method, prefix, permission, ctx -> "", ctx -> RecordId.wellFormed(""));
+    return add(method, "", permission, about);
   }
 
-  private RecordRoutes add(HandlerType method, String below, Right right, About about) {
-    add(method, prefix + "{id}" + below, right, ctx -> RecordId.ofPath(ctx, prefix), about);
-    add(method, singular + below, right, ctx -> RecordId.ofQuery(ctx, singular), about);
+  private RecordRoutes add(HandlerType method, String below, Permission permission, About about) {
+    add(method, prefix + "{id}" + below, permission, ctx -> RecordId.ofPath(ctx, prefix), about);
+    add(method, singular + below, permission, ctx -> RecordId.ofQuery(ctx, singular), about);
     return this;
   }
 
   private void add(
-      HandlerType method, String path, Right right, Function<Context, String> id, About about) {
-    routes.add(method, path, right, id, ctx -> about.handle(ctx, id.apply(ctx)));
+      HandlerType method,
+      String path,
+      Permission permission,
+      Function<Context, String> id,
+      About about) {
+    routes.add(method, path, permission, id, ctx -> about.handle(ctx, id.apply(ctx)));
   }
 }

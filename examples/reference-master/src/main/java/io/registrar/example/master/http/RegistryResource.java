@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.RegistrarOptions;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.StoredRecord;
@@ -23,22 +23,22 @@ final class RegistryResource implements Resource {
   private static final Set<String> KNOWN =
       RegistrarOptions.BUILT_IN.stream().map(RecordType::kind).collect(Collectors.toSet());
 
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  RegistryResource(Reads reads) {
-    this.reads = reads;
+  RegistryResource(ReadSource readSource) {
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/registry", Right.READ, this::show);
+    routes.get("/registry", Permission.READ, this::show);
   }
 
   private void show(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.stream(ctx, json -> write(json, registry));
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.stream(ctx, json -> write(json, registry));
   }
 
   private static void write(JsonGenerator json, Registry registry) throws IOException {
@@ -68,7 +68,7 @@ final class RegistryResource implements Resource {
 
   private static void write(JsonGenerator json, StoredRecord record) throws IOException {
     if (KNOWN.contains(record.key().kind())) {
-      Answers.writeRaw(json, record.value());
+      JsonResponses.writeRaw(json, record.value());
     } else {
       json.writeStartObject();
       json.writeStringField("id", record.key().id());

@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.Reserve;
 import io.registrar.operation.Unreserve;
 import io.registrar.record.Registry;
@@ -21,27 +21,27 @@ final class ReservationResource implements Resource {
   private static final String NAME = "reservation";
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  ReservationResource(Changes changes, Reads reads) {
+  ReservationResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/reservations", Right.READ, this::list);
-    routes.get(ONE, Right.READ, this::show);
-    routes.put(ONE, Right.CHANGE, this::put);
-    routes.delete(ONE, Right.CHANGE, this::remove);
+    routes.get("/reservations", Permission.READ, this::list);
+    routes.get(ONE, Permission.READ, this::show);
+    routes.put(ONE, Permission.CHANGE, this::put);
+    routes.delete(ONE, Permission.CHANGE, this::remove);
   }
 
   private void list(Context ctx) throws IOException {
     Optional<String> agent =
         Query.of(ctx, List.of("agent")).find("agent").map(RecordId::wellFormed);
-    Registry registry = reads.registry(ctx);
-    Answers.records(
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.records(
         ctx,
         registry,
         Reservation.TYPE,
@@ -53,7 +53,7 @@ final class ReservationResource implements Resource {
 
   private void show(Context ctx) {
     Place place = Place.of(ctx);
-    Answers.record(ctx, reads.registry(ctx), Reservation.TYPE.key(place.id()), NAME);
+    JsonResponses.record(ctx, readSource.registry(ctx), Reservation.TYPE.key(place.id()), NAME);
   }
 
   private void put(Context ctx) {
@@ -78,8 +78,8 @@ final class ReservationResource implements Resource {
     changes.perform(ctx, new Unreserve(place.agent(), place.role()), ReservationResource::answer);
   }
 
-  private static Answer answer(Reservation reservation) {
-    return Answer.of(200, NAME, Reservation.TYPE, reservation);
+  private static ChangeResponse answer(Reservation reservation) {
+    return ChangeResponse.of(200, NAME, Reservation.TYPE, reservation);
   }
 
   /** Whose reservation, and where. */

@@ -2,7 +2,7 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.AdmitResourceProvider;
 import io.registrar.operation.RemoveResourceProvider;
 import io.registrar.record.Registry;
@@ -17,21 +17,21 @@ final class ResourceProviderResource implements Resource {
   private static final String NAME = "resource-provider";
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  ResourceProviderResource(Changes changes, Reads reads) {
+  ResourceProviderResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/resource-providers", Right.READ, this::list);
+    routes.get("/resource-providers", Permission.READ, this::list);
     new RecordRoutes(routes, NAME)
-        .put(Right.CHANGE, this::put)
-        .get(Right.READ, this::show)
-        .delete(Right.CHANGE, this::remove);
+        .put(Permission.CHANGE, this::put)
+        .get(Permission.READ, this::show)
+        .delete(Permission.CHANGE, this::remove);
   }
 
   /** Admitting one again as it is changes nothing, so that a client may repeat itself. */
@@ -43,7 +43,7 @@ final class ResourceProviderResource implements Resource {
     String type = body.findText("type").orElse("");
     String name = body.findText("name").orElse("");
     ResourceProvider wanted = new ResourceProvider(id, type, name, ResourceProvider.State.ADMITTED);
-    Operation<Answer> operation =
+    Operation<ChangeResponse> operation =
         edit ->
             edit.get(ResourceProvider.TYPE, id).equals(Optional.of(wanted))
                 ? answer(200, wanted)
@@ -53,7 +53,7 @@ final class ResourceProviderResource implements Resource {
   }
 
   private void show(Context ctx, String id) {
-    Answers.record(ctx, reads.registry(ctx), ResourceProvider.TYPE.key(id), NAME);
+    JsonResponses.record(ctx, readSource.registry(ctx), ResourceProvider.TYPE.key(id), NAME);
   }
 
   private void remove(Context ctx, String id) {
@@ -62,8 +62,8 @@ final class ResourceProviderResource implements Resource {
 
   private void list(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.records(
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.records(
         ctx,
         registry,
         ResourceProvider.TYPE,
@@ -71,7 +71,7 @@ final class ResourceProviderResource implements Resource {
         registry.all(ResourceProvider.TYPE));
   }
 
-  private static Answer answer(int status, ResourceProvider provider) {
-    return Answer.of(status, NAME, ResourceProvider.TYPE, provider);
+  private static ChangeResponse answer(int status, ResourceProvider provider) {
+    return ChangeResponse.of(status, NAME, ResourceProvider.TYPE, provider);
   }
 }

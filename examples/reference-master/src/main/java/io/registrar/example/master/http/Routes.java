@@ -4,7 +4,7 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import java.util.function.Function;
 
 /**
@@ -27,7 +27,7 @@ final class Routes {
      *
      * @param agent tells which agent it is about
      */
-    boolean opens(Context ctx, Right right, Function<Context, String> agent);
+    boolean opens(Context ctx, Permission permission, Function<Context, String> agent);
   }
 
   /**
@@ -40,47 +40,47 @@ final class Routes {
     this.here = here;
   }
 
-  Routes get(String path, Right right, Handler handler) {
-    return add(HandlerType.GET, path, right, NO_AGENT, handler);
+  Routes get(String path, Permission permission, Handler handler) {
+    return add(HandlerType.GET, path, permission, NO_AGENT, handler);
   }
 
-  Routes put(String path, Right right, Handler handler) {
-    return add(HandlerType.PUT, path, right, NO_AGENT, handler);
+  Routes put(String path, Permission permission, Handler handler) {
+    return add(HandlerType.PUT, path, permission, NO_AGENT, handler);
   }
 
   /** A change that concerns this master alone, or that needs no leader. */
-  Routes putHere(String path, Right right, Handler handler) {
-    return add(here, HandlerType.PUT, path, right, NO_AGENT, handler);
+  Routes putHere(String path, Permission permission, Handler handler) {
+    return add(here, HandlerType.PUT, path, permission, NO_AGENT, handler);
   }
 
-  Routes post(String path, Right right, Handler handler) {
-    return add(HandlerType.POST, path, right, NO_AGENT, handler);
+  Routes post(String path, Permission permission, Handler handler) {
+    return add(HandlerType.POST, path, permission, NO_AGENT, handler);
   }
 
-  Routes delete(String path, Right right, Handler handler) {
-    return add(HandlerType.DELETE, path, right, NO_AGENT, handler);
+  Routes delete(String path, Permission permission, Handler handler) {
+    return add(HandlerType.DELETE, path, permission, NO_AGENT, handler);
   }
 
   /** A route about one agent. */
   Routes add(
       HandlerType method,
       String path,
-      Right right,
+      Permission permission,
       Function<Context, String> agent,
       Handler handler) {
-    return add(gate, method, path, right, agent, handler);
+    return add(gate, method, path, permission, agent, handler);
   }
 
   private Routes add(
       Gate before,
       HandlerType method,
       String path,
-      Right right,
+      Permission permission,
       Function<Context, String> agent,
       Handler handler) {
     Handler guarded =
         ctx -> {
-          if (before.opens(ctx, right, agent)) {
+          if (before.opens(ctx, permission, agent)) {
             handler.handle(ctx);
           }
         };

@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.UpdateMaintenanceSchedule;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Machine;
@@ -19,31 +19,31 @@ final class ScheduleResource implements Resource {
       JsonCodec.of(MaintenanceSchedule.class);
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  ScheduleResource(Changes changes, Reads reads) {
+  ScheduleResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/maintenance/schedule", Right.READ, this::show);
-    routes.put("/maintenance/schedule", Right.CHANGE, this::put);
+    routes.get("/maintenance/schedule", Permission.READ, this::show);
+    routes.put("/maintenance/schedule", Permission.CHANGE, this::put);
   }
 
   private void show(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
+    Registry registry = readSource.registry(ctx);
     List<MaintenanceSchedule> schedules = MaintenanceSchedule.of(registry.all(Machine.TYPE));
-    Answers.stream(
+    JsonResponses.stream(
         ctx,
         json -> {
           json.writeNumberField("version", registry.version());
           json.writeArrayFieldStart("schedules");
           for (MaintenanceSchedule schedule : schedules) {
-            Answers.writeRaw(json, SCHEDULES.encode(schedule, null));
+            JsonResponses.writeRaw(json, SCHEDULES.encode(schedule, null));
           }
           json.writeEndArray();
         });
@@ -59,11 +59,11 @@ final class ScheduleResource implements Resource {
             .unchanged(
                 changes.now(), Machine.TYPE, new UpdateMaintenanceSchedule(read(body.fields()))),
         updated ->
-            new Answer(
+            new ChangeResponse(
                 200,
                 json -> {
                   json.writeFieldName("schedule");
-                  Answers.writeRaw(json, SCHEDULES.encode(updated, null));
+                  JsonResponses.writeRaw(json, SCHEDULES.encode(updated, null));
                 }));
   }
 

@@ -3,9 +3,9 @@ package io.registrar.example.master.http;
 import io.javalin.http.Context;
 import io.registrar.Progress;
 import io.registrar.Registrar;
-import io.registrar.example.master.Ensemble;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.StorageInfo;
+import io.registrar.example.master.access.Permission;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
@@ -29,17 +29,17 @@ final class SnapshotResource implements Resource {
   private static final Duration READ_WITHIN = Duration.ofMinutes(1);
 
   private final Leader leader;
-  private final Ensemble ensemble;
+  private final StorageInfo storageInfo;
 
   @Inject
-  SnapshotResource(Leader leader, Ensemble ensemble) {
+  SnapshotResource(Leader leader, StorageInfo storageInfo) {
     this.leader = leader;
-    this.ensemble = ensemble;
+    this.storageInfo = storageInfo;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/snapshot", Right.READ, this::send);
+    routes.get("/snapshot", Permission.READ, this::send);
   }
 
   private void send(Context ctx) {
@@ -71,7 +71,7 @@ final class SnapshotResource implements Resource {
     if (registrar.isPresent()) {
       return registrar.get().snapshot();
     }
-    Storage storage = ensemble.storage().orElseThrow(NotLeadingException::new);
+    Storage storage = storageInfo.storage().orElseThrow(NotLeadingException::new);
     return storage.read(READ_WITHIN);
   }
 }

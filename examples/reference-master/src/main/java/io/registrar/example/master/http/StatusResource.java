@@ -2,12 +2,12 @@ package io.registrar.example.master.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
-import io.registrar.example.master.Ensemble;
 import io.registrar.example.master.Leader;
+import io.registrar.example.master.MasterRole;
 import io.registrar.example.master.NotKnownException;
 import io.registrar.example.master.Standby;
-import io.registrar.example.master.Standing;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.StorageInfo;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.BackupOptions;
@@ -37,26 +37,26 @@ final class StatusResource implements Resource {
 
   private final MasterFlags flags;
   private final Leader leader;
-  private final Ensemble ensemble;
-  private final Standing standing;
+  private final StorageInfo storageInfo;
+  private final MasterRole masterRole;
 
   @Inject
-  StatusResource(MasterFlags flags, Leader leader, Ensemble ensemble, Standing standing) {
+  StatusResource(MasterFlags flags, Leader leader, StorageInfo storageInfo, MasterRole masterRole) {
     this.flags = flags;
     this.leader = leader;
-    this.ensemble = ensemble;
-    this.standing = standing;
+    this.storageInfo = storageInfo;
+    this.masterRole = masterRole;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/status", Right.READ, this::show);
+    routes.get("/status", Permission.READ, this::show);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
     Optional<URI> leading = leading();
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {
@@ -65,8 +65,8 @@ final class StatusResource implements Resource {
             json.writeStringField("leader", leading.get().toString());
           }
           storage(json);
-          if (ensemble.members().isPresent()) {
-            MemberFields.write(json, ensemble.members().map(MembershipAdmin::members).get());
+          if (storageInfo.members().isPresent()) {
+            MemberFields.write(json, storageInfo.members().map(MembershipAdmin::members).get());
           }
           certificates(json);
           disks(json);
@@ -76,8 +76,8 @@ final class StatusResource implements Resource {
   }
 
   private void master(JsonGenerator json) throws IOException {
-    if (standing.address().isPresent()) {
-      json.writeStringField("address", standing.address().get().toString());
+    if (masterRole.address().isPresent()) {
+      json.writeStringField("address", masterRole.address().get().toString());
     }
     String release = StatusResource.class.getPackage().getImplementationVersion();
     if (release != null) { // it runs from classes that were not packed
@@ -87,7 +87,7 @@ final class StatusResource implements Resource {
     json.writeStringField(
         "state",
         leader.registrar().isPresent() ? "leading" : standby.isPresent() ? "standby" : "starting");
-    json.writeStringField("since", standing.since().toString());
+    json.writeStringField("since", masterRole.since().toString());
     String trouble = standby.map(Standby::trouble).orElse("");
     if (!trouble.isEmpty()) {
       json.writeStringField("trouble", trouble);
@@ -97,7 +97,7 @@ final class StatusResource implements Resource {
   /** Who leads, as far as this master can tell. */
   private Optional<URI> leading() {
     if (leader.registrar().isPresent()) {
-      return standing.address();
+      return masterRole.address();
     }
     try {
       Optional<Standby> standby = leader.standby();
@@ -144,7 +144,7 @@ final class StatusResource implements Resource {
 
   private void certificates(JsonGenerator json) throws IOException {
     Map<String, Instant> certificates =
-        new TreeMap<>(ensemble.storage().map(Storage::certificates).orElse(Map.of()));
+        new TreeMap<>(storageInfo.storage().map(Storage::certificates).orElse(Map.of()));
     flags.door().tls().ifPresent(tls -> certificates.put("tls_cert", tls.current().until()));
     json.writeObjectFieldStart("certificates");
     for (Map.Entry<String, Instant> certificate : certificates.entrySet()) {

@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.metric.AgentCensus;
 import io.registrar.example.master.metric.AgentCounts;
 import io.registrar.record.AgentState;
@@ -17,26 +17,26 @@ import java.util.Locale;
 
 /** The registry in a few numbers, at one version: {@code /state-summary}. */
 final class SummaryResource implements Resource {
-  private final Reads reads;
+  private final ReadSource readSource;
   private final AgentCensus census;
 
   @Inject
-  SummaryResource(Reads reads, AgentCensus census) {
-    this.reads = reads;
+  SummaryResource(ReadSource readSource, AgentCensus census) {
+    this.readSource = readSource;
     this.census = census;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/state-summary", Right.READ, this::show);
+    routes.get("/state-summary", Permission.READ, this::show);
   }
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
+    Registry registry = readSource.registry(ctx);
     AgentCounts agents = census.of(registry);
     long down = registry.all(Machine.TYPE).filter(one -> one.mode() == Machine.Mode.DOWN).count();
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

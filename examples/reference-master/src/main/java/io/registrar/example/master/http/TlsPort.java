@@ -1,6 +1,6 @@
 package io.registrar.example.master.http;
 
-import io.registrar.example.master.access.DoorRules;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import java.time.Instant;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
@@ -20,14 +20,14 @@ final class TlsPort {
   private TlsPort() {}
 
   static ServerConnector at(
-      Server server, HttpConfiguration http, TlsFiles files, DoorRules.Plain plain) {
+      Server server, HttpConfiguration http, TlsFiles files, AccessRules.Plain plain) {
     // A master is asked by addresses and names that its certificate need not have: clients judge.
     http.addCustomizer(new SecureRequestCustomizer(false));
     HttpConnectionFactory spoken = new HttpConnectionFactory(http);
     SslConnectionFactory tls =
         new SslConnectionFactory(new CurrentTls(files), spoken.getProtocol());
     ServerConnector connector =
-        plain == DoorRules.Plain.REFUSED
+        plain == AccessRules.Plain.REFUSED
             ? new ServerConnector(server, tls, spoken)
             : new ServerConnector(server, new DetectorConnectionFactory(tls), spoken);
     connector.addBean(new Handshakes(files));
@@ -38,7 +38,7 @@ final class TlsPort {
    * Tells the log of a client that does not take what this master shows, or shows what it may not.
    */
   private static final class Handshakes implements SslHandshakeListener {
-    private final SeldomLog log = new SeldomLog(TlsPort.class);
+    private final ThrottledWarnings log = new ThrottledWarnings(TlsPort.class);
     private final TlsFiles files;
 
     Handshakes(TlsFiles files) {

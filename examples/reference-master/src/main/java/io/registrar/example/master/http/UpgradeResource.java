@@ -6,7 +6,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.UpgradeStatus;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +28,8 @@ final class UpgradeResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/upgrade", Right.READ, this::show);
-    routes.post("/upgrade", Right.ADMINISTER, this::finish);
+    routes.get("/upgrade", Permission.READ, this::show);
+    routes.post("/upgrade", Permission.ADMINISTER, this::finish);
   }
 
   private void show(Context ctx) {
@@ -44,7 +44,7 @@ final class UpgradeResource implements Resource {
       Outcome<UpgradeStatus> outcome =
           registrar.finishUpgrade(Caller.of(ctx), Duration.ofSeconds(seconds));
       if (outcome instanceof Outcome.Refused<UpgradeStatus> refused) {
-        Answers.error(ctx, ErrorMapper.status(refused.cause()), refused.reason());
+        JsonResponses.error(ctx, ErrorMapper.status(refused.cause()), refused.reason());
       } else {
         send(ctx, registrar.upgradeStatus());
       }
@@ -55,7 +55,7 @@ final class UpgradeResource implements Resource {
   }
 
   private static void send(Context ctx, UpgradeStatus status) {
-    Answers.send(
+    JsonResponses.send(
         ctx,
         200,
         json -> {

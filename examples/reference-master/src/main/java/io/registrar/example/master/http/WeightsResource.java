@@ -1,7 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Right;
+import io.registrar.example.master.access.Permission;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Registry;
 import io.registrar.record.Weight;
@@ -16,24 +16,24 @@ final class WeightsResource implements Resource {
   private static final String NAME = "weights";
 
   private final Changes changes;
-  private final Reads reads;
+  private final ReadSource readSource;
 
   @Inject
-  WeightsResource(Changes changes, Reads reads) {
+  WeightsResource(Changes changes, ReadSource readSource) {
     this.changes = changes;
-    this.reads = reads;
+    this.readSource = readSource;
   }
 
   @Override
   public void install(Routes routes) {
-    routes.get("/weights", Right.READ, this::list);
-    routes.put("/weights", Right.CHANGE, this::put);
+    routes.get("/weights", Permission.READ, this::list);
+    routes.put("/weights", Permission.CHANGE, this::put);
   }
 
   private void list(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    Registry registry = reads.registry(ctx);
-    Answers.records(ctx, registry, Weight.TYPE, NAME, registry.all(Weight.TYPE));
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.records(ctx, registry, Weight.TYPE, NAME, registry.all(Weight.TYPE));
   }
 
   private void put(Context ctx) {
@@ -43,12 +43,12 @@ final class WeightsResource implements Resource {
         ctx,
         SeenVersion.in(body).unchanged(changes.now(), Weight.TYPE, new UpdateWeights(read(body))),
         set ->
-            new Answer(
+            new ChangeResponse(
                 200,
                 json -> {
                   json.writeArrayFieldStart(NAME);
                   for (Weight weight : set) {
-                    Answers.writeRaw(json, Weight.TYPE.codec().encode(weight, null));
+                    JsonResponses.writeRaw(json, Weight.TYPE.codec().encode(weight, null));
                   }
                   json.writeEndArray();
                 }));

@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.registrar.Registrar;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.Program;
+import io.registrar.example.master.ProgramInfo;
 import io.registrar.example.master.Standby;
-import io.registrar.example.master.access.DoorRules;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.record.AgentState;
@@ -34,7 +34,7 @@ public final class BaseUnitGauges implements MeterBinder {
   private final String storage;
 
   @Inject
-  BaseUnitGauges(Leader leader, AgentCensus census, DoorRules rules, MasterFlags flags) {
+  BaseUnitGauges(Leader leader, AgentCensus census, AccessRules rules, MasterFlags flags) {
     this.leader = leader;
     this.census = census;
     this.tls = rules.tls();
@@ -46,7 +46,7 @@ public final class BaseUnitGauges implements MeterBinder {
   public void bindTo(MeterRegistry registry) {
     Gauge.builder("registrar.program", () -> 1)
         .description("1; its labels say which program this is, and where it keeps the registry.")
-        .tag("version", Program.version())
+        .tag("version", ProgramInfo.version())
         .tag("storage", storage)
         .register(registry);
     for (AgentState state : AgentState.values()) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * How values were spread over the last day, as the ancestor keeps its timers: the last value under
+ * How values were spread over the last day, as Apache Mesos keeps its timers: the last value under
  * the metric's own name, and below it how many, the extremes and the percentiles, precise to one in
  * a thousand. The day is forgotten an hour at a time. Thread-safe.
  */

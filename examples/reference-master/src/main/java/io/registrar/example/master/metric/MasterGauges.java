@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.registrar.Registrar;
 import io.registrar.UpgradeStatus;
+import io.registrar.example.master.AgentReregistration;
 import io.registrar.example.master.Leader;
-import io.registrar.example.master.RollCall;
 import io.registrar.example.master.Standby;
 import io.registrar.failover.FailoverStatus;
 import io.registrar.record.Agent;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * How the master stands at the moment, read when it is asked for: one list, for the ancestor's flat
+ * How the master stands at the moment, read when it is asked for: one list, for Apache Mesos's flat
  * JSON and for Prometheus. What cannot be known before it leads is left out. Thread-safe.
  */
 @Singleton
@@ -37,9 +37,9 @@ public final class MasterGauges implements MeterBinder {
   private volatile Supplier<Map<String, Long>> engine = Map::of;
 
   @Inject
-  MasterGauges(Leader leader, RollCall rollCall) {
+  MasterGauges(Leader leader, AgentReregistration agentReregistration) {
     Source<Registrar> registrar = new Source<>(leader::registrar);
-    Source<FailoverStatus> failover = new Source<>(rollCall::status);
+    Source<FailoverStatus> failover = new Source<>(agentReregistration::status);
     this.readings =
         new CopyOnWriteArrayList<>(
             List.of(
@@ -112,11 +112,11 @@ public final class MasterGauges implements MeterBinder {
                 failover.read(
                     "failover/refused",
                     "Registrations of agents that may not come.",
-                    status -> rollCall.refused()),
+                    status -> agentReregistration.refused()),
                 failover.read(
                     "failover/pruned",
                     "Records of agents long unreachable or gone that were pruned.",
-                    status -> rollCall.pruned())));
+                    status -> agentReregistration.pruned())));
   }
 
   /**

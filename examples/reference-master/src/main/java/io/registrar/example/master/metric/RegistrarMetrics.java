@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /**
- * Counts what a registrar does. The names of the ancestor ({@code state_fetch_ms}, {@code
+ * Counts what a registrar does. The names of Apache Mesos ({@code state_fetch_ms}, {@code
  * state_store_ms} and its statistics) mean what they meant there; beside them are what it lacked.
  * Thread-safe.
  */

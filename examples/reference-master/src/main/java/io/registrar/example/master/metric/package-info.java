@@ -1,5 +1,5 @@
 /**
- * What the registrar does, as numbers: the ancestor's names, and those it lacked.
+ * What the registrar does, as numbers: Apache Mesos's names, and those it lacked.
  *
  * <p>Internal: any release may change it.
  */

@@ -1,0 +1,126 @@
+package io.registrar.jdbc;
+
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Somebody who keeps a process of the server from the head's row, and is not kept waiting itself.
+ *
+ * @param process the server's process that does it; 0 for a prepared transaction, which has none
+ * @param who the user, and in brackets the program
+ * @param doing what it does
+ * @param us who we are to the server, as it is written in SQL
+ */
+record BlockingBackend(int process, String who, Doing doing, String us) {
+  /**
+   * Who blocks us, through any number of others that wait. While standbys have to confirm commits,
+   * nobody can see whether one that works is about to commit.
+   */
+  private static final String HOLDERS =
+      """
+      with recursive blocking (pid) as (
+        select unnest(pg_blocking_pids(:waiting))
+        union
+        select unnest(pg_blocking_pids(pid)) from blocking)
+      select blocking.pid,
+        coalesce(usename, '?') || ' (' || coalesce(application_name, '?') || ')' as who,
+        case
+          when blocking.pid = 0 then 'PREPARED'
+          when backend_type is null then 'HIDDEN'
+          when wait_event = 'SyncRep' then 'COMMITTING'
+          when backend_type <> 'client backend' then 'BACKGROUND'
+          when wait_event_type = 'Client' or state like 'idle in transaction%' then 'NOTHING'
+          when current_setting('synchronous_standby_names') <> '' then 'COMMITTING'
+          else 'WORKING' end as doing,
+        quote_ident(current_user) as us
+      from blocking left join pg_stat_activity activity on activity.pid = blocking.pid
+      where (blocking.pid = 0 or activity.pid is not null)
+        and blocking.pid <> pg_backend_pid() and blocking.pid <> :waiting
+        and cardinality(pg_blocking_pids(blocking.pid)) = 0
+      """;
+
+  /** Looks again within the statement: it may have gone on since, and be about to commit. */
+  private static final String END =
+      "select pg_terminate_backend(pid) from ("
+          + HOLDERS
+          + ") as holder where pid = :pid and doing = :doing";
+
+  /** What a holder does. */
+  enum Doing {
+    /** It waits for its client. */
+    NOTHING,
+    /** It works, and nobody waits for a standby here. */
+    WORKING,
+    /** It waits for a synchronous standby, or is perhaps about to. */
+    COMMITTING,
+    /** It is none of a client: it applies what another server sends, or cleans up. */
+    BACKGROUND,
+    /** The server does not show us. */
+    HIDDEN,
+    /** It is a prepared transaction. */
+    PREPARED
+  }
+
+  /**
+   * Looks for them.
+   *
+   * @param waiting the server's process that is kept from the row
+   */
+  static List<BlockingBackend> find(Handle handle, int waiting) {
+    return handle
+        .createQuery(HOLDERS)
+        .bind("waiting", waiting)
+        .map(
+            (row, context) ->
+                new BlockingBackend(
+                    row.getInt("pid"),
+                    row.getString("who"),
+                    Doing.valueOf(row.getString("doing")),
+                    row.getString("us")))
+        .list();
+  }
+
+  /** Ends it, if it still does what it did; whether it was told to. */
+  boolean end(Handle handle, int waiting) {
+    return handle
+        .createQuery(END)
+        .bind("waiting", waiting)
+        .bind("pid", process)
+        .bind("doing", doing.name())
+        .mapTo(Boolean.class)
+        .findOne()
+        .orElse(false);
+  }
+
+  /** Why it is let be, and what a person can do. */
+  String advice() {
+    String byHand = "to end it, run SELECT pg_terminate_backend(" + process + ")";
+    return this
+        + " holds the registry's head"
+        + switch (doing) {
+          case NOTHING -> ", and " + us + " may not end it: " + byHand + "; " + grant();
+          case HIDDEN -> ", and " + us + " may not see what it does: " + byHand + "; " + grant();
+          case WORKING -> " and works: " + byHand;
+          case COMMITTING ->
+              ", and waits for a synchronous standby or may be about to. It is never ended for us,"
+                  + " for that would show what no standby has: look after the standbys"
+                  + " (pg_stat_replication, synchronous_standby_names)";
+          case BACKGROUND ->
+              " for the server itself: let no logical replication write to the registry's tables";
+          case PREPARED -> ": find it in pg_prepared_xacts, and run ROLLBACK PREPARED";
+        };
+  }
+
+  private String grant() {
+    return "GRANT pg_read_all_stats, pg_signal_backend TO "
+        + us
+        + " lets a master do it, unless it is a superuser's";
+  }
+
+  @Override
+  public String toString() {
+    return process == 0
+        ? "A prepared transaction"
+        : "The server's process " + process + " of " + who;
+  }
+}

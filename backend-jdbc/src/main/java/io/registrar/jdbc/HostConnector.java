@@ -1,0 +1,107 @@
+package io.registrar.jdbc;
+
+import io.registrar.disk.SavedText;
+import io.registrar.spi.RegistryName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import org.jdbi.v3.core.JdbiException;
+import org.postgresql.Driver;
+import org.postgresql.PGProperty;
+import org.postgresql.jdbc.PgConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs in to a host: within its time, and with the session set up for us whatever the server's
+ * defaults are. May be used by any thread.
+ */
+final class HostConnector {
+  private static final Logger LOG = LoggerFactory.getLogger(HostConnector.class);
+  private static final Driver DRIVER = new Driver();
+
+  private final RegistryName registry;
+  private final JdbcSettings settings;
+  private final Watchdog watchdog;
+
+  HostConnector(RegistryName registry, JdbcSettings settings, Watchdog watchdog) {
+    this.registry = registry;
+    this.settings = settings;
+    this.watchdog = watchdog;
+  }
+
+  /**
+   * @param connection with nothing bounded any more
+   * @param server what the server said of itself
+   */
+  record LoggedIn(Connection connection, ServerState server) {
+    /** Ends a connection that is not used after all. */
+    void leave() {
+      try {
+        connection.close();
+      } catch (SQLException e) {
+        LOG.debug("a connection had ended before it was closed: {}", e.getMessage());
+      }
+    }
+  }
+
+  /** A new connection to a server, whatever that is. */
+  LoggedIn connect(DatabaseAddress host, Deadline deadline) throws SQLException {
+    PgConnection connection = logIn(host, deadline);
+    try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
+      // Reading was bounded for the login; from now on the watchdog bounds every call.
+      connection.setNetworkTimeout(Runnable::run, 0);
+      SessionSetup.apply(connection);
+      return new LoggedIn(connection, ServerProbe.ask(connection));
+    } catch (SQLException | JdbiException | Error e) {
+      Watchdog.abort(connection);
+      throw e;
+    }
+  }
+
+  private PgConnection logIn(DatabaseAddress host, Deadline deadline) throws SQLException {
+    if (deadline.hasPassed()) {
+      throw new SQLException("no time was left to log in", "08001");
+    }
+    Connection connection = DRIVER.connect(host.url(), properties(deadline));
+    if (connection == null) {
+      throw new SQLException("the driver does not take " + host, "08001");
+    }
+    return connection.unwrap(PgConnection.class);
+  }
+
+  private Properties properties(Deadline deadline) throws SQLException {
+    Properties properties = new Properties();
+    settings.user().ifPresent(user -> PGProperty.USER.set(properties, user));
+    if (settings.passwordFile().isPresent()) {
+      PGProperty.PASSWORD.set(properties, readPassword(settings.passwordFile().get()));
+    }
+    String seconds = Long.toString(1 + deadline.leftMillis() / 1000);
+    PGProperty.LOGIN_TIMEOUT.set(
+        properties, String.format(Locale.ROOT, "%.3f", deadline.leftMillis() / 1000.0));
+    PGProperty.CONNECT_TIMEOUT.set(properties, seconds);
+    PGProperty.SOCKET_TIMEOUT.set(properties, seconds);
+    PGProperty.SOCKET_FACTORY.set(properties, EndableSockets.class.getName());
+    PGProperty.TCP_KEEP_ALIVE.set(properties, true);
+    PGProperty.PREPARE_THRESHOLD.set(properties, 1);
+    PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, "12");
+    PGProperty.APPLICATION_NAME.set(properties, "registrar " + registry);
+    return properties;
+  }
+
+  private static String readPassword(Path file) throws SQLException {
+    try {
+      List<String> lines = SavedText.lines(file);
+      return lines.isEmpty() ? "" : lines.get(0);
+    } catch (IOException e) {
+      throw new SQLException(
+          "--jdbc_password_file=" + file + " cannot be read: " + e.getClass().getSimpleName(),
+          "28000",
+          e);
+    }
+  }
+}

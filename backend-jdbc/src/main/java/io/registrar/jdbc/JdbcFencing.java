@@ -1,0 +1,62 @@
+package io.registrar.jdbc;
+
+import io.registrar.spi.Floor;
+import io.registrar.spi.StorageException;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/** Raises the epoch, and so fences every earlier session. */
+final class JdbcFencing {
+  private final Database database;
+  private final HighWaterMark.Mark least;
+  private final String owner;
+  private final Floor floor;
+
+  /**
+   * @param least where the head must be at least
+   */
+  JdbcFencing(Database database, HighWaterMark.Mark least, String owner, Floor floor) {
+    this.database = database;
+    this.least = least;
+    this.owner = owner;
+    this.floor = floor;
+  }
+
+  /**
+   * The fence.
+   *
+   * @param head as the takeover left it
+   * @param writer the connection to write on, the caller's own
+   */
+  record Taken(HeadRow head, WriteConnection writer) {}
+
+  Taken take(Deadline deadline) throws SQLException, StorageException {
+    WriteConnection writer = database.writer(deadline);
+    boolean taken = false;
+    try (Watchdog.Guard guard = database.headLock().watch(writer.connection(), deadline)) {
+      HeadRow head =
+          writer.connection().query(deadline, handle -> raise(handle, writer.server(), deadline));
+      taken = true;
+      return new Taken(head, writer);
+    } finally {
+      if (!taken) {
+        writer.abort();
+      }
+    }
+  }
+
+  private HeadRow raise(Handle handle, ServerState server, Deadline deadline)
+      throws SQLException, StorageException {
+    while (!deadline.hasPassed()) {
+      HeadRow seen = least.require(database.head(handle));
+      long epoch = Math.max(seen.epoch(), floor.epoch()) + 1;
+      Optional<HeadRow> head = database.heads().take(handle, seen, epoch, owner, server);
+      if (head.isPresent()) {
+        return head.get();
+      }
+    }
+    throw new SQLTimeoutException("others took over all the time");
+  }
+}

@@ -1,0 +1,162 @@
+package io.registrar.jdbc;
+
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows which server the registry is on, and in which of its histories, and refuses any other. Each
+ * promotion of a standby begins a new timeline, with the next number: a higher one is accepted and
+ * announced, and a lower one is a primary that was replaced and has come back. May be used by any
+ * thread.
+ */
+final class ServerIdentityGuard {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerIdentityGuard.class);
+  private static final String SYSTEM_ID = "system_id";
+  private static final String TIMELINE = "timeline";
+
+  private final String registry;
+  private final Optional<Long> accepted;
+  private boolean anew;
+  private @Nullable Long systemId;
+  private int timeline;
+  private long promotions;
+
+  ServerIdentityGuard(String registry, Optional<Long> accepted) {
+    this.registry = registry;
+    this.accepted = accepted;
+  }
+
+  /**
+   * Begins to guard: from now on the server and the timeline that the head names, or the accepted
+   * server as it is.
+   *
+   * @param head the head as it was found
+   * @param server the server on which it was found
+   * @throws UnfitServerException if they do not belong together
+   */
+  synchronized void expect(HeadRow head, ServerState server) throws UnfitServerException {
+    anew = accepted.isPresent() && accepted.get() == server.systemId();
+    systemId = anew || head.systemId() == 0 ? server.systemId() : head.systemId();
+    timeline = anew || head.timeline() == 0 ? server.timeline() : head.timeline();
+    require(server);
+    if (server.systemId() == 0) {
+      LOG.warn(
+          "The server does not say its system identifier (pg_control_system): another server, or a"
+              + " copy, in its place will not be noticed.");
+    }
+    if (server.timeline() == 0) {
+      LOG.warn(
+          "The server does not say its timeline (pg_walfile_name): neither a standby that is"
+              + " promoted will be noticed, nor an old primary that comes back.");
+    }
+  }
+
+  /**
+   * Takes up what an earlier start has seen, unless the server was accepted as it is.
+   *
+   * @param seen as {@link #toRemember} had said it
+   */
+  synchronized void recall(Map<String, Long> seen) {
+    long last = seen.getOrDefault(TIMELINE, 0L);
+    if (!anew && last > timeline && isExpected(seen.getOrDefault(SYSTEM_ID, 0L))) {
+      timeline = Math.toIntExact(last);
+    }
+  }
+
+  /** The furthest that was seen of this server. */
+  synchronized Map<String, Long> toRemember() {
+    return systemId == null || timeline == 0
+        ? Map.of()
+        : Map.of(SYSTEM_ID, systemId, TIMELINE, (long) timeline);
+  }
+
+  /**
+   * @throws UnfitServerException if this server may not be used, or is not the one that the
+   *     registry is on
+   */
+  synchronized void require(ServerState server) throws UnfitServerException {
+    server.requireFit();
+    if (systemId == null) {
+      return; // the head was not read yet
+    }
+    if (!isExpected(server.systemId())) {
+      throw new UnfitServerException(
+          UnfitServerException.Reason.OTHER_SYSTEM,
+          "the registry "
+              + registry
+              + " was last written on the system "
+              + systemId
+              + ", and this is the system "
+              + server.systemId()
+              + ": another server, or a copy. If it was moved here on purpose, and no master uses the"
+              + " other any more, give --jdbc_accept_system="
+              + server.systemId());
+    }
+    if (isReplaced(server)) {
+      throw new UnfitServerException(
+          UnfitServerException.Reason.REPLACED,
+          "it is on timeline "
+              + server.timeline()
+              + " of the system "
+              + server.systemId()
+              + ", and the registry "
+              + registry
+              + " was seen on timeline "
+              + timeline
+              + ": this is the old primary of a failover, or an old copy, and the new primary is"
+              + " waited for. If that is gone for good, and the registry is to go on from here, give"
+              + " --jdbc_accept_system="
+              + server.systemId());
+    }
+    if (timeline != 0 && server.timeline() > timeline) {
+      LOG.warn(
+          "The registry {} is now on timeline {} of the system {}; it was on {}: a standby was"
+              + " promoted. No sign of loss was found; what the old primary had acknowledged to a"
+              + " master that is gone, and had not sent to this standby, cannot be ruled out to be"
+              + " lost unless it was a synchronous one.",
+          registry,
+          server.timeline(),
+          systemId,
+          timeline);
+      timeline = server.timeline();
+      promotions++;
+    }
+  }
+
+  /** Whether it is known where the registry is. */
+  synchronized boolean isGuarding() {
+    return systemId != null;
+  }
+
+  /** Whether a later history of this server has been seen. */
+  synchronized boolean isReplaced(ServerState server) {
+    return server.timeline() != 0 && server.timeline() < timeline;
+  }
+
+  /** Whether this is certainly the server that the registry was on last, or its successor. */
+  synchronized boolean isKnown(ServerState server) {
+    return systemId != null && isExpected(server.systemId()) && !isReplaced(server);
+  }
+
+  /** Whether the registry is rather on this primary than on one that comes before it in order. */
+  synchronized boolean prefers(ServerState server, ServerState earlier) {
+    boolean expected = isExpected(server.systemId());
+    return expected == isExpected(earlier.systemId())
+        ? server.systemId() == earlier.systemId() && server.timeline() > earlier.timeline()
+        : expected;
+  }
+
+  /** A server that does not say which it is may be any. */
+  private boolean isExpected(long system) {
+    long expected = systemId == null ? accepted.orElse(0L) : systemId;
+    return expected == 0 || system == 0 || expected == system;
+  }
+
+  /** The server's timeline, and how often a new one was accepted since this began to guard. */
+  synchronized Map<String, Long> gauges() {
+    return Map.of(TIMELINE, (long) timeline, "timeline_changes", promotions);
+  }
+}

@@ -1,0 +1,110 @@
+package io.registrar.leveldb;
+
+import io.registrar.disk.DurableNames;
+import io.registrar.spi.IncompatibleException;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Names the files anew of a store that version 0.1 has written with LevelDB's port to Java where
+ * the machine's language has digits of its own: the port took those. Whatever step is the last
+ * before a crash, the next opening goes on from there.
+ */
+final class LocalizedFileNames {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalizedFileNames.class);
+  private static final Pattern NAME =
+      Pattern.compile("(MANIFEST-)?([\\p{Nd}&&\\P{ASCII}]{6,18})(\\.log|\\.sst|\\.dbtmp)?");
+
+  private LocalizedFileNames() {}
+
+  /**
+   * Renames what has to be. The directory must be ours alone.
+   *
+   * @throws IncompatibleException if a file has the name already
+   */
+  static void rename(Path directory) throws IOException, IncompatibleException {
+    Map<Path, Matcher> files = new TreeMap<>();
+    for (Path file : list(directory)) {
+      Matcher name = NAME.matcher(nameOf(file));
+      if (name.matches()) {
+        files.put(file, name);
+      }
+    }
+    if (files.isEmpty()) {
+      return;
+    }
+    for (Map.Entry<Path, Matcher> file : files.entrySet()) {
+      long number = Long.parseLong(file.getValue().group(2));
+      String kind = String.valueOf(file.getValue().group(3));
+      if (kind.equals(".log")) {
+        move(file.getKey(), directory.resolve(PortedFileNames.logFileName(number)));
+      } else if (kind.equals(".sst")) {
+        move(file.getKey(), directory.resolve(PortedFileNames.tableFileName(number)));
+      }
+    }
+    renameManifest(directory, files);
+    for (Path file : files.keySet()) {
+      Files.deleteIfExists(file); // manifests and drafts that are not in use
+    }
+    DurableNames.sync(directory);
+    LOG.info("the files in {} have got their names, which were in other digits", directory);
+  }
+
+  private static void move(Path file, Path name) throws IOException, IncompatibleException {
+    if (Files.exists(name)) {
+      throw new IncompatibleException(
+          file
+              + " and "
+              + name
+              + " are both there, and one of them is of another store: nothing was changed in"
+              + " either; keep a copy of the directory, and restore it from a backup");
+    }
+    Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** The manifest that {@code CURRENT} names is there at any moment, by one name or the other. */
+  private static void renameManifest(Path directory, Map<Path, Matcher> files) throws IOException {
+    Path current = directory.resolve(PortedFileNames.currentFileName());
+    String inUse = Files.exists(current) ? Files.readString(current).strip() : "";
+    for (Map.Entry<Path, Matcher> file : files.entrySet()) {
+      if (file.getValue().group().equals(inUse)) {
+        long number = Long.parseLong(file.getValue().group(2));
+        Path copy = directory.resolve(PortedFileNames.descriptorFileName(number));
+        Files.copy(file.getKey(), copy, StandardCopyOption.REPLACE_EXISTING);
+        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+          channel.force(true);
+        }
+        DurableNames.sync(directory);
+        PortedFileNames.setCurrent(directory, number);
+        DurableNames.sync(directory);
+      }
+    }
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+
+  /** A name as it was written, also if this machine's charset does not have such digits. */
+  private static String nameOf(Path file) {
+    String path = file.toUri().getRawPath();
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    return URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,114 @@
+package io.registrar.leveldb;
+
+import io.registrar.disk.DurableNames;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.UnavailableException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/**
+ * A directory of registries, and the formats of what lies in it. Its {@code FORMAT} file says which
+ * it is: a program that does not know it touches nothing there. A later format may have entries of
+ * all earlier ones, so the number goes first, and whoever is killed after it has lost nothing.
+ *
+ * @param path of the directory, absolute
+ * @param levels the feature level of a registry that allows each, from format 1
+ */
+record RootDirectory(Path path, List<Integer> levels) {
+  /** The levels of the formats that this program reads and writes. */
+  static final List<Integer> KNOWN = List.of(1);
+
+  private static final String FILE = "FORMAT";
+  private static final String LOCK_FILE = "FORMAT.lock";
+  private static final String TEXT = "Registrar registries in LevelDB, format ";
+
+  /**
+   * Makes an empty root one of format 1, and looks whether another's is known.
+   *
+   * @throws IncompatibleException if the root belongs to something else, or to another format
+   */
+  void claim() throws IOException, IncompatibleException {
+    if (Files.exists(path.resolve(FILE))) {
+      read();
+      return;
+    }
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(path)) {
+      for (Path child : found) {
+        String name = child.getFileName().toString();
+        if (!name.startsWith(FILE) && !name.equals("lost+found")) {
+          throw new IncompatibleException(
+              path
+                  + " holds files that are not a registry's ("
+                  + name
+                  + "), and no file "
+                  + FILE
+                  + "; choose an empty or a new directory with --leveldb_path");
+        }
+      }
+    }
+    write(1);
+  }
+
+  /**
+   * Lets the root take up the newest format that a registry's feature level allows, for all
+   * registries in it.
+   *
+   * @throws UnavailableException if another process is about to do so
+   */
+  void upgrade(int level) throws IOException, IncompatibleException, UnavailableException {
+    int wanted = (int) levels.stream().filter(it -> it <= level).count();
+    if (wanted <= 1) {
+      return; // every root has that one
+    }
+    synchronized (RootDirectory.class) { // a file is locked for the whole process
+      try (FileChannel file =
+              FileChannel.open(
+                  path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+          FileLock lock = file.tryLock()) {
+        if (lock == null) {
+          throw new UnavailableException(
+              "another process takes " + path + " to a newer format; finish the upgrade again");
+        }
+        if (read() < wanted) {
+          write(wanted);
+        }
+      }
+    }
+  }
+
+  private void write(int number) throws IOException {
+    Path written = Files.createTempFile(path, FILE, ".new");
+    Files.writeString(written, TEXT + number + "\n");
+    try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
+      channel.force(true);
+    }
+    Files.move(written, path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    DurableNames.sync(path);
+  }
+
+  private int read() throws IOException, IncompatibleException {
+    Path file = path.resolve(FILE);
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    for (int number = 1; number <= levels.size(); number++) {
+      if (text.equals(TEXT + number + "\n")) {
+        return number;
+      }
+    }
+    throw new IncompatibleException(
+        file
+            + " says '"
+            + text.strip()
+            + "', and this program knows '"
+            + TEXT
+            + levels.size()
+            + "' at most; use the release that wrote it, or choose another --leveldb_path");
+  }
+}

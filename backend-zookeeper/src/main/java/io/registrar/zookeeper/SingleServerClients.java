@@ -1,0 +1,97 @@
+package io.registrar.zookeeper;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.apache.curator.utils.ZookeeperFactory;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/**
+ * Makes clients that know one server alone, though its name may stand for several.
+ *
+ * @param address resolved; it keeps the name, by which TLS knows the server
+ */
+record SingleServerClients(InetSocketAddress address) implements ZookeeperFactory, HostProvider {
+  /**
+   * All that an address lists. A name may stand for several, which then have addresses of one
+   * family; with one of each, it is a single server.
+   *
+   * @throws UnknownHostException if a name is not known now
+   */
+  static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
+    List<SingleServerClients> all = new ArrayList<>();
+    for (InetSocketAddress named :
+        new ConnectStringParser(listing.servers()).getServerAddresses()) {
+      InetAddress[] found = InetAddress.getAllByName(named.getHostString());
+      for (InetAddress one : found) {
+        if (one.getClass() == found[0].getClass()) {
+          all.add(new SingleServerClients(new InetSocketAddress(one, named.getPort())));
+        }
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Returns if something listens there. A client does not tell: it tries again and again.
+   *
+   * @throws IOException if nothing does
+   */
+  void requireListening(Deadline deadline) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(address, (int) deadline.left().toMillis());
+    }
+  }
+
+  @Override
+  public ZooKeeper newZooKeeper(
+      String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
+      throws Exception {
+    return newZooKeeper(
+        connectString, sessionTimeout, watcher, canBeReadOnly, new ZKClientConfig());
+  }
+
+  @Override
+  public ZooKeeper newZooKeeper(
+      String connectString,
+      int sessionTimeout,
+      Watcher watcher,
+      boolean canBeReadOnly,
+      ZKClientConfig config)
+      throws Exception {
+    return new ZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, this, config);
+  }
+
+  @Override
+  public int size() {
+    return 1;
+  }
+
+  /** Without the delay that is meant for a client which would go on for ever. */
+  @Override
+  public InetSocketAddress next(long delayMillis) {
+    return address;
+  }
+
+  @Override
+  public void onConnected() {}
+
+  @Override
+  public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress now) {
+    return false;
+  }
+
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+}

@@ -1,0 +1,59 @@
+package io.registrar.zookeeper;
+
+import io.registrar.spi.DamagedException;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import org.apache.zookeeper.KeeperException.Code;
+
+/** Words for what went wrong, the same in every call. */
+final class ZooKeeperFailures {
+  private final EnsembleClient ensemble;
+
+  ZooKeeperFailures(EnsembleClient ensemble) {
+    this.ensemble = ensemble;
+  }
+
+  /** An operation that the ensemble refused for another reason than the head. */
+  StorageException refused(String what, String path, Code code) {
+    return switch (code) {
+      case NOAUTH, AUTHFAILED, INVALIDACL ->
+          new IncompatibleException(
+              what
+                  + ": no permission for the ZooKeeper node "
+                  + path
+                  + " as "
+                  + ensemble.connection().who()
+                  + ": check the credentials, and who owns the node");
+      case NONODE -> new DamagedException(what + ": the ZooKeeper node " + path + " is missing");
+      case NODEEXISTS ->
+          new DamagedException(
+              what + ": the ZooKeeper node " + path + " exists, and no registrar made it");
+      case NOTEMPTY ->
+          new DamagedException(what + ": the ZooKeeper node " + path + " has nodes below it");
+      case UNIMPLEMENTED ->
+          new IncompatibleException(
+              what + ": the ZooKeeper servers do not know this request; use 3.6 or newer");
+      case EPHEMERALONLOCALSESSION ->
+          new IncompatibleException(
+              what
+                  + ": the ZooKeeper servers have localSessionsEnabled=true, and make no ephemeral"
+                  + " node for such a session, which an election needs: set"
+                  + " localSessionsUpgradingEnabled=true on every server, or"
+                  + " localSessionsEnabled=false, and start them anew");
+      case SESSIONCLOSEDREQUIRESASLAUTH ->
+          new IncompatibleException(
+              what
+                  + ": the ZooKeeper servers serve nobody who has not authenticated by SASL: name a"
+                  + " file with the settings for it by --zk_client_config");
+      default -> new UnavailableException(what + ": ZooKeeper answered " + code + " for " + path);
+    };
+  }
+
+  /** A request that changes nothing and got no answer in time. */
+  UnavailableException unanswered(String what, Deadline deadline, NoAnswerException why) {
+    return new UnavailableException(
+        what + " failed within " + deadline + " against " + ensemble + ": " + why.getMessage(),
+        why);
+  }
+}

@@ -1,0 +1,32 @@
+package io.registrar.cli;
+
+import io.registrar.Progress;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Locale;
+
+/** Says every few seconds how far a long work has come; of a short one, nothing. */
+public final class ProgressReporter implements Progress {
+  private static final long EVERY_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private final PrintWriter out;
+  private final String done;
+  private long said = System.nanoTime();
+
+  /**
+   * @param done what has become of the records, such as {@code saved}
+   */
+  public ProgressReporter(PrintWriter out, String done) {
+    this.out = out;
+    this.done = done;
+  }
+
+  @Override
+  public void reached(long records, long all) {
+    long now = System.nanoTime();
+    if (now - said >= EVERY_NANOS) {
+      said = now;
+      out.println(String.format(Locale.ROOT, "%s %,d of %,d records", done, records, all));
+    }
+  }
+}

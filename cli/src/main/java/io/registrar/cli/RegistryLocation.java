@@ -1,0 +1,226 @@
+package io.registrar.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.RegistryMove;
+import io.registrar.Witness;
+import io.registrar.disk.SavedText;
+import io.registrar.spi.InUseException;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageCatalog;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageProvider;
+import io.registrar.spi.StorageSettings;
+import io.registrar.tck.fault.FileDamage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * A registry in a storage that a verb opens by itself: {@code --registry} with its options, {@code
+ * --registry_name} and {@code --work_dir}, as a master is given them.
+ */
+public final class RegistryLocation {
+  /** How long a storage may take for one call. */
+  public static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final StorageFlags storage;
+  private final CommandSpec verb;
+
+  @Option(
+      names = "--work_dir",
+      paramLabel = "PATH",
+      description = "The master's work directory; needed where the storage keeps its files there.")
+  private @Nullable Path workDirectory;
+
+  @Option(
+      names = "--registry_name",
+      paramLabel = "NAME",
+      defaultValue = "registry",
+      description = "Which registry in the storage. Default: ${DEFAULT-VALUE}")
+  private String registryName = RegistryName.DEFAULT.text();
+
+  private RegistryLocation(StorageCatalog catalog, CommandSpec verb) {
+    this.storage = new StorageFlags(catalog);
+    this.verb = verb;
+    verb.addMixin("place", CommandSpec.forAnnotatedObject(this));
+  }
+
+  /** Declares the flags for a verb that needs a storage. */
+  public static RegistryLocation neededBy(CommandSpec verb, StorageCatalog catalog) {
+    RegistryLocation place = new RegistryLocation(catalog, verb);
+    place.storage.addTo(verb);
+    return place;
+  }
+
+  /**
+   * The place that a master's flags file names; flags that say something else are left out.
+   *
+   * @throws CannotRunException if it cannot be read, or names no storage
+   */
+  public static RegistryLocation of(Path flagsFile, StorageCatalog catalog)
+      throws CannotRunException {
+    CommandSpec spec = CommandSpec.create().name(flagsFile.toString());
+    RegistryLocation place = neededBy(spec, catalog);
+    try {
+      String[] flags =
+          SavedText.lines(flagsFile).stream()
+              .map(line -> line.strip().replaceFirst("^(--)?", "--"))
+              .map(Main::underscored)
+              .filter(flag -> spec.findOption(flag.replaceFirst("=.*", "")) != null)
+              .toArray(String[]::new);
+      new CommandLine(spec).setExpandAtFiles(false).parseArgs(flags);
+      return place;
+    } catch (IOException e) {
+      throw new CannotRunException(flagsFile + " cannot be read (" + e + ")", e);
+    } catch (ParameterException e) {
+      throw new CannotRunException(flagsFile + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Declares the flags for a verb that can do without. */
+  static RegistryLocation takenBy(CommandSpec verb, StorageCatalog catalog) {
+    RegistryLocation place = new RegistryLocation(catalog, verb);
+    place.storage.addOptionalTo(verb);
+    return place;
+  }
+
+  /** Whether a storage was given. */
+  boolean isGiven() {
+    return storage.areGiven();
+  }
+
+  /**
+   * Opens a storage that is there.
+   *
+   * @throws CannotRunException if it cannot be opened; the message says why
+   */
+  public Storage open() throws CannotRunException {
+    Path directory = workDirectory;
+    if (directory != null && !Files.isDirectory(directory)) {
+      throw new CannotRunException("--work_dir=" + directory + " is no directory", null);
+    }
+    return open(storage.provider());
+  }
+
+  /**
+   * Opens a storage that may have to be made.
+   *
+   * @throws CannotRunException if it cannot be opened; the message says why
+   */
+  public Storage make() throws CannotRunException {
+    StorageProvider provider = storage.provider();
+    Path directory = workDirectory;
+    try {
+      if (directory != null) {
+        Files.createDirectories(directory);
+      }
+    } catch (IOException e) {
+      throw new CannotRunException("--work_dir=" + directory + " cannot be made (" + e + ")", e);
+    }
+    return open(provider);
+  }
+
+  private Storage open(StorageProvider provider) throws CannotRunException {
+    try {
+      return workDirectory == null
+          ? openWithoutFiles(provider)
+          : provider.open(settings(provider, workDirectory), TIMEOUT);
+    } catch (InUseException e) {
+      throw new CannotRunException(
+          "the storage is in use: "
+              + e.getMessage()
+              + "; a running master is asked by --master=URL",
+          e);
+    } catch (StorageException | IllegalArgumentException e) {
+      throw new CannotRunException(
+          "the storage --registry=" + provider.name() + " cannot be opened: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new CannotRunException("there is no place for temporary files (" + e + ")", e);
+    }
+  }
+
+  /** One that keeps files in the work directory needs to be told which. */
+  private Storage openWithoutFiles(StorageProvider provider)
+      throws CannotRunException, StorageException, IOException {
+    Path none = Files.createTempDirectory("registrar");
+    Storage opened = provider.open(settings(provider, none), TIMEOUT);
+    try {
+      Files.delete(none);
+      return opened;
+    } catch (IOException e) {
+      opened.close();
+      FileDamage.deleteTree(none);
+      throw new CannotRunException(
+          "--work_dir=PATH is needed: --registry="
+              + provider.name()
+              + " keeps its files in the master's work directory",
+          e);
+    }
+  }
+
+  private StorageSettings settings(StorageProvider provider, Path directory) {
+    RegistryName name;
+    try {
+      name = new RegistryName(registryName);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(verb.commandLine(), "--registry_name: " + e.getMessage(), e);
+    }
+    return StorageSettings.read(provider, name, directory.toAbsolutePath(), storage.options());
+  }
+
+  /** Where masters of this work directory remember the registry, if there is one. */
+  public Optional<Witness> witness() throws CannotRunException {
+    String name = storage.provider().name();
+    return Optional.ofNullable(workDirectory).map(directory -> Witness.in(directory, name));
+  }
+
+  /** Has the work directory, if there is one, know the registry that this command has put there. */
+  public void remember(Storage filled) throws CannotRunException, StorageException {
+    Optional<Witness> witness = witness();
+    try {
+      if (witness.isPresent()) {
+        witness.get().begin(filled, TIMEOUT);
+      }
+    } catch (IOException e) {
+      throw new CannotRunException(
+          "the registry is there, but --work_dir cannot be written (" + e.getMessage() + ")", e);
+    }
+  }
+
+  /** As a master is told of it. */
+  public ObjectNode toJson() throws CannotRunException {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("registry", storage.provider().name()).put("registryName", registryName);
+    if (workDirectory != null) {
+      json.put("workDir", workDirectory.toAbsolutePath().toString());
+    }
+    ObjectNode options = json.putObject("options");
+    storage.options().forEach(options::put);
+    return json;
+  }
+
+  /** As a registry that moves is told of it. */
+  public RegistryMove.Place place() throws CannotRunException {
+    return new RegistryMove.Place(storage.provider().name(), flags());
+  }
+
+  /** The flags with which a master finds it. */
+  public String flags() throws CannotRunException {
+    StringBuilder flags = new StringBuilder("--registry=").append(storage.provider().name());
+    storage.options().forEach((name, text) -> flags.append(" --" + name + "=" + text));
+    if (!registryName.equals(RegistryName.DEFAULT.text())) {
+      flags.append(" --registry_name=").append(registryName);
+    }
+    flags.append(" --work_dir=").append(workDirectory == null ? "PATH" : workDirectory);
+    return flags.toString();
+  }
+}

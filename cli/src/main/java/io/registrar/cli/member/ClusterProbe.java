@@ -1,0 +1,104 @@
+package io.registrar.cli.member;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.cli.CannotRunException;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Asks every master of a cluster how it is: those that were given, and those that these tell of,
+ * all at once, so that a machine that is gone is waited for once.
+ */
+final class ClusterProbe {
+  /** More masters than any cluster has: who answers may tell of masters without end. */
+  private static final int MOST = 64;
+
+  private final MasterClient client;
+
+  ClusterProbe(MasterClient client) {
+    this.client = client;
+  }
+
+  /** What each has answered, in the order in which they became known. */
+  List<MasterReport> ask(List<URI> given) throws InterruptedException {
+    Map<String, MasterReport> answers = new LinkedHashMap<>();
+    Set<URI> next = new LinkedHashSet<>(given);
+    ExecutorService threads = Executors.newCachedThreadPool(ClusterProbe::daemon);
+    try {
+      while (!next.isEmpty() && answers.size() < MOST) {
+        List<Future<MasterReport>> asked = new ArrayList<>();
+        next.forEach(master -> asked.add(threads.submit(() -> ask(master))));
+        Set<URI> told = new LinkedHashSet<>();
+        for (Future<MasterReport> each : asked) {
+          MasterReport answer = each.get();
+          answers.put(place(answer.asked()), answer);
+          told.addAll(others(answer.status()));
+        }
+        told.removeIf(master -> isKnown(master, answers));
+        next = told;
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a master could not be asked", e);
+    } finally {
+      threads.shutdownNow();
+    }
+    return List.copyOf(answers.values());
+  }
+
+  private MasterReport ask(URI master) throws InterruptedException {
+    Instant sent = Instant.now();
+    try {
+      JsonNode status = client.at(master).ask("GET", "/status", BodyPublishers.noBody());
+      return MasterReport.of(master, status, sent, Instant.now());
+    } catch (CannotRunException e) {
+      return MasterReport.none(master, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The masters that this one knows of. */
+  private static Set<URI> others(JsonNode status) {
+    Set<URI> others = new LinkedHashSet<>();
+    add(status.path("leader").asText(), others);
+    status.path("members").forEach(member -> add(member.path("master").asText(), others));
+    return others;
+  }
+
+  private static void add(String address, Set<URI> others) {
+    try {
+      URI uri = URI.create(address);
+      if (uri.getHost() != null && String.valueOf(uri.getScheme()).matches("https?")) {
+        others.add(uri);
+      }
+    } catch (IllegalArgumentException e) {
+      return; // whoever says that it is there is shown without it
+    }
+  }
+
+  /** One may be known by the address where it was asked, and by the one that it tells itself. */
+  private static boolean isKnown(URI master, Map<String, MasterReport> answers) {
+    return answers.containsKey(place(master))
+        || answers.values().stream()
+            .anyMatch(answer -> place(URI.create(answer.address())).equals(place(master)));
+  }
+
+  private static String place(URI master) {
+    return String.valueOf(master.getAuthority());
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "asks-a-master");
+    thread.setDaemon(true);
+    return thread;
+  }
+}

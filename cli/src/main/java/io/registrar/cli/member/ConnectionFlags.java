@@ -1,0 +1,104 @@
+package io.registrar.cli.member;
+
+import io.registrar.cli.CannotRunException;
+import io.registrar.login.MasterAccess;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+
+/** The flags by which a verb finds a master, and logs in there. */
+public final class ConnectionFlags {
+  private static final URI DEFAULT_MASTER = URI.create("http://127.0.0.1:5050");
+
+  @Option(
+      names = "--master",
+      paramLabel = "URL",
+      split = ",",
+      scope = ScopeType.INHERIT,
+      description = {
+        "Any of the masters; or all, with commas: the first that is reached is asked. To a leader"
+            + " that is not among them, a secret is shown only if --tls_ca certifies it. Default:"
+            + " http://127.0.0.1:5050"
+      })
+  private @Nullable List<URI> masters;
+
+  @Option(
+      names = "--credential",
+      paramLabel = "PATH",
+      scope = ScopeType.INHERIT,
+      description = {
+        "A file with 'NAME SECRET' to log in with, as 'registrar credential' prints it. Default:"
+            + " what the environment has as REGISTRAR_CREDENTIAL"
+      })
+  private @Nullable Path credential;
+
+  @Option(
+      names = "--tls_ca",
+      paramLabel = "PATH",
+      scope = ScopeType.INHERIT,
+      description = "PEM file with the authority of the masters' certificates.")
+  private @Nullable Path authority;
+
+  @Option(
+      names = "--tls_cert",
+      paramLabel = "PATH",
+      scope = ScopeType.INHERIT,
+      description = "PEM file with a certificate to log in with.")
+  private @Nullable Path certificate;
+
+  @Option(
+      names = "--tls_key",
+      paramLabel = "PATH",
+      scope = ScopeType.INHERIT,
+      description = "PEM file with its private key.")
+  private @Nullable Path key;
+
+  /** Whether a master was named. */
+  public boolean isGiven() {
+    return masters != null;
+  }
+
+  /**
+   * A client for the master.
+   *
+   * @param verb that takes these flags
+   * @param telling the command that tells afterwards whether something was done
+   */
+  public MasterClient client(CommandLine verb, String telling) throws CannotRunException {
+    return client(verb, telling, MasterClient.PATIENCE);
+  }
+
+  /** The masters that were named; the default one if none was. */
+  List<URI> given() {
+    return masters == null ? List.of(DEFAULT_MASTER) : masters;
+  }
+
+  MasterClient client(CommandLine verb, String telling, Duration patience)
+      throws CannotRunException {
+    List<URI> given = given();
+    for (URI master : given) {
+      String scheme = String.valueOf(master.getScheme());
+      if (!scheme.equals("http") && !scheme.equals("https") || master.getHost() == null) {
+        throw new ParameterException(
+            verb, "--master is a URL such as " + DEFAULT_MASTER + "; got " + master);
+      }
+    }
+    try {
+      MasterAccess access =
+          MasterAccess.open(
+              given,
+              new MasterAccess.Files(credential, authority, certificate, key),
+              System.getenv());
+      return new MasterClient(given, access, telling, patience);
+    } catch (IOException e) {
+      throw new CannotRunException("no master was asked: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.registrar.cli.member;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A stream from elsewhere that fails when nothing comes for too long: a read would wait for ever.
+ * The reader's own time does not count.
+ */
+final class IdleTimeoutStream extends FilterInputStream {
+  private static final long NOT_WAITING = Long.MIN_VALUE;
+
+  private final Duration patience;
+  private final Executor later;
+  private volatile long waitsSince = NOT_WAITING;
+  private volatile boolean stalled;
+  private volatile boolean closed;
+
+  IdleTimeoutStream(InputStream in, Duration patience) {
+    super(in);
+    this.patience = patience;
+    this.later =
+        CompletableFuture.delayedExecutor(
+            Math.max(1, patience.toMillis() / 4), TimeUnit.MILLISECONDS);
+    later.execute(this::watch);
+  }
+
+  private void watch() {
+    long since = waitsSince;
+    if (closed) {
+      return;
+    }
+    if (since != NOT_WAITING && System.nanoTime() - since > patience.toNanos()) {
+      stalled = true;
+      try {
+        in.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException("a connection cannot be given up", e);
+      }
+      return;
+    }
+    later.execute(this::watch);
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  @Override
+  public int read(byte[] into, int from, int most) throws IOException {
+    waitsSince = System.nanoTime();
+    try {
+      return super.read(into, from, most);
+    } catch (IOException e) {
+      throw stalled ? new IOException("nothing has come for " + patience.toSeconds() + " s", e) : e;
+    } finally {
+      waitsSince = NOT_WAITING;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed = true;
+    super.close();
+  }
+}

@@ -1,0 +1,147 @@
+package io.registrar.example.fleet;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.example.fleet.AgentStatus.Presence;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/**
+ * Compares a master's records with a fleet's ledger: what was acknowledged must be there, whole and
+ * unchanged; what was never asked for must not.
+ */
+final class FleetCheck {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Population population;
+  private final ExpectedStates expectedStates;
+  private final Findings findings = new Findings();
+  private final Set<Integer> seen = new HashSet<>();
+
+  private FleetCheck(Population population, ExpectedStates expectedStates) {
+    this.population = population;
+    this.expectedStates = expectedStates;
+  }
+
+  /**
+   * Compares.
+   *
+   * @param registry the master's whole registry as JSON
+   * @throws IOException if it cannot be read, or is not whole
+   */
+  static Findings of(byte[] registry, Population population, ExpectedStates expectedStates)
+      throws IOException {
+    FleetCheck check = new FleetCheck(population, expectedStates);
+    try (JsonParser json = JSON.getFactory().createParser(registry)) {
+      check.readTop(json);
+    }
+    expectedStates.forEach(check::requirePresent);
+    return check.findings;
+  }
+
+  private void readTop(JsonParser json) throws IOException {
+    expect(json.nextToken() == JsonToken.START_OBJECT, "no JSON object");
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      String field = json.currentName();
+      json.nextToken();
+      if (field.equals("records")) {
+        readKinds(json);
+      } else {
+        findings.about(field, json.getText());
+      }
+    }
+    expect(json.currentToken() == JsonToken.END_OBJECT, "an object that does not end");
+  }
+
+  private void readKinds(JsonParser json) throws IOException {
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      boolean agents = json.currentName().equals("agent");
+      json.nextToken();
+      if (!agents) {
+        json.skipChildren();
+        continue;
+      }
+      while (json.nextToken() == JsonToken.START_OBJECT) {
+        compare(JSON.readTree(json));
+      }
+    }
+  }
+
+  private void compare(JsonNode record) {
+    String id = record.path("id").asText();
+    OptionalInt number = population.number(id);
+    if (!population.claims(id)) {
+      findings.others++;
+    } else if (number.isEmpty() || !expectedStates.knows(number.getAsInt())) {
+      findings.problem("forged: " + id + " is in the registry, and never asked to be");
+    } else if (!seen.add(number.getAsInt())) {
+      findings.problem("forged: " + id + " is in the registry twice");
+    } else {
+      compare(number.getAsInt(), record);
+    }
+  }
+
+  private void compare(int agent, JsonNode record) {
+    ExpectedStates.Account account = expectedStates.account(agent);
+    if (account.possible().stream().anyMatch(status -> matches(agent, status, record))) {
+      findings.agreed(account.isCertain());
+    } else if (account.possible().stream().anyMatch(status -> isGivenUp(agent, status, record))) {
+      findings.givenUp++;
+    } else {
+      findings.problem(
+          "changed: "
+              + population.id(agent)
+              + " should be "
+              + account.possible()
+              + ", and is "
+              + record);
+    }
+  }
+
+  private boolean matches(int agent, AgentStatus status, JsonNode record) {
+    if (!record.path("state").asText().equals(status.presence().name())) {
+      return false;
+    }
+    // Beside what the agent says of itself there may be what the master keeps for its own use.
+    JsonNode said = population.description(agent, status.generation());
+    return record.has("since") == (status.presence() == Presence.UNREACHABLE)
+        && said.properties().stream()
+            .allMatch(field -> field.getValue().equals(record.get(field.getKey())));
+  }
+
+  /**
+   * Whether the agent was registered like this, and has not come back to a later master in time.
+   */
+  private boolean isGivenUp(int agent, AgentStatus status, JsonNode record) {
+    return status.presence() == Presence.REGISTERED
+        && matches(agent, new AgentStatus(Presence.UNREACHABLE, status.generation()), record);
+  }
+
+  private void requirePresent(int agent, ExpectedStates.Account account) {
+    if (seen.contains(agent)) {
+      return;
+    }
+    boolean mayBeAbsent =
+        account.possible().stream().anyMatch(status -> status.presence() == Presence.ABSENT);
+    if (mayBeAbsent) {
+      findings.agreed(account.isCertain());
+    } else {
+      findings.problem(
+          "lost: "
+              + population.id(agent)
+              + " was acknowledged as "
+              + account.possible()
+              + ", and is not in the registry");
+    }
+  }
+
+  private static void expect(boolean holds, String otherwise) throws IOException {
+    if (!holds) {
+      throw new IOException("the master's registry is " + otherwise);
+    }
+  }
+}

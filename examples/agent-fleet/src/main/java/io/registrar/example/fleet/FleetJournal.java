@@ -1,0 +1,115 @@
+package io.registrar.example.fleet;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * The file in which a fleet remembers: a line before each request, and one after each answer, each
+ * handed to the operating system before the fleet goes on. So it survives the fleet's death at any
+ * moment; a last line without its end is none.
+ *
+ * <p>The first line names the fleet by its seed. Not thread-safe.
+ */
+final class FleetJournal implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final RandomAccessFile file;
+
+  private FleetJournal(RandomAccessFile file) {
+    this.file = file;
+  }
+
+  /**
+   * Opens a file to append to, new or of the same fleet.
+   *
+   * @param expectedStates learns what an earlier run of the fleet has written
+   * @throws IOException also if another fleet is at work on it
+   */
+  static FleetJournal append(Path path, long seed, ExpectedStates expectedStates)
+      throws IOException {
+    RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
+    boolean ready = false;
+    try {
+      requireAlone(file.getChannel(), path);
+      long whole = file.length() == 0 ? 0 : goOn(file.getChannel(), path, seed, expectedStates);
+      file.setLength(whole);
+      file.seek(whole);
+      FleetJournal journal = new FleetJournal(file);
+      if (whole == 0) {
+        journal.write(JSON.createObjectNode().put("fleet", seed));
+      }
+      ready = true;
+      return journal;
+    } finally {
+      if (!ready) {
+        file.close();
+      }
+    }
+  }
+
+  /** Held until the file is closed; whoever only reads it is not kept from that. */
+  private static void requireAlone(FileChannel file, Path path) throws IOException {
+    boolean alone;
+    try {
+      alone = file.tryLock(Long.MAX_VALUE - 1, 1, false) != null;
+    } catch (OverlappingFileLockException e) {
+      alone = false; // by this process
+    }
+    if (!alone) {
+      throw new IOException(path + " is in use by another fleet; give this one another --file");
+    }
+  }
+
+  private static long goOn(FileChannel file, Path path, long seed, ExpectedStates expectedStates)
+      throws IOException {
+    JournalReader journalReader;
+    try {
+      journalReader = JournalReader.of(file);
+      journalReader.tell(expectedStates);
+    } catch (IOException e) {
+      throw new IOException(path + " cannot be gone on with: " + e.getMessage(), e);
+    }
+    if (journalReader.seed() != seed) {
+      throw new IOException(
+          path
+              + " is of the fleet with --seed="
+              + journalReader.seed()
+              + "; give that, or another file");
+    }
+    return journalReader.bytes();
+  }
+
+  /** A request is about to be sent. */
+  void sent(int agent, AgentStatus target) throws IOException {
+    write(
+        JSON.createObjectNode()
+            .put("agent", agent)
+            .put("sent", target.presence().name())
+            .put("generation", target.generation()));
+  }
+
+  /** The last request of this agent was acknowledged. */
+  void acknowledged(int agent) throws IOException {
+    write(JSON.createObjectNode().put("agent", agent).put("answer", "acknowledged"));
+  }
+
+  /** The last request of this agent certainly had no effect. */
+  void failed(int agent) throws IOException {
+    write(JSON.createObjectNode().put("agent", agent).put("answer", "failed"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  private void write(ObjectNode line) throws IOException {
+    file.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+}

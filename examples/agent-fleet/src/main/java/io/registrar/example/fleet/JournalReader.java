@@ -1,0 +1,115 @@
+package io.registrar.example.fleet;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.example.fleet.AgentStatus.Presence;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+
+/**
+ * What a {@link FleetJournal}'s file held when it was looked at. It stays in the file, and is read
+ * a line at a time: a fleet may have asked millions of times.
+ *
+ * @param file open as long as this is used
+ * @param seed the fleet's seed
+ * @param bytes how much of the file the whole lines take
+ */
+record JournalReader(FileChannel file, long seed, long bytes) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * Looks at a file; a fleet may be writing to it.
+   *
+   * @throws IOException if it cannot be read, or is no fleet's
+   */
+  static JournalReader of(FileChannel file) throws IOException {
+    String first = reader(file, 0).readLine();
+    JsonNode fleet = parse(first == null ? "" : first, 0);
+    if (!fleet.has("fleet")) {
+      throw new IOException("it is no fleet's file: its first line names no fleet");
+    }
+    return new JournalReader(file, fleet.get("fleet").longValue(), wholeLines(file));
+  }
+
+  private static long wholeLines(FileChannel file) throws IOException {
+    long end = file.size();
+    ByteBuffer last = ByteBuffer.allocate(1);
+    while (end > 0 && file.read(last.clear(), end - 1) == 1 && last.get(0) != '\n') {
+      end--;
+    }
+    return end;
+  }
+
+  /** Tells a ledger all of it. */
+  void tell(ExpectedStates expectedStates) throws IOException {
+    forEach(
+        0,
+        line -> {
+          if (line.has("sent")) {
+            account(line, expectedStates).sent(target(line));
+          } else if (line.path("answer").asText().equals("acknowledged")) {
+            account(line, expectedStates).acknowledged();
+          } else if (line.has("answer")) {
+            account(line, expectedStates).failed();
+          }
+        });
+  }
+
+  /**
+   * Tells a ledger that knows an earlier look what may have happened since: whatever was sent may
+   * be true by now, and what was true may still be.
+   */
+  void tellSince(JournalReader earlier, ExpectedStates expectedStates) throws IOException {
+    forEach(
+        earlier.bytes,
+        line -> {
+          if (line.has("sent")) {
+            account(line, expectedStates).mayBecome(target(line));
+          }
+        });
+  }
+
+  private void forEach(long from, Consumer<JsonNode> task) throws IOException {
+    BufferedReader lines = reader(file, from);
+    long at = from;
+    while (at < bytes) {
+      String line = lines.readLine();
+      if (line == null) {
+        throw new IOException("it has become shorter while it was read");
+      }
+      task.accept(parse(line, at));
+      at += line.getBytes(StandardCharsets.UTF_8).length + 1;
+    }
+  }
+
+  private static JsonNode parse(String line, long at) throws IOException {
+    try {
+      return JSON.readTree(line);
+    } catch (JsonProcessingException e) {
+      throw new IOException("it is no fleet's file: see the line at byte " + at, e);
+    }
+  }
+
+  /** Not closed, for that would close the file. */
+  private static BufferedReader reader(FileChannel file, long from) throws IOException {
+    return new BufferedReader(
+        new InputStreamReader(
+            Channels.newInputStream(file.position(from)), StandardCharsets.UTF_8));
+  }
+
+  private static ExpectedStates.Account account(JsonNode line, ExpectedStates expectedStates) {
+    return expectedStates.account(line.path("agent").asInt());
+  }
+
+  private static AgentStatus target(JsonNode line) {
+    return new AgentStatus(
+        Presence.valueOf(line.get("sent").textValue()), line.path("generation").asInt());
+  }
+}

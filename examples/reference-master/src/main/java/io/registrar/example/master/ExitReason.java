@@ -1,0 +1,53 @@
+package io.registrar.example.master;
+
+import io.registrar.RecoveryException;
+import io.registrar.example.master.flag.RecordNames;
+import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.LeaderEnd.Reason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a master stops by itself.
+ *
+ * @param code how the process is to end
+ * @param explanation what happened, in a sentence
+ */
+record ExitReason(ExitCode code, String explanation) {
+  /**
+   * By how the elector has ended, in the words of this program's flags.
+   *
+   * @param storage the name of the storage
+   */
+  static ExitReason of(LeaderEnd end, String storage) {
+    Throwable cause = end.cause().orElse(null);
+    // What a storage throws that cannot be opened with its settings: to start again does not help.
+    boolean usage = end.reason() == Reason.CANNOT_OPEN && cause instanceof IllegalArgumentException;
+    return new ExitReason(usage ? ExitCode.USAGE : ExitCode.of(end), explain(end, cause, storage));
+  }
+
+  private static String explain(LeaderEnd end, @Nullable Throwable cause, String storage) {
+    if (cause instanceof UnfitStorageException) {
+      return String.valueOf(cause.getMessage());
+    }
+    if (end.reason() == Reason.CANNOT_OPEN && cause != null) {
+      return "the storage --registry=" + storage + " cannot be opened: " + cause.getMessage();
+    }
+    if (cause instanceof RecoveryException e && !e.unreadable().isEmpty()) {
+      return end.explanation()
+          + "; here: --registry_set_aside="
+          + RecordNames.write(e.unreadable());
+    }
+    return end.explanation();
+  }
+
+  /** The same of a master that had not begun: what to do is in the explanation. */
+  CannotStartException beforeItBegan(@Nullable Throwable cause) {
+    boolean known = code == ExitCode.MOVED || code == ExitCode.USAGE;
+    return new CannotStartException(known ? code : ExitCode.CANNOT_START, explanation, cause);
+  }
+
+  /** What happened, and what to do about it. */
+  String lastLine() {
+    return explanation + ". What to do: " + code.advice();
+  }
+}

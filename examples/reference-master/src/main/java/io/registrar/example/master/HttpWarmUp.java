@@ -1,0 +1,59 @@
+package io.registrar.example.master;
+
+import com.google.inject.Guice;
+import com.google.inject.Injector;
+import io.registrar.Registrar;
+import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.example.master.http.HttpServer;
+import io.registrar.failover.FailoverOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+
+/**
+ * A standby leads once in play, at a port of its own on the loopback address, which some agents
+ * register with: so the classes that it needs to lead are loaded before it has to.
+ */
+final class HttpWarmUp {
+  private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+  private static final int AGENTS = 20;
+  private static final String AGENT = "{\"hostname\":\"localhost\",\"port\":5051}";
+
+  private HttpWarmUp() {}
+
+  /**
+   * Plays it.
+   *
+   * @param registrar of a registry that is thrown away
+   */
+  static void play(MasterFlags flags, Registrar registrar)
+      throws IOException, InterruptedException {
+    Injector stage = Guice.createInjector(new MasterModule(flags.forWarmUp()));
+    try (AgentReregistration agentReregistration = stage.getInstance(AgentReregistration.class);
+        HttpServer http = stage.getInstance(HttpServer.class)) {
+      agentReregistration.begin(registrar, FailoverOptions.DEFAULT);
+      stage.getInstance(Leader.class).leads(registrar);
+      register(http.start());
+    }
+  }
+
+  /** Registers some agents with a master. */
+  static void register(URI master) throws IOException, InterruptedException {
+    HttpClient agents = HttpClient.newHttpClient();
+    for (int n = 0; n < AGENTS; n++) {
+      HttpRequest request =
+          HttpRequest.newBuilder(master.resolve("/agents/rehearsal-" + n))
+              .timeout(ANSWERS_WITHIN)
+              .PUT(BodyPublishers.ofString(AGENT))
+              .build();
+      int status = agents.send(request, BodyHandlers.discarding()).statusCode();
+      if (status != 201) {
+        throw new IOException("an agent in play was answered " + status);
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.registrar.example.master;
+
+import io.registrar.RegistrarObserver;
+import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
+import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.leader.LeaderOptions;
+import io.registrar.record.MasterInfo;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/** How a master comes to lead: as whom, and with which options. */
+final class LeaderStartup {
+  private final MasterFlags flags;
+  private final RegistrarObserver observer;
+
+  @Inject
+  LeaderStartup(MasterFlags flags, RegistrarObserver observer) {
+    this.flags = flags;
+    this.observer = observer;
+  }
+
+  /**
+   * As what this start of a master stands by and leads.
+   *
+   * @param directory the work directory, owned
+   * @param address where it is reached from outside
+   */
+  LeaderOptions options(Path directory, URI address) {
+    MasterInfo self =
+        new MasterInfo(
+            UUID.randomUUID().toString(),
+            ProgramInfo.hostname(),
+            address.toString(),
+            ProgramInfo.version());
+    RegistrarOptions options =
+        RegistrarOptions.leading(self)
+            .fetchTimeout(flags.fetchTimeout())
+            .storeTimeout(flags.storeTimeout())
+            .queueCapacity(flags.queueCapacity())
+            .setAside(flags.setAside())
+            .decisionsKept(flags.keeping().decisionsKept())
+            .witness(Witness.in(directory, flags.storage().name()))
+            .observer(observer)
+            .build();
+    return LeaderOptions.of(options)
+        .afterLostLead(flags.election().afterLostLead())
+        .copyAge(flags.election().copyAge());
+  }
+}

@@ -1,0 +1,29 @@
+package io.registrar.example.master;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The latest of many: for each that is added beyond the most, the oldest is forgotten. Thread-safe.
+ */
+final class RingBuffer<T> {
+  private final int most;
+  private final Deque<T> kept = new ArrayDeque<>();
+
+  RingBuffer(int most) {
+    this.most = most;
+  }
+
+  synchronized void add(T next) {
+    if (kept.size() == most) {
+      kept.removeFirst();
+    }
+    kept.addLast(next);
+  }
+
+  /** A copy of those that are kept, the oldest first. */
+  synchronized List<T> all() {
+    return List.copyOf(kept);
+  }
+}

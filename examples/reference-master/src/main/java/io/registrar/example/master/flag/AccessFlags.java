@@ -1,0 +1,180 @@
+package io.registrar.example.master.flag;
+
+import io.registrar.example.master.access.AccessRules;
+import io.registrar.example.master.access.CredentialsFile;
+import io.registrar.example.master.access.Permission;
+import io.registrar.example.master.access.TlsFiles;
+import io.registrar.spi.StorageOption;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The flags that say who is let in over HTTP, and how. */
+final class AccessFlags {
+  static final StorageOption<Path> CREDENTIALS =
+      StorageOption.path(
+          "credentials",
+          "A file with those who can log in, which 'registrar credential' writes; read again when"
+              + " it changes.");
+  static final StorageOption<Boolean> AGENTS =
+      flag("authenticate_agents", "Only agents that log in may register, each under its own name.");
+  static final StorageOption<Boolean> READONLY =
+      flag("authenticate_http_readonly", "Only those who log in may read.");
+  static final StorageOption<Boolean> READWRITE =
+      flag(
+          "authenticate_http_readwrite",
+          "Only those who log in may change anything, registering agents aside.");
+  static final StorageOption<Boolean> LOCAL =
+      flag(
+          "local_administration",
+          "Those who have not logged in may change members, and finish upgrades, from the leader's"
+              + " own machine alone.");
+  static final StorageOption<Set<String>> HOSTS =
+      StorageOption.of(
+          "http_hosts",
+          "NAME,...",
+          "Names that this master goes by, such as a proxy's. If any is given, nobody is answered"
+              + " who asks at a loopback address by another name: a web page may have made it up.",
+          AccessFlags::readHosts);
+  static final StorageOption<Path> TLS_CERT =
+      StorageOption.path(
+          "tls_cert",
+          "PEM file with this master's certificate for HTTP; read again when it changes.");
+  static final StorageOption<Path> TLS_KEY =
+      StorageOption.path("tls_key", "PEM file with its private key.");
+  static final StorageOption<Path> TLS_CA =
+      StorageOption.path(
+          "tls_ca",
+          "PEM file with the authority whose certificates agents log in with. Not the one of"
+              + " --log_tls_ca, whose certificates open the log.");
+  static final StorageOption<Boolean> SUPPORT_DOWNGRADE =
+      flag(
+          "tls_support_downgrade",
+          "With --tls_cert, take requests without TLS too, and count them: for as long as a"
+              + " cluster gets TLS master by master.");
+
+  static final List<StorageOption<?>> OPTIONS =
+      List.of(
+          CREDENTIALS,
+          AGENTS,
+          READONLY,
+          READWRITE,
+          LOCAL,
+          HOSTS,
+          TLS_CERT,
+          TLS_KEY,
+          TLS_CA,
+          SUPPORT_DOWNGRADE);
+
+  private AccessFlags() {}
+
+  static AccessRules read(FlagTexts texts) {
+    Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(AccessFlags::open);
+    Optional<TlsFiles> tls = tls(texts);
+    Set<Permission> insisted = insisted(texts);
+    if (!insisted.isEmpty()
+        && credentials.isEmpty()
+        && tls.filter(TlsFiles::believesClients).isEmpty()) {
+      throw new IllegalArgumentException(
+          "nobody could log in: --authenticate_... needs --credentials=PATH, or --tls_ca=PATH");
+    }
+    return new AccessRules(
+        credentials,
+        insisted,
+        texts.get(LOCAL) ? AccessRules.Administration.LOCAL : AccessRules.Administration.ANYWHERE,
+        texts.find(HOSTS).orElse(Set.of()),
+        tls,
+        scheme(texts).equals("https") ? AccessRules.Plain.REFUSED : AccessRules.Plain.TAKEN);
+  }
+
+  /** What the address of this master begins with, for those who are sent there. */
+  static String scheme(FlagTexts texts) {
+    return texts.find(TLS_CERT).isPresent() && !texts.get(SUPPORT_DOWNGRADE) ? "https" : "http";
+  }
+
+  private static Set<Permission> insisted(FlagTexts texts) {
+    Set<Permission> insisted = EnumSet.noneOf(Permission.class);
+    if (texts.get(AGENTS)) {
+      insisted.addAll(List.of(Permission.REGISTER, Permission.CHANGE_AGENT));
+    }
+    if (texts.get(READONLY)) {
+      insisted.addAll(List.of(Permission.READ, Permission.READ_AGENT));
+    }
+    if (texts.get(READWRITE)) {
+      insisted.addAll(List.of(Permission.CHANGE_AGENT, Permission.CHANGE, Permission.ADMINISTER));
+    }
+    return insisted;
+  }
+
+  private static Optional<TlsFiles> tls(FlagTexts texts) {
+    Optional<Path> certificate = texts.find(TLS_CERT);
+    Optional<Path> key = texts.find(TLS_KEY);
+    Optional<Path> authority = texts.find(TLS_CA);
+    if (certificate.isPresent() != key.isPresent()
+        || certificate.isEmpty() && authority.isPresent()) {
+      throw new IllegalArgumentException(
+          "--tls_cert and --tls_key are given together, and --tls_ca with them or not at all");
+    }
+    if (certificate.isEmpty() || key.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(TlsFiles.open(certificate.get(), key.get(), authority));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--tls_cert: " + reason(e), e);
+    }
+  }
+
+  private static CredentialsFile open(Path file) {
+    try {
+      return CredentialsFile.open(file);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--credentials: " + reason(e), e);
+    }
+  }
+
+  /** Java's message of a file that is missing is its name alone. */
+  private static String reason(IOException e) {
+    return e instanceof FileSystemException
+        ? e.getMessage() + " cannot be read (" + e.getClass().getSimpleName() + ")"
+        : String.valueOf(e.getMessage());
+  }
+
+  private static StorageOption<Boolean> flag(String name, String description) {
+    return StorageOption.of(name, "true|false", description, AccessFlags::readBoolean)
+        .orElse("false");
+  }
+
+  private static Boolean readBoolean(String text) {
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default ->
+          throw new IllegalArgumentException("one of true|false is needed; got '" + text + "'");
+    };
+  }
+
+  /** Names, also where they are given as the URL of a page or with a port. */
+  private static Set<String> readHosts(String text) {
+    return Arrays.stream(text.split(","))
+        .map(name -> name.strip().toLowerCase(Locale.ROOT))
+        .map(name -> name.replaceFirst("^https?://", "").replaceFirst("(:[0-9]+)?(/.*)?$", ""))
+        .filter(name -> !name.isEmpty())
+        .peek(AccessFlags::requireHost)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static void requireHost(String name) {
+    if (!name.matches("[^\\s*/?]+")) {
+      throw new IllegalArgumentException(
+          "names of hosts are needed, with commas between them; got '" + name + "'");
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.registrar.example.master.flag;
+
+import io.registrar.snapshot.BackupOptions;
+import io.registrar.spi.StorageOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the leading master keeps beside the records: backups, and who decided what.
+ *
+ * @param backups how it makes backups, if it does
+ * @param decisionsKept how long decisions stay in the history at least
+ * @param auditFile where it writes the history as it comes, if anywhere
+ */
+public record RetentionFlags(
+    Optional<BackupOptions> backups, Duration decisionsKept, Optional<Path> auditFile) {
+  static final StorageOption<Path> BACKUP_DIR =
+      StorageOption.path(
+          "backup_dir",
+          "Where the leading master saves the registry from time to time; without it, nowhere.");
+  static final StorageOption<Duration> BACKUP_INTERVAL =
+      StorageOption.duration("backup_interval", "How long after one backup the next is made.")
+          .orElse("1hrs");
+  static final StorageOption<Integer> BACKUP_KEEP =
+      StorageOption.integer("backup_keep", "How many backups are kept.", 1, 1_000_000).orElse("24");
+  static final StorageOption<Duration> AUDIT_RETENTION =
+      StorageOption.duration(
+              "audit_retention",
+              "How long the history keeps what a person or a policy has decided; longer while what"
+                  + " it was about is there.")
+          .orElse("90days");
+  static final StorageOption<Path> AUDIT_FILE =
+      StorageOption.path(
+          "audit_file",
+          "A file to which the leading master adds the history as it comes, an object of JSON a"
+              + " line.");
+
+  static final List<StorageOption<?>> OPTIONS =
+      List.of(BACKUP_DIR, BACKUP_INTERVAL, BACKUP_KEEP, AUDIT_RETENTION, AUDIT_FILE);
+
+  /** Nothing is kept beside the records, as by a master in play. */
+  static final RetentionFlags NOTHING =
+      new RetentionFlags(Optional.empty(), Duration.ofDays(90), Optional.empty());
+
+  static RetentionFlags read(FlagTexts texts) {
+    Optional<BackupOptions> backups =
+        texts
+            .find(BACKUP_DIR)
+            .map(
+                directory ->
+                    new BackupOptions(
+                        directory.toAbsolutePath(),
+                        texts.get(BACKUP_INTERVAL),
+                        texts.get(BACKUP_KEEP)));
+    return new RetentionFlags(
+        backups, texts.get(AUDIT_RETENTION), texts.find(AUDIT_FILE).map(Path::toAbsolutePath));
+  }
+}

@@ -1,0 +1,97 @@
+package io.registrar.example.master.http;
+
+import io.registrar.example.master.access.AccessRules;
+import io.registrar.example.master.access.Authorizer;
+import jakarta.inject.Inject;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Locale;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Refuses what a stranger's web page has a browser send, with whatever the browser knows of its
+ * user: requests that change something, from a page that is not this master's; and, where {@code
+ * --http_hosts} is given, all to a loopback address under a name that is not its own, which a
+ * stranger can have point there. Programs other than browsers send none of these headers.
+ */
+final class CrossOriginFilter extends Handler.Wrapper {
+  private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
+  private static final Set<String> OWN_PAGES = Set.of("same-origin", "none");
+
+  private final Set<String> hosts;
+  private final Authorizer authorizer;
+
+  @Inject
+  CrossOriginFilter(AccessRules rules, Authorizer authorizer) {
+    this.hosts = rules.hosts();
+    this.authorizer = authorizer;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    if (!hosts.isEmpty() && isLocal(request) && !isOwn(Request.getServerName(request))) {
+      authorizer.turnedAway();
+      JettyErrors.write(
+          response,
+          421,
+          "this master does not go by the name '"
+              + Request.getServerName(request)
+              + "'; if it is to, add the name to --http_hosts",
+          callback);
+      return true;
+    }
+    if (!READING.contains(request.getMethod()) && isForeign(request.getHeaders())) {
+      authorizer.turnedAway();
+      JettyErrors.write(
+          response,
+          403,
+          "a web page of another origin may not change anything here; if it is to, add its host to"
+              + " --http_hosts",
+          callback);
+      return true;
+    }
+    return super.handle(request, response, callback);
+  }
+
+  private static boolean isLocal(Request request) {
+    return request.getConnectionMetaData().getLocalSocketAddress() instanceof InetSocketAddress at
+        && isLoopback(at.getAddress());
+  }
+
+  private static boolean isLoopback(InetAddress address) {
+    return address != null && address.isLoopbackAddress();
+  }
+
+  /** An address can be nobody else's, and so can {@code localhost}. */
+  private boolean isOwn(String name) {
+    String host = name.toLowerCase(Locale.ROOT);
+    return host.matches("[0-9.]+|\\[?[0-9a-f:.]*:[0-9a-f:.]*]?")
+        || host.equals("localhost")
+        || hosts.contains(host);
+  }
+
+  /** New browsers say where a page is from; older ones name its origin alone. */
+  private boolean isForeign(HttpFields headers) {
+    String origin = headers.get(HttpHeader.ORIGIN);
+    String site = headers.get("Sec-Fetch-Site");
+    boolean own =
+        site != null
+            ? OWN_PAGES.contains(site)
+            : origin == null || authority(origin).equalsIgnoreCase(headers.get(HttpHeader.HOST));
+    return !own && (origin == null || !hosts.contains(host(origin)));
+  }
+
+  private static String authority(String origin) {
+    return origin.substring(origin.indexOf("://") < 0 ? 0 : origin.indexOf("://") + 3);
+  }
+
+  private static String host(String origin) {
+    return authority(origin).replaceFirst(":[0-9]+$", "").toLowerCase(Locale.ROOT);
+  }
+}

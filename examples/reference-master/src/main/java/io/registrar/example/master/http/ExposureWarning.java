@@ -1,0 +1,61 @@
+package io.registrar.example.master.http;
+
+import io.registrar.example.master.access.AccessRules;
+import io.registrar.example.master.access.Permission;
+import io.registrar.example.master.access.TlsFiles;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says at the start what anybody can do who reaches this master over the network. */
+final class ExposureWarning {
+  private static final Logger LOG = LoggerFactory.getLogger(ExposureWarning.class);
+
+  private static final Duration SOON = Duration.ofDays(14);
+
+  private ExposureWarning() {}
+
+  static void tell(InetAddress ip, AccessRules rules) {
+    List<String> open = ip.isLoopbackAddress() ? List.of() : open(rules);
+    if (!open.isEmpty()) {
+      LOG.warn(
+          "ANYBODY who reaches this master at {} can {}, without logging in: --credentials and"
+              + " --authenticate_agents, --authenticate_http_readonly and"
+              + " --authenticate_http_readwrite close it",
+          ip.getHostAddress(),
+          String.join(", ", open));
+    }
+  }
+
+  /** A certificate that clients will not take, or soon no longer. */
+  static void tell(TlsFiles files, Instant now) {
+    if (files.left(now).compareTo(SOON) < 0) {
+      LOG.warn(
+          "{} {}; put a new one into the file, which is read again",
+          files.describe(),
+          files.left(now).isNegative() ? "HAS EXPIRED" : "expires soon");
+    }
+  }
+
+  private static List<String> open(AccessRules rules) {
+    List<String> open = new ArrayList<>();
+    if (!rules.insisted().contains(Permission.ADMINISTER)
+        && rules.administration() == AccessRules.Administration.ANYWHERE) {
+      open.add("take away the votes of the members that keep the registry");
+    }
+    if (!rules.insisted().contains(Permission.CHANGE)) {
+      open.add("remove agents and change every record");
+    }
+    if (!rules.insisted().contains(Permission.REGISTER)) {
+      open.add("register agents under any name");
+    }
+    if (!rules.insisted().contains(Permission.READ)) {
+      open.add("read all records");
+    }
+    return open;
+  }
+}

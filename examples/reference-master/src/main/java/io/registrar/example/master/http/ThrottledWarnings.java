@@ -1,0 +1,30 @@
+package io.registrar.example.master.http;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warnings that any client can cause: one a minute, with how many there were. Thread-safe. */
+final class ThrottledWarnings {
+  private static final long PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final Logger log;
+  private final AtomicLong next = new AtomicLong(System.nanoTime());
+  private final AtomicLong kept = new AtomicLong();
+
+  ThrottledWarnings(Class<?> source) {
+    this.log = LoggerFactory.getLogger(source);
+  }
+
+  void warn(String sentence) {
+    long due = next.get();
+    long now = System.nanoTime();
+    if (now - due >= 0 && next.compareAndSet(due, now + PAUSE_NANOS)) {
+      long others = kept.getAndSet(0);
+      log.warn("{}{}", sentence, others == 0 ? "" : " (and " + others + " such before)");
+    } else {
+      kept.incrementAndGet();
+    }
+  }
+}

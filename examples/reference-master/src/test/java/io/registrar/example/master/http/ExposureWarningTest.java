@@ -1,0 +1,59 @@
+package io.registrar.example.master.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.registrar.example.master.access.AccessRules;
+import io.registrar.example.master.access.Permission;
+import java.net.InetAddress;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** What a master says at its start about who can do what. */
+class ExposureWarningTest {
+  @Test
+  void beyondThisMachineItSaysWhatAnybodyCanDo() throws Exception {
+    assertThat(told("0.0.0.0", Set.of(), AccessRules.Administration.ANYWHERE))
+        .singleElement()
+        .asString()
+        .contains("ANYBODY", "0.0.0.0", "take away the votes", "register agents", "--credentials");
+    assertThat(told("192.0.2.1", Set.of(), AccessRules.Administration.LOCAL))
+        .singleElement()
+        .asString()
+        .doesNotContain("votes")
+        .contains("remove agents");
+    assertThat(told("127.0.0.1", Set.of(), AccessRules.Administration.ANYWHERE)).isEmpty();
+    assertThat(
+            told("0.0.0.0", EnumSet.allOf(Permission.class), AccessRules.Administration.ANYWHERE))
+        .isEmpty();
+  }
+
+  private static List<String> told(
+      String ip, Set<Permission> insisted, AccessRules.Administration administration)
+      throws Exception {
+    ListAppender<ILoggingEvent> heard = new ListAppender<>();
+    heard.start();
+    Logger log = (Logger) LoggerFactory.getLogger(ExposureWarning.class);
+    log.addAppender(heard);
+    try {
+      ExposureWarning.tell(
+          InetAddress.getByName(ip),
+          new AccessRules(
+              Optional.empty(),
+              insisted,
+              administration,
+              Set.of(),
+              Optional.empty(),
+              AccessRules.Plain.TAKEN));
+    } finally {
+      log.detachAppender(heard);
+    }
+    return heard.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  }
+}

@@ -1,0 +1,38 @@
+package io.registrar;
+
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a storage take up the format that belongs to the registry's feature level, and remembers what
+ * keeps it from that. Nothing fails for it: the older format is read and written as before.
+ */
+final class FormatUpgrader {
+  private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
+
+  private final Storage storage;
+  private volatile Optional<String> waitsFor = Optional.empty();
+
+  FormatUpgrader(Storage storage) {
+    this.storage = storage;
+  }
+
+  void follow(int level, Duration timeout) {
+    try {
+      storage.upgrade(level, timeout);
+      waitsFor = Optional.empty();
+    } catch (StorageException e) {
+      LOG.warn("the storage stays in an older format than level {} allows", level, e);
+      waitsFor = Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Why the storage is still in an older format; empty if it is not. */
+  Optional<String> waitsFor() {
+    return waitsFor;
+  }
+}

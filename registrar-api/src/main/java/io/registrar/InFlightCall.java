@@ -1,0 +1,31 @@
+package io.registrar;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A call that the storage has not come back from.
+ *
+ * @param taken the operations in the batch; none if it is a confirmation
+ * @param startNanos when the storage was called
+ */
+record InFlightCall(List<Submission.OfOperation<?>> taken, long startNanos) {
+  static InFlightCall toCommit(List<Submission.OfOperation<?>> taken) {
+    return new InFlightCall(taken, System.nanoTime());
+  }
+
+  static InFlightCall toConfirm() {
+    return new InFlightCall(List.of(), System.nanoTime());
+  }
+
+  Duration age() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+
+  /** How the session ends if the storage is given up after this time, having been given less. */
+  SessionFailure overdue(Duration waited, Duration given) {
+    return taken.isEmpty()
+        ? SessionFailure.overdueConfirmation(waited, given)
+        : SessionFailure.overdueCommit(waited, given);
+  }
+}

@@ -1,0 +1,251 @@
+package io.registrar;
+
+import io.registrar.record.Records;
+import io.registrar.spi.Capability;
+import io.registrar.spi.Header;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether this program may lead the registry that it has found: the one that this machine has seen
+ * before, whole, active, of a feature level that it knows (rules 7.1 and 7.2 of the storage
+ * contract).
+ */
+final class RegistryValidation {
+  private final @Nullable Witness witness;
+  private final Witness.@Nullable Sighting seen;
+  private final int newestLevel;
+
+  private RegistryValidation(
+      @Nullable Witness witness, Witness.@Nullable Sighting seen, int newestLevel) {
+    this.witness = witness;
+    this.seen = seen;
+    this.newestLevel = newestLevel;
+  }
+
+  static RegistryValidation of(Storage storage, RegistrarOptions options) throws RecoveryException {
+    if (options.witness().isEmpty() || !storage.capabilities().contains(Capability.DURABLE)) {
+      return new RegistryValidation(null, null, options.newestLevel());
+    }
+    Witness witness = options.witness().get();
+    Optional<Witness.Sighting> seen = witness.lastAnywhere();
+    seen.filter(witness::isHere).ifPresent(last -> storage.recall(last.remembered()));
+    return new RegistryValidation(witness, seen.orElse(null), options.newestLevel());
+  }
+
+  /**
+   * Judges a registry by its head.
+   *
+   * @return its header, or empty if the registry has never been written and may be founded
+   */
+  Optional<RegistryHeader> check(Snapshot snapshot) throws RecoveryException {
+    return check(snapshot.header(), snapshot.epoch(), snapshot.version());
+  }
+
+  /** The same, of a head that is known without a snapshot. */
+  Optional<RegistryHeader> check(Header head, long epoch, long version) throws RecoveryException {
+    if (version == 0 && head.isEmpty()) {
+      requireHere();
+      if (seen != null) {
+        throw new RecoveryException(
+            "the registry storage is empty, but this machine has seen registry "
+                + seen.registry()
+                + " in it at version "
+                + seen.version()
+                + "; bring the storage back, or, to begin anew with nothing, move aside "
+                + file(),
+            null);
+      }
+      return Optional.empty();
+    }
+    RegistryHeader header = readHeader(head);
+    checkProgram(header);
+    checkWitness(header, epoch, version);
+    return Optional.of(header);
+  }
+
+  /**
+   * What was never seen in this storage is only known here by a registry that has come from there.
+   */
+  private void requireHere() throws RecoveryException {
+    if (witness != null && seen != null && !witness.isHere(seen)) {
+      throw witness.elsewhere(seen);
+    }
+  }
+
+  private static RegistryHeader readHeader(Header head) throws RecoveryException {
+    try {
+      return RegistryHeader.read(head);
+    } catch (IllegalArgumentException e) {
+      throw new RecoveryException(
+          "the storage holds something, but not a registry of this program: its header cannot be read ("
+              + e.getMessage()
+              + "); give another registry name or place",
+          e);
+    }
+  }
+
+  private void checkProgram(RegistryHeader header) throws RecoveryException {
+    if (header.format() != RegistryHeader.FORMAT) {
+      throw new RecoveryException(
+          "the registry is of format "
+              + header.format()
+              + ", and this program reads format "
+              + RegistryHeader.FORMAT
+              + "; use the program that wrote it",
+          null);
+    }
+    if (header.level() > newestLevel) {
+      throw new RecoveryException(
+          "the registry is at feature level "
+              + header.level()
+              + ", and this program knows levels up to "
+              + newestLevel
+              + "; start a newer program",
+          null);
+    }
+    if (header.state() != RegistryState.ACTIVE) {
+      String refusal =
+          "the registry is not active but "
+              + header.state()
+              + (header.note() == null || header.note().isEmpty() ? "" : " (" + header.note() + ")")
+              + ": it must not be led"
+              + follow(header);
+      throw new RecoveryException(
+          refusal,
+          header.state() == RegistryState.MOVED ? new RegistryMovedException(refusal) : null);
+    }
+  }
+
+  /** So that this machine accepts the registry at its new place, and nothing else there. */
+  private String follow(RegistryHeader header) throws RecoveryException {
+    RegistrySuccessor there = header.successor();
+    if (there == null) {
+      return "";
+    }
+    String advice = "; start this master with those flags";
+    if (witness == null || seen == null || !seen.registry().equals(header.registry())) {
+      return advice;
+    }
+    try {
+      witness.write(Witness.Sighting.of(there));
+      return advice + ": " + file() + " says now that it is there";
+    } catch (IOException e) {
+      throw new RecoveryException(
+          "the registry has moved "
+              + header.note()
+              + ", and "
+              + file()
+              + " cannot be written to say so: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private void checkWitness(RegistryHeader header, long epoch, long version)
+      throws RecoveryException {
+    if (seen == null) {
+      return;
+    }
+    RegistryOrigin origin = header.origin();
+    if (origin != null
+        && origin.role() != RegistryOrigin.Role.COPY
+        && origin.registry().equals(seen.registry())) {
+      checkSuccessor(header, origin, seen);
+      return;
+    }
+    requireHere();
+    if (!seen.registry().equals(header.registry())) {
+      throw new RecoveryException(
+          "the storage holds registry "
+              + header.registry()
+              + ", but this machine has seen registry "
+              + seen.registry()
+              + "; point it to the right storage, or, to take up this one, move aside "
+              + file(),
+          null);
+    }
+    if (version < seen.version() || epoch < seen.epoch()) {
+      throw new RecoveryException(
+          "the storage has been set back: it is at version "
+              + version
+              + ", epoch "
+              + epoch
+              + ", but this machine has seen version "
+              + seen.version()
+              + ", epoch "
+              + seen.epoch()
+              + "; bring the newer storage back, or, to accept the loss of what came after, move aside "
+              + file(),
+          null);
+    }
+  }
+
+  /** One that takes the old one's place, and lacks what came after the copy. */
+  private void checkSuccessor(RegistryHeader header, RegistryOrigin origin, Witness.Sighting last)
+      throws RecoveryException {
+    if (last.version() > origin.version() || last.epoch() > origin.epoch()) {
+      throw new RecoveryException(
+          "the storage holds registry "
+              + header.registry()
+              + ", which takes the place of registry "
+              + last.registry()
+              + " as it was at version "
+              + origin.version()
+              + ", epoch "
+              + origin.epoch()
+              + ", but this machine has seen version "
+              + last.version()
+              + ", epoch "
+              + last.epoch()
+              + ": what was acknowledged in between is lost with it; restore a later snapshot, or, to"
+              + " accept the loss, move aside "
+              + file(),
+          null);
+    }
+  }
+
+  /** Compares all records with what the header says of them. */
+  void checkContent(RegistryHeader header, Records records) throws RecoveryException {
+    if (header.describes(records)) {
+      return;
+    }
+    throw new RecoveryException(
+        "the registry is damaged: its header counts "
+            + header.records()
+            + " records with digest "
+            + header.digest()
+            + ", and the storage holds "
+            + records.size()
+            + " with digest "
+            + records.digest()
+            + "; "
+            + explain(header, records)
+            + ": restore what was there",
+        null);
+  }
+
+  /** Which record it is that makes the records others than the header speaks of, if one does. */
+  static String explain(RegistryHeader header, Records records) {
+    long surplus = records.size() - header.records();
+    Optional<RecordKey> suspect = records.suspect(header.digest(), header.locator());
+    if (suspect.isPresent() && surplus == 0) {
+      return "the record " + suspect.get() + " was changed behind the registrar's back";
+    }
+    if (suspect.isPresent() && surplus == 1) {
+      return "the record "
+          + suspect.get()
+          + " was brought back or added behind the registrar's back";
+    }
+    return (surplus == -1 ? "a record was" : "records were")
+        + " lost or changed behind the registrar's back";
+  }
+
+  private String file() {
+    return witness == null ? "the witness" : witness.file().toString();
+  }
+}

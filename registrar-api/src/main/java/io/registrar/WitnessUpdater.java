@@ -1,0 +1,125 @@
+package io.registrar;
+
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link Witness} up to date while a registrar leads: once at the start, then at most
+ * once a second, on a thread of its own, and at the end. Its disk may hang, which is to stop
+ * nothing else.
+ */
+final class WitnessUpdater {
+  private static final Logger LOG = LoggerFactory.getLogger(WitnessUpdater.class);
+  private static final long PERIOD_MILLIS = 1_000;
+
+  private final @Nullable Witness witness;
+  private final String registryId;
+  private final Storage storage;
+
+  private final ScheduledExecutorService writer =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread thread = new Thread(task, "registrar-witness");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  private volatile Registry latest;
+  private volatile @Nullable RegistrySuccessor successor;
+  private Witness.@Nullable Sighting written; // by whoever starts it, and then by its thread alone
+
+  private WitnessUpdater(@Nullable Witness witness, Recovery.Recovered recovered, Storage storage) {
+    this.witness = witness;
+    this.storage = storage;
+    this.registryId = recovered.header().registry();
+    this.latest = recovered.registry();
+  }
+
+  /**
+   * @throws RecoveryException if the witness cannot be written
+   */
+  static WitnessUpdater start(
+      Recovery.Recovered recovered, Storage storage, RegistrarOptions options)
+      throws RecoveryException {
+    Witness witness =
+        storage.capabilities().contains(Capability.DURABLE) ? options.witness().orElse(null) : null;
+    WitnessUpdater keeper = new WitnessUpdater(witness, recovered, storage);
+    if (witness != null) {
+      try {
+        keeper.write(witness);
+      } catch (IOException e) {
+        throw new RecoveryException(
+            "the witness " + witness.file() + " cannot be written: " + e.getMessage(), e);
+      }
+      keeper.writer.scheduleWithFixedDelay(
+          keeper::catchUp, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return keeper;
+  }
+
+  /** A commit was acknowledged. Does not block. */
+  void saw(Registry registry) {
+    latest = registry;
+  }
+
+  /** The registry has moved: from now on this machine knows it at its new place. */
+  void moved(RegistrySuccessor there) {
+    successor = there;
+  }
+
+  /** Writes what was seen last, and then no more. Does not block. */
+  void end() {
+    if (witness != null) {
+      writer.execute(this::catchUp);
+    }
+    writer.shutdown();
+  }
+
+  /** Returns when nothing is written any more, or after so long. */
+  void awaitEnd(long millis) throws InterruptedException {
+    if (!writer.awaitTermination(millis, TimeUnit.MILLISECONDS) && witness != null) {
+      LOG.warn(
+          "the witness {} was not written within {} ms: does its disk hang?",
+          witness.file(),
+          millis);
+    }
+  }
+
+  private void catchUp() {
+    if (witness != null) {
+      try {
+        write(witness);
+      } catch (IOException e) {
+        // It only lags behind the more, which it may: the next period tries again.
+        LOG.warn("the witness {} cannot be written", witness.file(), e);
+      }
+    }
+  }
+
+  private void write(Witness file) throws IOException {
+    Registry last = latest;
+    RegistrySuccessor there = successor;
+    Witness.Sighting seen =
+        there != null
+            ? Witness.Sighting.of(there)
+            : new Witness.Sighting(
+                file.backend(),
+                registryId,
+                last.epoch(),
+                last.version(),
+                storage.toRemember(),
+                Witness.FORMAT);
+    if (!seen.equals(written)) {
+      file.write(seen);
+      written = seen;
+    }
+  }
+}

@@ -1,0 +1,258 @@
+package io.registrar.leader;
+
+import io.registrar.RecoveryException;
+import io.registrar.Registrar;
+import io.registrar.leader.LeaderHealth.State;
+import io.registrar.record.Registry;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
+import io.registrar.spi.StorageException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The life of a {@link LeaderElector}: one thread that opens the storage, stands for election,
+ * recovers, leads, and begins again, for as long as that can help.
+ */
+final class ElectorLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
+  private static final long STOPS_WITHIN_SECONDS = 10;
+
+  private final StorageSource source;
+  private final LeaderOptions options;
+  private final LeaderListener listener;
+  private final StandbyState standby;
+  private final StepDownSignal stepDownSignal = new StepDownSignal();
+  private final Candidacy candidacy;
+  private final Thread thread = new Thread(this::run, "leader-elector");
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+  private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
+  private volatile Optional<Term> term = Optional.empty();
+
+  // The thread's own.
+  private final Backoff backoff = new Backoff();
+  private Optional<Registry> known = Optional.empty();
+  private boolean standsBy;
+  private boolean hasRehearsed;
+
+  ElectorLoop(
+      StorageSource source, LeaderOptions options, LeaderListener listener, StandbyState standby) {
+    this.source = source;
+    this.options = options;
+    this.listener = listener;
+    this.standby = standby;
+    this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
+    thread.setDaemon(true);
+  }
+
+  void begin() {
+    pauseDetector.measureUntil(stopped);
+    thread.start();
+  }
+
+  LeaderHealth health() {
+    LeaderEnd end = ended.getNow(null);
+    if (end != null) {
+      return new LeaderHealth(State.ENDED, end.explanation());
+    }
+    return registrar().isPresent()
+        ? new LeaderHealth(State.LEADING, "")
+        : new LeaderHealth(State.STANDING_BY, trouble());
+  }
+
+  private String trouble() {
+    return warning.latest().isEmpty() ? candidacy.trouble() : warning.latest();
+  }
+
+  /** The registrar while this master leads; none from the moment on that it is to stop. */
+  Optional<Registrar> registrar() {
+    return term.filter(now -> !now.isOver()).map(Term::registrar);
+  }
+
+  CompletableFuture<LeaderEnd> ended() {
+    return ended;
+  }
+
+  void resign() {
+    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(TermEnd.RESIGNED));
+  }
+
+  void handOver() {
+    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(TermEnd.HANDED_OVER));
+  }
+
+  /**
+   * Stands for election no more. Waits until all that a term had is given back, but not for long
+   * for what has not begun: a storage may hang while it is opened or recovered.
+   */
+  void standDown() {
+    stepDownSignal.say();
+    term.ifPresent(now -> now.end(TermEnd.CLOSED));
+    boolean over = isCalledFromWithin();
+    boolean interrupted = false;
+    while (!over) {
+      try {
+        over = stopped.await(STOPS_WITHIN_SECONDS, TimeUnit.SECONDS) || term.isEmpty();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Whether this life waits for the caller, who therefore must not wait for it. */
+  boolean isCalledFromWithin() {
+    return Thread.currentThread() == thread || term.filter(Term::isCalledByMaster).isPresent();
+  }
+
+  private void run() {
+    TermEnd end = TermEnd.CLOSED;
+    try {
+      end = live();
+    } catch (InterruptedException e) {
+      LOG.debug("told to stand down", e);
+    } catch (RuntimeException | Error e) {
+      LOG.error("a fault in the elector", e);
+      end = TermEnd.fault("in the elector", e);
+    }
+    stopped.countDown(); // first: whoever is told may end the process, which waits for this
+    ended.complete(end.end(AfterLostLead.EXIT));
+  }
+
+  private TermEnd live() throws InterruptedException {
+    while (true) {
+      TermEnd why = tryToLead();
+      if (stepDownSignal.isSaid()) {
+        return TermEnd.CLOSED;
+      }
+      if (!why.standsByAgain(options.afterLostLead())) {
+        return why;
+      }
+      warning.say("this master does not lead, and stands by", why.explanation());
+      if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
+        standby.closeStorage();
+      }
+      standBy();
+      stepDownSignal.pause(backoff.nextMillis());
+      if (why.reason() == LeaderEnd.Reason.RESIGNED) {
+        candidacy.yieldToOthers();
+      }
+    }
+  }
+
+  /** Once, through all stages; why it is over. */
+  private TermEnd tryToLead() throws InterruptedException {
+    OpenStorage storage;
+    try {
+      storage = openStorage();
+    } catch (RecoveryException e) {
+      return TermEnd.notRecovered(e);
+    } catch (StorageException | IllegalArgumentException e) {
+      return TermEnd.notOpened(e);
+    }
+    try {
+      return lead(storage, awaitTurn(storage));
+    } catch (RecoveryException e) {
+      return TermEnd.notRecovered(e);
+    } catch (StorageException e) {
+      return TermEnd.notElected(e);
+    }
+  }
+
+  private OpenStorage openStorage()
+      throws StorageException, RecoveryException, InterruptedException {
+    Optional<OpenStorage> open = standby.storage();
+    if (open.isPresent()) {
+      return open.get();
+    }
+    OpenStorage opened =
+        stepDownSignal.cutShort(() -> OpenStorage.open(source, options.registrar()));
+    standby.opened(opened);
+    return opened;
+  }
+
+  /** The lease, once it is won, where there is one to win. */
+  private Optional<ElectionLease> awaitTurn(OpenStorage storage)
+      throws StorageException, RecoveryException, InterruptedException {
+    if (storage.election().isEmpty()) {
+      return Optional.empty();
+    }
+    warning.isTriedAgain();
+    storage.keepWarm(known);
+    known = Optional.empty();
+    standBy();
+    warmUp();
+    Election election = storage.election().get();
+    Leadership won = candidacy.campaign(storage, election);
+    ElectionLease lease =
+        new ElectionLease(
+            won,
+            within -> election.campaign(standby.self(), within),
+            options.patience(),
+            pauseDetector);
+    lease.watch();
+    return Optional.of(lease);
+  }
+
+  private TermEnd lead(OpenStorage storage, Optional<ElectionLease> lease)
+      throws RecoveryException {
+    Registrar registrar = recover(storage, lease);
+    Term now = new Term(registrar, lease, listener, options.afterLostLead());
+    term = Optional.of(now);
+    if (stepDownSignal.isSaid()) { // whoever says it looks for a term afterwards
+      now.end(TermEnd.CLOSED);
+    }
+    LOG.info("{} leads", candidacy.name());
+    warning.isOver();
+    standsBy = false;
+    long begun = System.nanoTime();
+    TermEnd why = now.serve();
+    backoff.led(System.nanoTime() - begun);
+    known = Optional.of(registrar.registry());
+    term = Optional.empty();
+    return why;
+  }
+
+  private Registrar recover(OpenStorage storage, Optional<ElectionLease> lease)
+      throws RecoveryException {
+    long begun = System.nanoTime();
+    known = storage.followed(); // should this fail, the next try does not read it again
+    boolean recovered = false;
+    try {
+      Registrar registrar = storage.recover();
+      recovered = true;
+      known = Optional.empty();
+      LOG.info(
+          "recovered {} records in {} ms",
+          registrar.registry().size(),
+          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+      return registrar;
+    } finally {
+      if (!recovered) {
+        lease.ifPresent(ElectionLease::resign);
+      }
+    }
+  }
+
+  private void standBy() {
+    if (!standsBy) {
+      standsBy = true;
+      listener.standBy();
+    }
+  }
+
+  private void warmUp() {
+    if (!hasRehearsed) {
+      hasRehearsed = true;
+      RegistrarWarmUp.begin(options.registrar(), listener);
+    }
+  }
+}

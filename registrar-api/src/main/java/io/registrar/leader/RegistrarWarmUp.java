@@ -1,0 +1,49 @@
+package io.registrar.leader;
+
+import io.registrar.Principal;
+import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
+import io.registrar.memory.InMemoryStorage;
+import io.registrar.record.MasterInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A standby leads once in play, on a registry of its own in memory: so the classes that it needs to
+ * lead are loaded before it has to. Loading them would take longer than the rest of taking over.
+ */
+final class RegistrarWarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistrarWarmUp.class);
+
+  private RegistrarWarmUp() {}
+
+  /** Plays it, on a thread of its own. */
+  static void begin(RegistrarOptions options, LeaderListener listener) {
+    Thread thread = new Thread(() -> tryWarmUp(options, listener), "rehearsal");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void tryWarmUp(RegistrarOptions options, LeaderListener listener) {
+    try {
+      play(options, listener);
+    } catch (Exception | LinkageError e) {
+      LOG.warn("it could not be played how to lead; to take over takes longer then", e);
+    }
+  }
+
+  private static void play(RegistrarOptions options, LeaderListener listener) throws Exception {
+    RegistrarOptions inPlay =
+        RegistrarOptions.leading(options.master()).types(options.types()).build();
+    try (InMemoryStorage storage = new InMemoryStorage();
+        Registrar registrar = Registrar.recover(storage, inPlay)) {
+      registrar.applyAndWait(
+          edit -> {
+            edit.audit("rehearsal", MasterInfo.TYPE, MasterInfo.LEADING, "");
+            return edit.get(MasterInfo.TYPE, MasterInfo.LEADING);
+          },
+          Principal.MASTER);
+      listener.warmUp(registrar);
+    }
+  }
+}

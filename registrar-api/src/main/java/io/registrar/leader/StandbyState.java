@@ -1,0 +1,128 @@
+package io.registrar.leader;
+
+import io.registrar.RecoveryException;
+import io.registrar.RegistrarOptions;
+import io.registrar.record.Registry;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Election;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a master knows while it does not lead: who does, and the records as they were a while ago.
+ * Both are read when somebody asks, and outlive the storage that they were read in. Thread-safe.
+ */
+final class StandbyState {
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyState.class);
+
+  /** Many who ask at once share one question; an answer that is this old does no harm. */
+  private static final Duration LEADER_AGE = Duration.ofMillis(250);
+
+  private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
+
+  private final Candidate self;
+  private final CachedValue<Optional<Candidate>> leader;
+  private final CachedValue<Registry> copy;
+  private @Nullable OpenStorage storage;
+  private boolean closed;
+
+  StandbyState(LeaderOptions options) {
+    RegistrarOptions registrar = options.registrar();
+    this.self = new Candidate(registrar.master().id(), registrar.master().address());
+    this.leader = new CachedValue<>(last -> askWhoLeads(), LEADER_AGE);
+    this.copy = new CachedValue<>(this::read, options.copyAge());
+  }
+
+  /** This master, as it stands for election. */
+  Candidate self() {
+    return self;
+  }
+
+  /** The storage is open from now on; it is closed at once if this was. */
+  void opened(OpenStorage opened) {
+    synchronized (this) {
+      if (!closed) {
+        storage = opened;
+        return;
+      }
+    }
+    opened.close();
+  }
+
+  /** The storage, if it is open. */
+  synchronized Optional<OpenStorage> storage() {
+    return Optional.ofNullable(storage);
+  }
+
+  /** Closes the storage, until it is opened anew. */
+  void closeStorage() {
+    OpenStorage last;
+    synchronized (this) {
+      last = storage;
+      storage = null;
+    }
+    if (last != null) {
+      last.close(); // takes seconds if its engine hangs, and nobody waits for this lock so long
+    }
+  }
+
+  /** The same, for good. */
+  void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    closeStorage();
+  }
+
+  /**
+   * Who leads, if another master does. This one's earlier life is nobody: a process that was killed
+   * and started again has another id, and finds its old lease until that runs out.
+   */
+  Optional<Candidate> leader() throws UnavailableException {
+    return leader.get().value().filter(one -> !isSelf(one));
+  }
+
+  private boolean isSelf(Candidate one) {
+    boolean sameAddress = !self.address().isEmpty() && one.address().equals(self.address());
+    return one.id().equals(self.id()) || sameAddress;
+  }
+
+  /**
+   * The records, read anew if the copy is older than it may be; the old copy, if they cannot be.
+   */
+  RegistryCopy copy() throws UnavailableException {
+    try {
+      return shown(copy.get());
+    } catch (UnavailableException e) {
+      LOG.debug("the copy cannot be read anew", e); // its age tells whoever asks
+      return lastCopy().orElseThrow(() -> e);
+    }
+  }
+
+  /** The copy as it is, if there is one; nothing is read. */
+  Optional<RegistryCopy> lastCopy() {
+    return copy.latest().map(StandbyState::shown);
+  }
+
+  private static RegistryCopy shown(CachedValue.Reading<Registry> reading) {
+    return new RegistryCopy(reading.value(), reading.age());
+  }
+
+  private Optional<Candidate> askWhoLeads() throws StorageException {
+    Optional<Election> election = requireOpen().election();
+    return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
+  }
+
+  private Registry read(Optional<Registry> last) throws StorageException, RecoveryException {
+    return requireOpen().read(last);
+  }
+
+  private OpenStorage requireOpen() throws UnavailableException {
+    return storage().orElseThrow(() -> new UnavailableException("the storage is not open"));
+  }
+}

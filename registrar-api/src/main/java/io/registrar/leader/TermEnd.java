@@ -1,0 +1,145 @@
+package io.registrar.leader;
+
+import io.registrar.RecoveryException;
+import io.registrar.Termination;
+import io.registrar.leader.LeaderEnd.Next;
+import io.registrar.leader.LeaderEnd.Reason;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.DamagedException;
+import io.registrar.spi.FencedException;
+import io.registrar.spi.InUseException;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.UnavailableException;
+import java.util.Optional;
+
+/**
+ * Why a term, or a try to begin one, is over, and what can help.
+ *
+ * @param explanation a sentence without a full stop
+ */
+record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwable> cause) {
+  /** What can help. */
+  enum Remedy {
+    /** It was asked for. */
+    NONE,
+    /** To stand by again in this process, whatever was chosen for a lost lead: this is none. */
+    STAND_BY,
+    /** To stand by again, on the same storage. */
+    TRY_AGAIN,
+    /** The same, once the storage was opened anew: only then is it known what holds. */
+    OPEN_AGAIN,
+    /** A new process: nobody knows what a fault has left behind in this one. */
+    NEW_PROCESS,
+    /** A person. */
+    REPAIR
+  }
+
+  static final TermEnd CLOSED =
+      new TermEnd(Reason.CLOSED, "it was told to stand down", Remedy.NONE, Optional.empty());
+
+  static final TermEnd RESIGNED =
+      new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.TRY_AGAIN, Optional.empty());
+
+  static final TermEnd HANDED_OVER =
+      new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.STAND_BY, Optional.empty());
+
+  static final TermEnd LEASE_LOST =
+      new TermEnd(
+          Reason.LOST_LEAD,
+          "its lease was lost: it was cut off from the election, stopped for longer than the"
+              + " lease, or another master has taken over",
+          Remedy.TRY_AGAIN,
+          Optional.empty());
+
+  /** By how a registrar has ended that led. */
+  static TermEnd of(Termination end) {
+    Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
+    return switch (end.reason()) {
+      case CLOSED -> RESIGNED; // by the master itself
+      case FENCED -> new TermEnd(Reason.LOST_LEAD, end.explanation(), Remedy.TRY_AGAIN, cause);
+      case OUTCOME_UNKNOWN ->
+          new TermEnd(Reason.OUTCOME_UNKNOWN, end.explanation(), Remedy.OPEN_AGAIN, cause);
+      case STORAGE_FAILED ->
+          new TermEnd(
+              Reason.STORAGE_FAILED,
+              end.explanation(),
+              cause.filter(TermEnd::isDamage).isPresent() ? Remedy.REPAIR : Remedy.OPEN_AGAIN,
+              cause);
+      case FAULT -> new TermEnd(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
+    };
+  }
+
+  /** By what kept the storage from being opened. */
+  static TermEnd notOpened(Exception e) {
+    boolean mayPass = e instanceof UnavailableException || e instanceof InUseException;
+    return new TermEnd(
+        Reason.CANNOT_OPEN,
+        "the storage cannot be opened: " + e.getMessage(),
+        mayPass ? Remedy.TRY_AGAIN : Remedy.REPAIR,
+        Optional.of(e));
+  }
+
+  /** By what the election has thrown, which is not {@code UnavailableException}. */
+  static TermEnd notElected(Exception e) {
+    return new TermEnd(
+        Reason.CANNOT_LEAD,
+        "the election is refused: " + e.getMessage(),
+        e instanceof ClosedException ? Remedy.OPEN_AGAIN : Remedy.REPAIR,
+        Optional.of(e));
+  }
+
+  /** By what kept the registry from being recovered. */
+  static TermEnd notRecovered(RecoveryException e) {
+    Throwable cause = e.getCause();
+    Remedy remedy = Remedy.REPAIR;
+    if (cause instanceof FencedException || cause instanceof UnavailableException) {
+      remedy = Remedy.TRY_AGAIN;
+    } else if (cause instanceof CommitUnknownException || cause instanceof ClosedException) {
+      remedy = Remedy.OPEN_AGAIN;
+    }
+    String overtaken = cause instanceof FencedException ? "another master was faster: " : "";
+    return new TermEnd(Reason.CANNOT_LEAD, overtaken + e.getMessage(), remedy, Optional.of(e));
+  }
+
+  /** By what somebody has thrown who should not. */
+  static TermEnd fault(String where, Throwable fault) {
+    return new TermEnd(
+        Reason.FAULT, "a fault " + where + ": " + fault, Remedy.NEW_PROCESS, Optional.of(fault));
+  }
+
+  private static boolean isDamage(Throwable cause) {
+    return cause instanceof DamagedException || cause instanceof IncompatibleException;
+  }
+
+  /** Where nobody is elected, whoever was replaced would only fence the one that came after. */
+  TermEnd withoutElection() {
+    return reason == Reason.LOST_LEAD
+        ? new TermEnd(
+            reason,
+            explanation + "; this storage elects nobody, so one master at a time may use it",
+            Remedy.REPAIR,
+            cause)
+        : this;
+  }
+
+  /** Whether this process stands by again: another try can help, and is wanted. */
+  boolean standsByAgain(AfterLostLead choice) {
+    return remedy == Remedy.STAND_BY
+        || choice == AfterLostLead.STANDBY
+            && (remedy == Remedy.TRY_AGAIN || remedy == Remedy.OPEN_AGAIN);
+  }
+
+  /** As the master and its supervisor are told. */
+  LeaderEnd end(AfterLostLead choice) {
+    Next next =
+        switch (remedy) {
+          case NONE -> Next.NOTHING;
+          case STAND_BY, TRY_AGAIN, OPEN_AGAIN ->
+              standsByAgain(choice) ? Next.STANDS_BY : Next.START_AGAIN;
+          case NEW_PROCESS -> Next.START_AGAIN;
+          case REPAIR -> Next.REPAIR;
+        };
+    return new LeaderEnd(reason, explanation, next, cause);
+  }
+}

@@ -1,0 +1,85 @@
+package io.registrar.record;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record whose components come back. What is left to find out is whether its constructor makes
+ * the same of them again: it may change or refuse what it once gave out. So it is asked.
+ */
+final class RecordShape implements RoundTripShape {
+  private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
+  private static final MethodType CONSTRUCTOR = MethodType.methodType(Object.class, Object[].class);
+
+  private final MethodHandle constructor;
+  private final MethodHandle[] accessors;
+  private final RoundTripShape[] parts;
+  private final Differences differences;
+
+  private RecordShape(
+      MethodHandle constructor,
+      MethodHandle[] accessors,
+      RoundTripShape[] parts,
+      Differences differences) {
+    this.constructor = constructor;
+    this.accessors = accessors;
+    this.parts = parts;
+    this.differences = differences;
+  }
+
+  /** Null if this program may not look into that class. */
+  static @Nullable RoundTripShape of(
+      Class<?> type, RoundTripShape[] parts, Differences differences) {
+    RecordComponent[] components = type.getRecordComponents();
+    Class<?>[] types = new Class<?>[components.length];
+    MethodHandle[] accessors = new MethodHandle[components.length];
+    MethodHandles.Lookup lookup = MethodHandles.lookup();
+    try {
+      for (int i = 0; i < components.length; i++) {
+        types[i] = components[i].getType();
+        Method accessor = components[i].getAccessor();
+        accessor.setAccessible(true);
+        accessors[i] = lookup.unreflect(accessor).asType(ACCESSOR);
+      }
+      Constructor<?> canonical = type.getDeclaredConstructor(types);
+      canonical.setAccessible(true);
+      MethodHandle constructor =
+          lookup
+              .unreflectConstructor(canonical)
+              .asSpreader(Object[].class, types.length)
+              .asType(CONSTRUCTOR);
+      return new RecordShape(constructor, accessors, parts, differences);
+    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+      return null;
+    }
+  }
+
+  @Override
+  public boolean comesBack(@Nullable Object value) {
+    if (value == null) {
+      return true;
+    }
+    try {
+      Object[] components = new Object[parts.length];
+      for (int i = 0; i < parts.length; i++) {
+        Object component = (Object) accessors[i].invokeExact(value);
+        if (!parts[i].comesBack(component)) {
+          return false;
+        }
+        components[i] = component;
+      }
+      Object again = (Object) constructor.invokeExact(components);
+      return value.equals(again) || differences.between(value, again).isEmpty();
+    } catch (Error e) {
+      throw e;
+    } catch (Throwable e) {
+      return false; // reading it says what is wrong
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package io.registrar.snapshot;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StreamCorruptedException;
+import java.util.Optional;
+
+/** The lines of a stream, as bytes. Used by one thread. */
+final class LineReader {
+  /**
+   * More than the longest record of any storage takes; a damaged file may have no ends of lines.
+   */
+  private static final int LONGEST = 128 << 20;
+
+  private final InputStream in;
+  private final byte[] buffer = new byte[1 << 16];
+  private int next;
+  private int end;
+
+  LineReader(InputStream in) {
+    this.in = in;
+  }
+
+  /**
+   * The next line without its end; empty where the stream ends.
+   *
+   * @throws EOFException if it ends within a line
+   * @throws StreamCorruptedException if a line has no end
+   * @throws IOException if it cannot be read
+   */
+  Optional<byte[]> next() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream(512);
+    while (fill()) {
+      int at = next;
+      while (at < end && buffer[at] != '\n') {
+        at++;
+      }
+      line.write(buffer, next, at - next);
+      next = at + 1;
+      if (at < end) {
+        return Optional.of(line.toByteArray());
+      }
+      if (line.size() > LONGEST) {
+        throw new StreamCorruptedException("a line is longer than " + LONGEST + " bytes");
+      }
+    }
+    if (line.size() > 0) {
+      throw new EOFException("it ends within a line");
+    }
+    return Optional.empty();
+  }
+
+  /** Whether there is a byte in the buffer. */
+  private boolean fill() throws IOException {
+    if (next < end) {
+      return true;
+    }
+    next = 0;
+    end = Math.max(0, in.read(buffer));
+    return end > 0;
+  }
+}

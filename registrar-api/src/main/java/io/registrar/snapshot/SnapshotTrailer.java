@@ -1,0 +1,25 @@
+package io.registrar.snapshot;
+
+import io.registrar.record.Digest;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * The last line of a snapshot file, which proves that nothing is missing or changed.
+ *
+ * @param end how many records came before
+ * @param digest the digest of them
+ * @param sha256 of all lines before this one, with their ends, in hexadecimal digits
+ */
+record SnapshotTrailer(long end, Digest digest, String sha256) {
+  /** How the line begins, which no record's does. */
+  static final String BEGINNING = "{\"end\":";
+
+  static MessageDigest sha256OfLines() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256; this one does not", e);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.registrar.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.memory.SharedMemory;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Election;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A lease that runs out is won again on a busy machine, and given up on a quiet one. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ElectionLeaseTest {
+  private static final Duration MOST = Duration.ofSeconds(5);
+  private static final Candidate SELF = new Candidate("m1", "");
+
+  private final SharedMemory memory = new SharedMemory();
+
+  @Test
+  void patienceGrowsWithTheDelaysAndHasABound() {
+    assertThat(patience(0)).isZero();
+    assertThat(patience(40)).isEqualTo(Duration.ofMillis(400));
+    assertThat(patience(900)).isEqualTo(MOST);
+    assertThat(patience(20_000)).as("it was stopped").isZero();
+    PauseDetector fading = new PauseDetector(0);
+    fading.woken(nanos(140));
+    for (int quiet = 1; quiet < 1_000; quiet++) {
+      fading.woken(nanos(140 + 100 * quiet));
+    }
+    assertThat(fading.patience(MOST, nanos(100_040))).isLessThan(Duration.ofMillis(1));
+  }
+
+  @Test
+  void whoWasStoppedHasNoPatienceEvenBeforeItIsMeasured() {
+    assertThat(new PauseDetector(0).patience(MOST, nanos(20_000))).isZero();
+  }
+
+  @Test
+  void onABusyMachineItIsWonAgainBeforeAnybodyElseLeads() throws Exception {
+    CountDownLatch returned = new CountDownLatch(2); // once at the beginning
+    ElectionLease lease = hold(after(90));
+    lease.atReturn(returned::countDown);
+    lease.watch();
+    memory.letLeaseRunOut();
+    assertThat(returned.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(election().leader(MOST)).contains(SELF);
+    assertThat(lease.lost()).isNotDone();
+    lease.resign();
+    lease.lost().get(30, TimeUnit.SECONDS);
+    assertThat(election().leader(MOST)).isEmpty();
+  }
+
+  @Test
+  void oneThatAnotherHasIsLost() throws Exception {
+    ElectionLease lease = hold(after(10));
+    memory.depose();
+    election().campaign(new Candidate("m2", ""), MOST).orElseThrow();
+    lease.watch();
+    lease.lost().get(30, TimeUnit.SECONDS);
+    assertThat(election().leader(MOST)).contains(new Candidate("m2", ""));
+  }
+
+  private ElectionLease hold(PauseDetector pauseDetector) throws Exception {
+    Election election = election();
+    return new ElectionLease(
+        election.campaign(SELF, MOST).orElseThrow(),
+        within -> election.campaign(SELF, within),
+        MOST,
+        pauseDetector);
+  }
+
+  private Election election() throws Exception {
+    return memory.open().election();
+  }
+
+  private static Duration patience(long lateMillis) {
+    PauseDetector pauseDetector = new PauseDetector(0);
+    pauseDetector.woken(nanos(100 + lateMillis));
+    return pauseDetector.patience(MOST, nanos(100 + lateMillis));
+  }
+
+  private static long nanos(long millis) {
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  /** Measured just now. */
+  private static PauseDetector after(long lateMillis) {
+    long now = System.nanoTime();
+    PauseDetector pauseDetector = new PauseDetector(now - nanos(100 + lateMillis));
+    pauseDetector.woken(now);
+    return pauseDetector;
+  }
+}
