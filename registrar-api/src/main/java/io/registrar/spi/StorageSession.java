@@ -73,10 +73,10 @@ public interface StorageSession extends AutoCloseable {
   void confirm(Duration timeout) throws StorageException;
 
   /**
-   * Whether {@link #commit} does its whole work on the calling thread and ends as it would have
-   * ended, whatever interrupts that thread meanwhile. If so, the Registrar may let a caller that
-   * waits alone drive the session, which saves it two changes of thread; a thread of a stranger may
-   * be interrupted at any moment. Always the same for a session.
+   * Whether an interrupt of the calling thread never changes the outcome of {@link #commit} and
+   * never harms the storage (rule 5.4). It does not matter which thread does the work. If true, the
+   * Registrar may commit on the thread of an application, which may be interrupted at any time;
+   * this saves two context switches. Always the same for a session.
    */
   default boolean ignoresInterrupts() {
     return false;
