@@ -1,13 +1,13 @@
 package io.registrar.log;
 
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.runtime.ReplicaListener;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Entry;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.replica.LogFollower;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Follows the log for its readers: how far it goes, and which of its entries count for nothing, for
  * their writer had been replaced. There are few of these.
  */
-final class EntryWatch implements LogFollower {
+final class EntryWatch implements ReplicaListener {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
   private final Set<Long> withoutEffect = ConcurrentHashMap.newKeySet();
@@ -57,7 +57,7 @@ final class EntryWatch implements LogFollower {
   }
 
   @Override
-  public void standsOn(Footing footing) {
+  public void reset(Footing footing) {
     withoutEffect.clear();
     version = footing.base().version();
     reach(footing.base().begin().value() - 1);

@@ -1,13 +1,13 @@
 package io.registrar.log;
 
-import io.registrar.log.node.Deadline;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Input;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.replica.ReplicaEndedException;
-import io.registrar.log.replica.ReplicaLoop;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,18 +1,18 @@
 package io.registrar.log;
 
-import io.registrar.log.node.Deadline;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Entry;
 import io.registrar.log.paxos.Footing;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Ledger;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.Settlement;
-import io.registrar.log.replica.ReplicaEndedException;
-import io.registrar.log.replica.ReplicaLoop;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -86,20 +86,19 @@ public final class LogWriter {
   }
 
   private LogBase baseAt(LogBase from, Position begin) throws LogUnavailableException {
-    Ledger ledger = new Ledger(from);
+    EntryRules rules = new EntryRules(from);
     Position at = from.begin();
     try {
       while (begin.isAfter(at)) {
         for (Entry entry : loop.read(at, begin.previous(), READ_BYTES)) {
-          ledger.apply(at, entry.content());
+          rules.apply(at, entry.content());
           at = at.next();
         }
       }
     } catch (IOException e) {
       throw new LogUnavailableException("the log cannot be read at " + at.value(), e);
     }
-    return new LogBase(
-        from.ensemble(), begin, ledger.membership(), ledger.epoch(), ledger.version());
+    return new LogBase(from.ensemble(), begin, rules.membership(), rules.epoch(), rules.version());
   }
 
   private long propose(Content.OfApplication content, String what, Deadline deadline)
@@ -115,10 +114,10 @@ public final class LogWriter {
           loop.await(
               loop.ask(request -> new Input.Propose(request, content)), deadline.leftNanos());
       if (end instanceof Delivery.Settled settled
-          && settled.settlement() instanceof Settlement.Taken taken) {
+          && settled.result() instanceof RequestResult.Taken taken) {
         return taken.position().value();
       }
-      throw end(ReplicatedLog.refused(((Delivery.Settled) end).settlement(), what));
+      throw end(ReplicatedLog.refused(((Delivery.Settled) end).result(), what));
     } catch (ReplicaEndedException e) {
       throw end(new AppendUnknownException(what + " was in flight: " + e.getMessage(), e));
     }

@@ -1,14 +1,14 @@
 package io.registrar.log;
 
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.LogNode;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Settlement;
 import io.registrar.log.paxos.StopReason;
-import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -114,8 +114,8 @@ public final class ReplicatedLog implements AutoCloseable {
   }
 
   /** What a refusal means to a writer. */
-  static LogException refused(Settlement settlement, String what) {
-    if (settlement instanceof Settlement.Refused refused) {
+  static LogException refused(RequestResult result, String what) {
+    if (result instanceof RequestResult.Refused refused) {
       return switch (refused.reason()) {
         case FENCED, STALE_VERSION, NO_EFFECT ->
             new WriterLostException(what + ": another writer has begun");

@@ -2,6 +2,7 @@ package io.registrar.log.paxos;
 
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /**
  * An immutable run of bytes with value equality, for payloads, owners and frames. Arrays are copied
@@ -22,9 +23,15 @@ public final class Bytes {
     return new Bytes(content.clone());
   }
 
-  /** Takes the array as it is; only for arrays that nobody else holds. */
-  static Bytes owning(byte[] content) {
-    return new Bytes(content);
+  /** A copy of {@code length} bytes of an array, from {@code offset} on. */
+  public static Bytes copyOf(byte[] source, int offset, int length) {
+    Objects.checkFromIndexSize(offset, length, source.length);
+    return new Bytes(Arrays.copyOfRange(source, offset, offset + length));
+  }
+
+  /** The {@code length} bytes from {@code offset} on. */
+  public Bytes slice(int offset, int length) {
+    return copyOf(content, offset, length);
   }
 
   /** The number of bytes. */
@@ -49,11 +56,6 @@ public final class Bytes {
    */
   public void copyTo(byte[] target, int at) {
     System.arraycopy(content, 0, target, at, content.length);
-  }
-
-  /** The content itself, for codecs, which only read it. */
-  byte[] shared() {
-    return content;
   }
 
   @Override

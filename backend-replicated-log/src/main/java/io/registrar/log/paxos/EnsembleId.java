@@ -11,12 +11,4 @@ public record EnsembleId(long high, long low) {
     HexFormat hex = HexFormat.of();
     return hex.toHexDigits(high) + hex.toHexDigits(low);
   }
-
-  void write(WireWriter out) {
-    out.i64(high).i64(low);
-  }
-
-  static EnsembleId read(WireReader in) throws MalformedException {
-    return new EnsembleId(in.i64(), in.i64());
-  }
 }

@@ -16,13 +16,4 @@ public record Member(MemberId id, Incarnation incarnation) implements Comparable
   public String toString() {
     return id + "/" + incarnation;
   }
-
-  void write(WireWriter out) {
-    id.write(out);
-    out.i64(incarnation.value());
-  }
-
-  static Member read(WireReader in) throws MalformedException {
-    return new Member(MemberId.read(in), new Incarnation(in.i64()));
-  }
 }

@@ -21,16 +21,4 @@ public record MemberId(int value) implements Comparable<MemberId> {
   public String toString() {
     return "m" + value;
   }
-
-  void write(WireWriter out) {
-    out.i32(value);
-  }
-
-  static MemberId read(WireReader in) throws MalformedException {
-    int value = in.i32();
-    if (value < 1 || value > 65_535) {
-      throw new MalformedException("member id " + value);
-    }
-    return new MemberId(value);
-  }
 }

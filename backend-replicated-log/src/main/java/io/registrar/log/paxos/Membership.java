@@ -66,39 +66,23 @@ public record Membership(Position since, SortedMap<MemberId, Incarnation> voters
   }
 
   /** The same voters and one more, or one incarnation in place of another. */
-  Membership with(Member member, Position chosenAt) {
+  public Membership with(Member member, Position chosenAt) {
     SortedMap<MemberId, Incarnation> changed = new TreeMap<>(voters);
     changed.put(member.id(), member.incarnation());
     return new Membership(chosenAt, changed);
   }
 
   /** The same voters but one. */
-  Membership without(MemberId id, Position chosenAt) {
+  public Membership without(MemberId id, Position chosenAt) {
     SortedMap<MemberId, Incarnation> changed = new TreeMap<>(voters);
     changed.remove(id);
     return new Membership(chosenAt, changed);
   }
 
   /** Whether no more than one place differs. */
-  boolean differsInAtMostOnePlace(Membership other) {
+  public boolean differsInAtMostOnePlace(Membership other) {
     Set<MemberId> places = new TreeSet<>(voters.keySet());
     places.addAll(other.voters.keySet());
     return places.stream().filter(id -> !at(id).equals(other.at(id))).count() <= 1;
-  }
-
-  void write(WireWriter out) {
-    since.write(out);
-    out.many(members(), Member::write);
-  }
-
-  static Membership read(WireReader in) throws MalformedException {
-    Position since = Position.read(in);
-    List<Member> members = in.many(MOST, Member::read);
-    SortedMap<MemberId, Incarnation> voters = new TreeMap<>();
-    members.forEach(member -> voters.put(member.id(), member.incarnation()));
-    if (members.isEmpty() || voters.size() != members.size()) {
-      throw new MalformedException("a membership of nobody, or with a place filled twice");
-    }
-    return new Membership(since, voters);
   }
 }

@@ -27,7 +27,7 @@ public record Position(long value) implements Comparable<Position> {
     return value > other.value;
   }
 
-  static Position max(Position a, Position b) {
+  public static Position max(Position a, Position b) {
     return a.isAfter(b) ? a : b;
   }
 
@@ -39,13 +39,5 @@ public record Position(long value) implements Comparable<Position> {
   @Override
   public String toString() {
     return "#" + value;
-  }
-
-  void write(WireWriter out) {
-    out.i64(value);
-  }
-
-  static Position read(WireReader in) throws MalformedException {
-    return new Position(in.counter());
   }
 }

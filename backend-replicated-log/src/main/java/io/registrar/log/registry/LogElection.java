@@ -1,13 +1,13 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.LogNode;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Delivery;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Request;
-import io.registrar.log.replica.ReplicaEndedException;
-import io.registrar.log.replica.ReplicaLoop;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
@@ -36,33 +36,33 @@ final class LogElection implements Election, AutoCloseable {
   private static final Duration FOUND_WITHIN = Duration.ofSeconds(4);
 
   private final ReplicaLoop loop;
-  private final Heralds heralds;
-  private final MemberNews news;
-  private final Succession succession;
-  private final Roster roster;
+  private final LeaderAnnouncer announcer;
+  private final AddressGossip news;
+  private final LeadershipTransfer transfer;
+  private final MemberReports memberReports;
   private final Deadline listensUntil;
   private final Semaphore turn = new Semaphore(1, true);
   private volatile boolean closed;
   private volatile @Nullable LogLeadership leadership;
-  private volatile @Nullable Request ended;
+  private volatile @Nullable RequestId ended;
 
   LogElection(
       LogNode node,
-      StateKeeper keeper,
-      Heralds heralds,
-      MemberNews news,
-      Succession succession,
-      Roster roster) {
+      RegistryStateMachine stateMachine,
+      LeaderAnnouncer announcer,
+      AddressGossip news,
+      LeadershipTransfer transfer,
+      MemberReports memberReports) {
     this.loop = node.loop();
     this.listensUntil = Deadline.after(node.isUnknown() ? FOUND_WITHIN : Duration.ZERO);
-    this.heralds = heralds;
+    this.announcer = announcer;
     this.news = news;
-    this.succession = succession;
-    this.roster = roster;
-    keeper.addListener(this::told);
-    keeper.atEnd(this::replicaEnded);
-    keeper.addNoteReader(heralds::noted);
-    keeper.addNoteReader((from, note) -> standBackIfTold(note));
+    this.transfer = transfer;
+    this.memberReports = memberReports;
+    stateMachine.addListener(this::told);
+    stateMachine.atEnd(this::replicaEnded);
+    stateMachine.addNoteReader(announcer::noted);
+    stateMachine.addNoteReader((from, note) -> standBackIfTold(note));
   }
 
   @Override
@@ -77,10 +77,10 @@ final class LogElection implements Election, AutoCloseable {
       while (mine && !won) {
         requireOpen();
         requireRunning();
-        Reach.awaitVote(loop, () -> closed, deadline);
+        ReplicaReadiness.awaitVote(loop, () -> closed, deadline);
         awaitOthers(deadline);
-        Optional<Request> lease =
-            succession.isForAnother() ? Optional.empty() : loop.campaign(deadline.leftNanos());
+        Optional<RequestId> lease =
+            transfer.isForAnother() ? Optional.empty() : loop.campaign(deadline.leftNanos());
         if (lease.isPresent()) {
           won = true;
           return Optional.of(lead(candidate, lease.get()));
@@ -116,8 +116,8 @@ final class LogElection implements Election, AutoCloseable {
     return false;
   }
 
-  private LogLeadership lead(Candidate candidate, Request lease) {
-    LogLeadership won = new LogLeadership(lease, loop, heralds, candidate, this::over);
+  private LogLeadership lead(Candidate candidate, RequestId lease) {
+    LogLeadership won = new LogLeadership(lease, loop, announcer, candidate, this::over);
     // It may be over before it is known here: whoever ends it either finds it, begun, or is found.
     won.begin();
     leadership = won;
@@ -160,9 +160,9 @@ final class LogElection implements Election, AutoCloseable {
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
     requireOpen();
-    Reach.requireGoingOn(loop.status());
+    ReplicaReadiness.requireActive(loop.status());
     try {
-      return heralds.leader(Deadline.after(timeout));
+      return announcer.leader(Deadline.after(timeout));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while asking who leads", e);
@@ -172,15 +172,15 @@ final class LogElection implements Election, AutoCloseable {
   @Override
   public String nameSuccessor(String candidate) throws StorageException {
     requireOpen();
-    Reach.requireGoingOn(loop.status());
-    MemberReport next = roster.successor(candidate);
-    succession.name(new MemberId(next.id()));
+    ReplicaReadiness.requireActive(loop.status());
+    MemberReport next = memberReports.successor(candidate);
+    transfer.name(new MemberId(next.id()));
     return next.master().orElse("");
   }
 
   /** On the replica's thread. One that stands already gives its candidacy up, and waits. */
   private void standBackIfTold(Bytes note) {
-    if (succession.noted(note) && leadership == null) {
+    if (transfer.noted(note) && leadership == null) {
       loop.resign();
     }
   }
@@ -198,7 +198,7 @@ final class LogElection implements Election, AutoCloseable {
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
     long nanos = Math.min(listensUntil.leftNanos(), deadline.leftNanos());
     if (nanos > 0) {
-      Reach.requireGoingOn(loop.await(it -> it.hasEnded() || closed, nanos));
+      ReplicaReadiness.requireActive(loop.await(it -> it.hasEnded() || closed, nanos));
       requireOpen();
     }
   }
@@ -207,7 +207,7 @@ final class LogElection implements Election, AutoCloseable {
   private void requireRunning() throws ClosedException {
     Throwable failure = loop.status().failure();
     if (failure != null) {
-      throw new ClosedException(Reach.describe(loop.status()), failure);
+      throw new ClosedException(ReplicaReadiness.describe(loop.status()), failure);
     }
   }
 
@@ -222,6 +222,6 @@ final class LogElection implements Election, AutoCloseable {
     } else {
       loop.resign();
     }
-    heralds.close();
+    announcer.close();
   }
 }

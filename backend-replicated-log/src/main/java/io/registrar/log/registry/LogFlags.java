@@ -1,8 +1,8 @@
 package io.registrar.log.registry;
 
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
-import io.registrar.log.node.MemberAddress;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.StorageOption;

@@ -1,11 +1,11 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.node.LogNode;
-import io.registrar.log.paxos.Ballot;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.runtime.PeerMetrics;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.replica.PeerFigures;
-import io.registrar.log.replica.ReplicaLoop;
 import io.registrar.log.replica.ReplicaStatus;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class LogGauges {
 
   private LogGauges() {}
 
-  static Map<String, Long> read(LogNode node, StateKeeper keeper) {
+  static Map<String, Long> read(LogNode node, RegistryStateMachine stateMachine) {
     ReplicaLoop loop = node.loop();
     ReplicaStatus status = loop.status();
     Optional<LogBase> base = status.base();
@@ -34,23 +34,23 @@ final class LogGauges {
         "log_begin", status.footing().map(footing -> footing.base().begin().value()).orElse(0L));
     figures.put("log_epoch", base.map(LogBase::epoch).orElse(0L));
     figures.put("log_version", base.map(LogBase::version).orElse(0L));
-    figures.put("log_sync_us", loop.figures().lastSync().toNanos() / 1_000);
-    figures.put("log_recoveries", loop.figures().recoveries());
-    figures.put("log_damages", loop.figures().damages());
-    figures.put("log_elections", loop.figures().elections());
+    figures.put("log_sync_us", loop.metrics().lastSync().toNanos() / 1_000);
+    figures.put("log_recoveries", loop.metrics().recoveries());
+    figures.put("log_damages", loop.metrics().damages());
+    figures.put("log_elections", loop.metrics().elections());
     figures.put("log_refused_connections", node.refusedConnections());
     figures.put("log_frames_forgotten", loop.forgottenFrames());
-    figures.put("log_tail_bytes", keeper.tailBytes());
-    figures.put("log_state_bytes", keeper.bytes());
+    figures.put("log_tail_bytes", stateMachine.tailBytes());
+    figures.put("log_state_bytes", stateMachine.bytes());
     figures.put("log_failed", status.failure() == null || status.isClosed() ? 0L : 1L);
-    putPeers(loop.figures().peers(), figures);
+    putPeers(loop.metrics().peers(), figures);
     if (status.role() == ReplicaStatus.Role.COORDINATOR) {
       figures.put("log_leader", (long) status.member().id().value());
     }
     return figures;
   }
 
-  private static void putPeers(PeerFigures peers, Map<String, Long> figures) {
+  private static void putPeers(PeerMetrics peers, Map<String, Long> figures) {
     Ballot promised = peers.promised();
     boolean none = promised.equals(Ballot.NONE);
     figures.put("log_ballot", none ? 0L : promised.round());

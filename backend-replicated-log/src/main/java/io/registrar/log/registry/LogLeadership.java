@@ -1,7 +1,7 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.paxos.Request;
-import io.registrar.log.replica.ReplicaLoop;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
@@ -16,35 +16,39 @@ final class LogLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LogLeadership.class);
   private static final long RESIGN_SECONDS = 5;
 
-  private final Request lease;
+  private final RequestId lease;
   private final ReplicaLoop loop;
-  private final Heralds heralds;
+  private final LeaderAnnouncer announcer;
   private final Candidate candidate;
   private final Runnable atEnd;
   private final AtomicBoolean leading = new AtomicBoolean(true);
   private final CountDownLatch ended = new CountDownLatch(1);
 
   LogLeadership(
-      Request lease, ReplicaLoop loop, Heralds heralds, Candidate candidate, Runnable atEnd) {
+      RequestId lease,
+      ReplicaLoop loop,
+      LeaderAnnouncer announcer,
+      Candidate candidate,
+      Runnable atEnd) {
     this.lease = lease;
     this.loop = loop;
-    this.heralds = heralds;
+    this.announcer = announcer;
     this.candidate = candidate;
     this.atEnd = atEnd;
   }
 
   void begin() {
-    heralds.leads(candidate);
+    announcer.leads(candidate);
   }
 
-  Request lease() {
+  RequestId lease() {
     return lease;
   }
 
   /** The lease has ended: by its time, or because it was given back. */
   void lost() {
     if (leading.getAndSet(false)) {
-      heralds.leadsNoMore();
+      announcer.leadsNoMore();
       ended.countDown();
       atEnd.run();
     }

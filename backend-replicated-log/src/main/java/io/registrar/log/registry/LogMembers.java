@@ -1,15 +1,15 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.net.AddressBook;
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.LogNode;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Input;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.Settlement;
-import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.StorageException;
@@ -27,17 +27,17 @@ final class LogMembers {
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final LogNode node;
-  private final Roster roster;
+  private final MemberReports memberReports;
   private final MemberAddresses addresses;
 
-  LogMembers(LogNode node, Roster roster) {
+  LogMembers(LogNode node, MemberReports memberReports) {
     this.node = node;
-    this.roster = roster;
+    this.memberReports = memberReports;
     this.addresses = new MemberAddresses(node);
   }
 
   List<MemberReport> list() {
-    return roster.list();
+    return memberReports.list();
   }
 
   String add(int id, String address) throws StorageException {
@@ -64,11 +64,12 @@ final class LogMembers {
     MemberId member = new MemberId(id);
     InetSocketAddress place = MemberAddresses.requireUsable(member, address);
     ReplicaStatus status = node.loop().status();
-    Reach.requireGoingOn(status);
+    ReplicaReadiness.requireActive(status);
     AddressBook book = node.network().addresses();
     Collection<MemberId> voters =
         status.base().map(base -> base.membership().voters().keySet()).orElse(book.all().keySet());
-    if (status.base().isPresent() && roster.list().stream().noneMatch(known -> known.id() == id)) {
+    if (status.base().isPresent()
+        && memberReports.list().stream().noneMatch(known -> known.id() == id)) {
       throw new UnavailableException(
           "there is no member " + id + " that could have moved; 'member add' takes a new one in");
     }
@@ -101,7 +102,7 @@ final class LogMembers {
   }
 
   /** Whether a membership is as wished. */
-  private interface Wished {
+  private interface Condition {
     boolean holds(Membership membership);
   }
 
@@ -112,24 +113,24 @@ final class LogMembers {
 
   private void change(
       Input.Change change,
-      Wished wished,
+      Condition condition,
       Waiting waiting,
       Deadline deadline,
       Consumer<String> progress)
       throws StorageException {
     String told = "";
-    while (!wished.holds(membership())) {
-      Settlement end = propose(change, deadline);
+    while (!condition.holds(membership())) {
+      RequestResult end = propose(change, deadline);
       boolean again =
-          end instanceof Settlement.Refused refused
+          end instanceof RequestResult.Refused refused
               && switch (refused.reason()) {
                 case NOT_READY, BUSY, NO_EFFECT, WITHDRAWN, NOT_A_VOTER -> true;
                 default -> false;
               };
-      if (end instanceof Settlement.Taken) {
+      if (end instanceof RequestResult.Taken) {
         // The answer comes a moment before the status that shows it.
         await(
-            status -> status.base().filter(it -> wished.holds(it.membership())).isPresent(),
+            status -> status.base().filter(it -> condition.holds(it.membership())).isPresent(),
             deadline);
         return;
       }
@@ -146,14 +147,15 @@ final class LogMembers {
     }
   }
 
-  private Settlement propose(Input.Change change, Deadline deadline) throws UnavailableException {
+  private RequestResult propose(Input.Change change, Deadline deadline)
+      throws UnavailableException {
     try {
       Delivery end =
           node.loop()
               .await(
                   node.loop().ask(request -> new Input.Reconfigure(request, change)),
                   deadline.leftNanos());
-      return ((Delivery.Settled) end).settlement();
+      return ((Delivery.Settled) end).result();
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(String.valueOf(e.getMessage()), e);
     }
@@ -164,10 +166,10 @@ final class LogMembers {
     await(ReplicaStatus::hasEnded, pause);
   }
 
-  private void await(Predicate<ReplicaStatus> wished, Deadline deadline)
+  private void await(Predicate<ReplicaStatus> condition, Deadline deadline)
       throws UnavailableException {
     try {
-      node.loop().await(wished, deadline.leftNanos());
+      node.loop().await(condition, deadline.leftNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while a change of member was waited for", e);
@@ -176,7 +178,7 @@ final class LogMembers {
 
   private String waitsForLearner(MemberId member) {
     Position end = node.loop().status().chosen();
-    return roster.peers().entrySet().stream()
+    return memberReports.peers().entrySet().stream()
         .filter(peer -> peer.getKey().id().equals(member))
         .findFirst()
         .map(
@@ -196,10 +198,10 @@ final class LogMembers {
 
   private Membership membership() throws StorageException {
     ReplicaStatus status = node.loop().status();
-    Reach.requireGoingOn(status);
+    ReplicaReadiness.requireActive(status);
     return status
         .base()
         .map(base -> base.membership())
-        .orElseThrow(() -> new UnavailableException(Reach.describe(status)));
+        .orElseThrow(() -> new UnavailableException(ReplicaReadiness.describe(status)));
   }
 }

@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.node.Deadline;
+import io.registrar.log.internal.port.Deadline;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /** A session: its epoch, the version that it knows, and how it ended. */
 final class LogSession implements StorageSession {
-  private final Writing writing;
-  private final Gate gate;
+  private final LogCommitter committer;
+  private final CallGate gate;
   private final StateSnapshot snapshot;
   private final ReentrantLock turn = new ReentrantLock();
   private long version;
   private long floor;
   private volatile @Nullable Refusal ending;
 
-  LogSession(Writing writing, Gate gate, StateSnapshot snapshot, long floor) {
-    this.writing = writing;
+  LogSession(LogCommitter committer, CallGate gate, StateSnapshot snapshot, long floor) {
+    this.committer = committer;
     this.gate = gate;
     this.snapshot = snapshot;
     this.version = snapshot.version();
@@ -51,15 +51,15 @@ final class LogSession implements StorageSession {
   public long commit(Batch batch, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     turn.lock();
-    try (Gate.Call call = gate.enter()) {
-      requireGoingOn();
+    try (CallGate.Call call = gate.enter()) {
+      requireActive();
       LogStorage.LIMITS.check(batch);
       if (!snapshot.isOver()) {
         throw new IllegalStateException(
             "the snapshot at the fence must be exhausted or closed before the first commit");
       }
       long next = Math.max(version, floor) + 1;
-      writing.append(epoch(), version, next, batch, deadline);
+      committer.append(epoch(), version, next, batch, deadline);
       version = next;
       floor = 0;
       return next;
@@ -75,9 +75,9 @@ final class LogSession implements StorageSession {
   public void confirm(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     turn.lock();
-    try (Gate.Call call = gate.enter()) {
-      requireGoingOn();
-      writing.confirm(epoch(), deadline);
+    try (CallGate.Call call = gate.enter()) {
+      requireActive();
+      committer.confirm(epoch(), deadline);
     } catch (FencedException | DamagedException e) {
       endBy(e);
       throw e;
@@ -114,7 +114,7 @@ final class LogSession implements StorageSession {
     }
   }
 
-  private void requireGoingOn() throws StorageException {
+  private void requireActive() throws StorageException {
     Refusal ended = ending;
     if (ended != null) {
       throw ended.exception();

@@ -1,14 +1,14 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.LogNode;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.runtime.PendingRequest;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Settlement;
-import io.registrar.log.replica.Answer;
-import io.registrar.log.replica.ReplicaEndedException;
-import io.registrar.log.replica.ReplicaLoop;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
@@ -53,34 +53,34 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private final LogNode node;
   private final ReplicaLoop loop;
-  private final StateKeeper keeper;
+  private final RegistryStateMachine stateMachine;
   private final Set<Capability> capabilities;
-  private final Gate gate;
-  private final Writing writing;
+  private final CallGate gate;
+  private final LogCommitter committer;
   private final LogElection election;
   private final PeerClocks clocks;
   private final LogMembers members;
-  private final SnapshotWriter snapshots;
-  private final Set<Answer> awaited = ConcurrentHashMap.newKeySet();
+  private final LogCompactor snapshots;
+  private final Set<PendingRequest> awaited = ConcurrentHashMap.newKeySet();
 
   LogStorage(
       LogNode node,
-      StateKeeper keeper,
+      RegistryStateMachine stateMachine,
       Set<Capability> capabilities,
       LogElection election,
       PeerClocks clocks,
-      Roster roster,
+      MemberReports memberReports,
       String name) {
     this.node = node;
     this.loop = node.loop();
-    this.keeper = keeper;
+    this.stateMachine = stateMachine;
     this.capabilities = Set.copyOf(capabilities);
-    this.gate = new Gate(name);
-    this.writing = new Writing(loop, keeper);
+    this.gate = new CallGate(name);
+    this.committer = new LogCommitter(loop, stateMachine);
     this.election = election;
     this.clocks = clocks;
-    this.members = new LogMembers(node, roster);
-    this.snapshots = new SnapshotWriter(loop, keeper);
+    this.members = new LogMembers(node, memberReports);
+    this.snapshots = new LogCompactor(loop, stateMachine);
   }
 
   @Override
@@ -97,12 +97,12 @@ final class LogStorage implements Storage, MembershipAdmin {
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (Gate.Call call = gate.enter()) {
-      keeper.beginAcquire();
+    try (CallGate.Call call = gate.enter()) {
+      stateMachine.beginAcquire();
       try {
         return begin(owner, floor, deadline);
       } finally {
-        keeper.endAcquire();
+        stateMachine.endAcquire();
       }
     }
   }
@@ -111,7 +111,7 @@ final class LogStorage implements Storage, MembershipAdmin {
       throws StorageException {
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     while (true) {
-      Reach.awaitVote(loop, gate::isClosed, deadline);
+      ReplicaReadiness.awaitVote(loop, gate::isClosed, deadline);
       Delivery end =
           await(
               "acquire",
@@ -119,18 +119,18 @@ final class LogStorage implements Storage, MembershipAdmin {
               deadline);
       requireReadable();
       if (end instanceof Delivery.Acquired acquired) {
-        RegistryState fence = keeper.takeFence(acquired.epoch());
+        AppliedState fence = stateMachine.takeFence(acquired.epoch());
         LogSession session =
-            new LogSession(writing, gate, new StateSnapshot(fence, gate), floor.version());
+            new LogSession(committer, gate, new StateSnapshot(fence, gate), floor.version());
         snapshots.leads(acquired.epoch());
         LOG.info("epoch {} has begun, after version {}", fence.epoch(), fence.version());
         return session;
       }
       boolean overtaken =
           end instanceof Delivery.Settled settled
-              && settled.settlement() instanceof Settlement.Refused refused
-              && (refused.reason() == Settlement.Reason.FENCED
-                  || refused.reason() == Settlement.Reason.NOT_A_VOTER);
+              && settled.result() instanceof RequestResult.Refused refused
+              && (refused.reason() == RequestResult.Reason.FENCED
+                  || refused.reason() == RequestResult.Reason.NOT_A_VOTER);
       if (!overtaken || deadline.hasPassed()) {
         gate.requireOpen();
         throw unavailable("acquire", end, deadline);
@@ -141,18 +141,18 @@ final class LogStorage implements Storage, MembershipAdmin {
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (Gate.Call call = gate.enter()) {
+    try (CallGate.Call call = gate.enter()) {
       barrier("read", deadline);
-      return new StateSnapshot(keeper.state(), gate);
+      return new StateSnapshot(stateMachine.state(), gate);
     }
   }
 
   /** What {@link #read} shows, as a value. */
-  RegistryState stateOfNow(Duration timeout) throws StorageException {
+  AppliedState currentState(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (Gate.Call call = gate.enter()) {
+    try (CallGate.Call call = gate.enter()) {
       barrier("read", deadline);
-      return keeper.state();
+      return stateMachine.state();
     }
   }
 
@@ -165,7 +165,8 @@ final class LogStorage implements Storage, MembershipAdmin {
    *
    * @param asked is given what is waited for, which another thread may {@link ReplicaLoop#withdraw}
    */
-  void barrier(String what, Deadline deadline, Consumer<Answer> asked) throws StorageException {
+  void barrier(String what, Deadline deadline, Consumer<PendingRequest> asked)
+      throws StorageException {
     Delivery end = askToRead(what, deadline, asked);
     while (isBusy(end) && !deadline.hasPassed()) {
       // So many ask that there is no room for more. Those before go together, so it is soon there.
@@ -178,10 +179,10 @@ final class LogStorage implements Storage, MembershipAdmin {
     }
   }
 
-  private Delivery askToRead(String what, Deadline deadline, Consumer<Answer> asked)
+  private Delivery askToRead(String what, Deadline deadline, Consumer<PendingRequest> asked)
       throws StorageException {
-    Reach.requireGoingOn(loop.status());
-    Answer answer = loop.ask(Input.Read::new);
+    ReplicaReadiness.requireActive(loop.status());
+    PendingRequest answer = loop.ask(Input.Read::new);
     asked.accept(answer);
     Delivery end = await(what, answer, deadline);
     requireReadable();
@@ -190,8 +191,8 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private static boolean isBusy(Delivery end) {
     return end instanceof Delivery.Settled settled
-        && settled.settlement() instanceof Settlement.Refused refused
-        && refused.reason() == Settlement.Reason.BUSY;
+        && settled.result() instanceof RequestResult.Refused refused
+        && refused.reason() == RequestResult.Reason.BUSY;
   }
 
   private void pause(String what, Deadline deadline) throws UnavailableException {
@@ -204,7 +205,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   /** Either this sees that the storage is closed, or {@link #close} sees what is waited for. */
-  private Delivery await(String what, Answer answer, Deadline deadline)
+  private Delivery await(String what, PendingRequest answer, Deadline deadline)
       throws UnavailableException {
     awaited.add(answer);
     try {
@@ -224,15 +225,16 @@ final class LogStorage implements Storage, MembershipAdmin {
     if (Thread.currentThread().isInterrupted()) {
       why = "was interrupted";
     } else if (end instanceof Delivery.Settled settled
-        && settled.settlement() instanceof Settlement.Refused refused
-        && refused.reason() != Settlement.Reason.WITHDRAWN) {
+        && settled.result() instanceof RequestResult.Refused refused
+        && refused.reason() != RequestResult.Reason.WITHDRAWN) {
       why = "was refused (" + refused.reason() + ")";
     }
-    return new UnavailableException(what + " " + why + "; " + Reach.describe(loop.status()));
+    return new UnavailableException(
+        what + " " + why + "; " + ReplicaReadiness.describe(loop.status()));
   }
 
   private void requireReadable() throws DamagedException {
-    Optional<IllegalArgumentException> damage = keeper.damage();
+    Optional<IllegalArgumentException> damage = stateMachine.damage();
     if (damage.isPresent()) {
       throw new DamagedException(
           "the log does not read as a registry: " + damage.get().getMessage(), damage.get());
@@ -253,7 +255,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     gate.requireOpen();
-    return new BacklogFeed(this, keeper.backlog(), gate, afterVersion);
+    return new LogChangeFeed(this, stateMachine.backlog(), gate, afterVersion);
   }
 
   @Override
@@ -263,7 +265,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public String addMember(int id, String address, Duration timeout) throws StorageException {
-    try (Gate.Call call = gate.enter()) {
+    try (CallGate.Call call = gate.enter()) {
       return members.add(id, address);
     }
   }
@@ -284,14 +286,14 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public String moveMember(int id, String address, Duration timeout) throws StorageException {
-    try (Gate.Call call = gate.enter()) {
+    try (CallGate.Call call = gate.enter()) {
       return members.move(id, address);
     }
   }
 
   @Override
   public List<String> olderMembers() {
-    return loop.figures().peers().behind().stream()
+    return loop.metrics().peers().behind().stream()
         .map(id -> "member " + id.value() + " runs an older release, or was not heard by this one")
         .toList();
   }
@@ -303,7 +305,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public Map<String, Long> gauges() {
-    return LogGauges.read(node, keeper);
+    return LogGauges.read(node, stateMachine);
   }
 
   @Override
@@ -318,8 +320,8 @@ final class LogStorage implements Storage, MembershipAdmin {
     return node;
   }
 
-  StateKeeper keeper() {
-    return keeper;
+  RegistryStateMachine stateMachine() {
+    return stateMachine;
   }
 
   @Override
@@ -327,7 +329,7 @@ final class LogStorage implements Storage, MembershipAdmin {
     Deadline deadline = Deadline.after(CLOSE);
     gate.close();
     election.close();
-    keeper.backlog().wake();
+    stateMachine.backlog().wake();
     awaited.forEach(loop::withdraw);
     gate.awaitEmpty(deadline.leftNanos() - REPLICA_CLOSE_NANOS);
     snapshots.close();

@@ -2,9 +2,9 @@ package io.registrar.log.registry;
 
 import static java.util.stream.Collectors.joining;
 
-import io.registrar.log.net.AddressBook;
-import io.registrar.log.node.LogNode;
-import io.registrar.log.node.MemberAddress;
+import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.spi.UnavailableException;

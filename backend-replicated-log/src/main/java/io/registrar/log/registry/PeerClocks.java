@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /**
  * What time it is at the other members: each says so to whoever tells it that it leads ({@link
- * Heralds}), by a note of its own. Thread-safe.
+ * LeaderAnnouncer}), by a note of its own. Thread-safe.
  */
 final class PeerClocks {
   /**
@@ -47,7 +47,7 @@ final class PeerClocks {
     ByteBuffer bytes = ByteBuffer.wrap(note.toArray());
     if (bytes.remaining() == BYTES && bytes.getInt() == MARK) {
       said.put(from, new Said(Instant.ofEpochMilli(bytes.getLong()), System.nanoTime()));
-    } else if (Heralds.tellsOfLeader(note)) {
+    } else if (LeaderAnnouncer.tellsOfLeader(note)) {
       send.accept(from, ByteBuffer.allocate(BYTES).putInt(MARK).putLong(own.millis()).array());
     }
   }

@@ -22,7 +22,7 @@ final class QuorumFlag {
    *
    * @throws IllegalArgumentException if that is so
    */
-  static void requireCompany(StorageSettings settings, LogOptions options) {
+  static void requirePeers(StorageSettings settings, LogOptions options) {
     Optional<Integer> several = settings.find(LogFlags.QUORUM).filter(given -> given > 1);
     boolean begins = !Files.exists(options.memory()) && !Files.exists(options.directory());
     if (several.isPresent() && begins && options.members().size() < 2) {

@@ -35,7 +35,7 @@ final class RecordTable {
   }
 
   /** Makes the changes of a batch, or adds a chunk's records. The arrays are kept. */
-  void apply(Contents changes) {
+  void apply(EntryPayload changes) {
     for (RecordKey key : changes.deletes()) {
       bytes -= weight(key, part(key).remove(key));
     }

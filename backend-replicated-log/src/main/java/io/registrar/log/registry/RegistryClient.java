@@ -1,11 +1,11 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.net.ClientAnswer;
-import io.registrar.log.net.ClientRequest;
-import io.registrar.log.net.LogClient;
+import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.transport.SocketLogClient;
+import io.registrar.log.internal.transport.SocketResponse;
 import io.registrar.log.net.Security;
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.MemberAddress;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.ChangeFeed;
@@ -36,9 +36,9 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   private static final Duration QUICK = Duration.ofSeconds(10);
 
   private final InetSocketAddress member;
-  private final LogClient client;
+  private final SocketLogClient client;
 
-  private RegistryClient(InetSocketAddress member, LogClient client) {
+  private RegistryClient(InetSocketAddress member, SocketLogClient client) {
     this.member = member;
     this.client = client;
   }
@@ -52,7 +52,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    */
   public static RegistryClient open(InetSocketAddress member, Security security)
       throws IOException {
-    return new RegistryClient(member, LogClient.open(security));
+    return new RegistryClient(member, SocketLogClient.open(security));
   }
 
   /**
@@ -61,7 +61,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    * @throws UnavailableException it was not reached in time
    */
   public MemberStatus status(Duration timeout) throws UnavailableException {
-    return only(new ClientRequest.Status(), ClientParts::readStatus, timeout);
+    return only(new ClientRequest.Status(), ResponseCodec::readStatus, timeout);
   }
 
   /**
@@ -103,14 +103,14 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    * @throws UnavailableException it was not reached in time
    */
   public List<MemberReport> members(Duration timeout) throws UnavailableException {
-    return only(new ClientRequest.ListMembers(), ClientParts::readMembers, timeout);
+    return only(new ClientRequest.ListMembers(), ResponseCodec::readMembers, timeout);
   }
 
   @Override
   public String addMember(int id, String address, Duration timeout) throws StorageException {
     return only(
         new ClientRequest.AddMember(new MemberId(id), MemberAddress.read(address)),
-        ClientParts::readText,
+        ResponseCodec::readText,
         timeout);
   }
 
@@ -133,7 +133,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
 
   private <T> T only(ClientRequest request, Reading<T> reading, Duration timeout)
       throws UnavailableException {
-    try (ClientAnswer answer = ask(request)) {
+    try (SocketResponse answer = ask(request)) {
       Optional<Bytes> part = answer.next(timeout);
       return reading.read(part.orElseThrow(() -> new IOException("the answer is empty")));
     } catch (IOException e) {
@@ -144,10 +144,10 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   private void follow(ClientRequest request, Duration timeout, Consumer<String> progress)
       throws UnavailableException {
     Deadline deadline = Deadline.after(timeout);
-    try (ClientAnswer answer = ask(request)) {
+    try (SocketResponse answer = ask(request)) {
       Optional<Bytes> step = answer.next(timeout);
       while (step.isPresent()) {
-        progress.accept(ClientParts.readText(step.get()));
+        progress.accept(ResponseCodec.readText(step.get()));
         step = answer.next(Duration.ofNanos(deadline.leftNanos()));
       }
     } catch (IOException e) {
@@ -155,7 +155,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
     }
   }
 
-  private ClientAnswer ask(ClientRequest request) throws UnavailableException {
+  private SocketResponse ask(ClientRequest request) throws UnavailableException {
     try {
       return client.ask(member, request);
     } catch (IOException e) {

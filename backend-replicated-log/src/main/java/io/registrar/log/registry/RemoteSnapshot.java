@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.net.ClientAnswer;
+import io.registrar.log.internal.transport.SocketResponse;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
@@ -16,23 +16,23 @@ import java.util.Queue;
 
 /** A state that a member sends, part by part, as it is read. */
 final class RemoteSnapshot implements Snapshot {
-  private final ClientAnswer answer;
+  private final SocketResponse answer;
   private final Duration timeout;
-  private final ClientParts.Head head;
+  private final ResponseCodec.Head head;
   private final Queue<StoredRecord> ahead = new ArrayDeque<>();
   private volatile boolean closed;
 
-  private RemoteSnapshot(ClientAnswer answer, Duration timeout, ClientParts.Head head) {
+  private RemoteSnapshot(SocketResponse answer, Duration timeout, ResponseCodec.Head head) {
     this.answer = answer;
     this.timeout = timeout;
     this.head = head;
   }
 
   /** Waits for the head; the answer is closed with the snapshot, or if this fails. */
-  static RemoteSnapshot of(ClientAnswer answer, Duration timeout) throws UnavailableException {
+  static RemoteSnapshot of(SocketResponse answer, Duration timeout) throws UnavailableException {
     try {
       Bytes first = answer.next(timeout).orElseThrow(() -> new IOException("the answer is empty"));
-      return new RemoteSnapshot(answer, timeout, ClientParts.readHead(first));
+      return new RemoteSnapshot(answer, timeout, ResponseCodec.readHead(first));
     } catch (IOException e) {
       answer.close();
       throw RegistryClient.unavailable(e);
@@ -62,7 +62,7 @@ final class RemoteSnapshot implements Snapshot {
         if (part.isEmpty()) {
           return Optional.empty();
         }
-        ahead.addAll(ClientParts.readRecords(part.get()));
+        ahead.addAll(ResponseCodec.readRecords(part.get()));
       }
     } catch (IOException e) {
       if (!closed) {

@@ -1,12 +1,12 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.disk.IncompatibleStoreException;
-import io.registrar.log.disk.StoreInUseException;
-import io.registrar.log.node.Deadline;
-import io.registrar.log.node.LogNode;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.IncompatibleStoreException;
+import io.registrar.log.internal.port.StoreInUseException;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.replica.ReplicaLoop;
 import io.registrar.spi.Capability;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
@@ -67,7 +67,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     LogOptions options = LogFlags.read(settings);
-    QuorumFlag.requireCompany(settings, options);
+    QuorumFlag.requirePeers(settings, options);
     LogStorage storage = open(options, timeout);
     QuorumFlag.warning(settings, voters(options, storage)).ifPresent(LOG::warn);
     return storage;
@@ -87,18 +87,18 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   }
 
   static LogStorage open(LogOptions options, Duration timeout) throws StorageException {
-    StateKeeper keeper = new StateKeeper();
-    ClientDesk desk = new ClientDesk();
-    LogNode node = start(options, keeper, desk);
+    RegistryStateMachine stateMachine = new RegistryStateMachine();
+    RegistryClientHandler clientHandler = new RegistryClientHandler();
+    LogNode node = start(options, stateMachine, clientHandler);
     Runnable undo = node::close;
     boolean opened = false;
     try {
-      LogStorage storage = storage(options, keeper, node);
+      LogStorage storage = storage(options, stateMachine, node);
       undo = storage::close;
       if (options.listen().isEmpty()) {
-        Reach.awaitVote(node.loop(), () -> false, Deadline.after(timeout));
+        ReplicaReadiness.awaitVote(node.loop(), () -> false, Deadline.after(timeout));
       }
-      desk.open(storage);
+      clientHandler.open(storage);
       opened = true;
       return storage;
     } finally {
@@ -108,10 +108,11 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     }
   }
 
-  private static LogNode start(LogOptions options, StateKeeper keeper, ClientDesk desk)
+  private static LogNode start(
+      LogOptions options, RegistryStateMachine stateMachine, RegistryClientHandler clientHandler)
       throws StorageException {
     try {
-      return LogNode.open(options, keeper, desk);
+      return LogNode.open(options, stateMachine, clientHandler);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {
@@ -122,20 +123,22 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     }
   }
 
-  private static LogStorage storage(LogOptions options, StateKeeper keeper, LogNode node) {
+  private static LogStorage storage(
+      LogOptions options, RegistryStateMachine stateMachine, LogNode node) {
     ReplicaLoop loop = node.loop();
-    Heralds heralds =
-        new Heralds(
+    LeaderAnnouncer announcer =
+        new LeaderAnnouncer(
             options.pace().heartbeat(),
             options.pace().election(),
             () -> others(options.self(), node),
             loop::note);
     PeerClocks clocks = new PeerClocks(Clock.systemUTC(), loop::note);
-    keeper.addNoteReader(clocks::noted);
-    MemberNews news =
-        new MemberNews(node.network().addresses(), () -> others(options.self(), node), loop::note);
-    Roster roster = new Roster(node, news::masterOf);
-    keeper.addNoteReader(news::noted);
+    stateMachine.addNoteReader(clocks::noted);
+    AddressGossip news =
+        new AddressGossip(
+            node.network().addresses(), () -> others(options.self(), node), loop::note);
+    MemberReports memberReports = new MemberReports(node, news::masterOf);
+    stateMachine.addNoteReader(news::noted);
     node.eachSecond(news::tell);
     Set<Capability> capabilities = EnumSet.of(Capability.DURABLE, Capability.CHANGES);
     if (options.listen().isPresent()) {
@@ -145,17 +148,17 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     }
     return new LogStorage(
         node,
-        keeper,
+        stateMachine,
         capabilities,
         new LogElection(
             node,
-            keeper,
-            heralds,
+            stateMachine,
+            announcer,
             news,
-            new Succession(options.self(), () -> others(options.self(), node), loop::note),
-            roster),
+            new LeadershipTransfer(options.self(), () -> others(options.self(), node), loop::note),
+            memberReports),
         clocks,
-        roster,
+        memberReports,
         "the log in " + options.directory());
   }
 

@@ -20,11 +20,11 @@ final class StateSnapshot implements Snapshot {
   private final long version;
   private final long epoch;
   private final Header header;
-  private final Gate gate;
+  private final CallGate gate;
   private volatile Iterator<Map.Entry<RecordKey, byte[]>> records;
   private volatile boolean closed;
 
-  StateSnapshot(RegistryState state, Gate gate) {
+  StateSnapshot(AppliedState state, CallGate gate) {
     this.version = state.version();
     this.epoch = state.epoch();
     this.header = state.header();

@@ -1,11 +1,11 @@
 package io.registrar.log.replica;
 
+import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.Phase;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.Replica;
 import io.registrar.log.paxos.StopReason;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,23 +38,6 @@ public record ReplicaStatus(
     COORDINATOR,
     /** Another one does, or nobody. */
     FOLLOWER
-  }
-
-  static ReplicaStatus of(Replica replica, Optional<StopReason> stopped) {
-    return new ReplicaStatus(
-        replica.member(),
-        replica.phase(),
-        replica.chosen(),
-        replica.footing(),
-        replica.base(),
-        replica.coordinates() ? Role.COORDINATOR : Role.FOLLOWER,
-        stopped,
-        null);
-  }
-
-  ReplicaStatus failed(Throwable cause) {
-    return new ReplicaStatus(
-        member, Phase.STOPPED, chosen, footing, base, Role.FOLLOWER, stopped, cause);
   }
 
   /** Whether it votes, and so may coordinate. */

@@ -1,6 +1,6 @@
 package io.registrar.log.ensemble;
 
-import io.registrar.log.node.MemberAddress;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.registry.ReplicatedLogStorageProvider;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.ChildJvm;
@@ -63,17 +63,17 @@ final class MemberPool implements AutoCloseable {
 
   private final Path root;
   private final String network;
-  private final ServerSocket door;
+  private final ServerSocket validator;
   private final List<ChildJvm> hosts = new ArrayList<>();
   private final Map<StorageTarget, List<Loan>> ensembles = new HashMap<>();
   private int founded;
   private final Set<Socket> visitors = ConcurrentHashMap.newKeySet();
   private final Thread porter = new Thread(this::letIn, "member-pool");
 
-  private MemberPool(Path root, String network, ServerSocket door) {
+  private MemberPool(Path root, String network, ServerSocket validator) {
     this.root = root;
     this.network = network;
-    this.door = door;
+    this.validator = validator;
   }
 
   /**
@@ -112,13 +112,13 @@ final class MemberPool implements AutoCloseable {
 
   /** Where to ask for a member. */
   InetSocketAddress address() {
-    return (InetSocketAddress) door.getLocalSocketAddress();
+    return (InetSocketAddress) validator.getLocalSocketAddress();
   }
 
   private void letIn() {
-    while (!door.isClosed()) {
+    while (!validator.isClosed()) {
       try {
-        Socket visitor = door.accept();
+        Socket visitor = validator.accept();
         visitors.add(visitor);
         Thread clerk = new Thread(() -> serve(visitor), "member-pool-clerk");
         clerk.setDaemon(true);
@@ -140,7 +140,7 @@ final class MemberPool implements AutoCloseable {
       in.readLine();
       giveBack(loan);
     } catch (IOException | InterruptedException e) {
-      if (!door.isClosed()) {
+      if (!validator.isClosed()) {
         throw new IllegalStateException("a member could not be lent or taken back", e);
       }
     } finally {
@@ -228,7 +228,7 @@ final class MemberPool implements AutoCloseable {
   /** Ends the processes. Whoever has a member still keeps it. */
   @Override
   public void close() throws IOException {
-    door.close();
+    validator.close();
     for (Socket visitor : visitors) {
       visitor.close();
     }

@@ -1,6 +1,6 @@
 package io.registrar.log.ensemble;
 
-import io.registrar.log.node.MemberAddress;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.io.IOException;

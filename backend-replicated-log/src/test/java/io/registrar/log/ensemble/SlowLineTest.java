@@ -2,7 +2,7 @@ package io.registrar.log.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.node.MemberAddress;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.registry.ReplicatedLogStorageProvider;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.ChildJvm;

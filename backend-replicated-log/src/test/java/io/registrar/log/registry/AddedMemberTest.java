@@ -3,7 +3,7 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.node.MemberAddress;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.UnavailableException;

@@ -2,7 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.disk.SegmentSizes;
+import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.node.LogOptions;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;

@@ -3,8 +3,8 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.consensus.step.Bounds;
 import io.registrar.log.node.Pace;
-import io.registrar.log.paxos.Bounds;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.FencedException;

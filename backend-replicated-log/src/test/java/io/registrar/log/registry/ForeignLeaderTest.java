@@ -2,7 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.net.SocketPeerNetwork;
+import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;

@@ -2,7 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.net.HostileBytes;
+import io.registrar.log.internal.transport.HostileBytes;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;

@@ -3,8 +3,8 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.runtime.SurvivingLog;
 import io.registrar.log.node.Pace;
-import io.registrar.log.node.SurvivingLog;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageSession;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class MajorityLostTest {
     assertThat(left.base().epoch()).isEqualTo(epoch);
     assertThat(left.base().version()).isEqualTo(WRITES);
     assertThat(left.findings().toString()).contains("version      " + WRITES);
-    Path old = left.goOnAlone();
+    Path old = left.forceNewEnsemble();
     assertThat(old).isNotEmptyDirectory();
     assertThat(Files.readString(home.resolve(SurvivingLog.NOTE)))
         .contains(left.base().ensemble().toString())

@@ -58,7 +58,9 @@ class PeerClocksTest {
       new PeerClocks(its, (to, note) -> answers.add(note)).noted(LEADER, herald());
       assertThat(answers).hasSize(1);
       Bytes answer = Bytes.of(answers.get(0));
-      assertThat(Heralds.tellsOfLeader(answer)).as("what an earlier release reads").isFalse();
+      assertThat(LeaderAnnouncer.tellsOfLeader(answer))
+          .as("what an earlier release reads")
+          .isFalse();
       leader.noted(new MemberId(40 + days), answer);
     }
     assertThat(Duration.between(leader.earliest().orElseThrow(), Instant.now()).toDays())
@@ -70,13 +72,13 @@ class PeerClocksTest {
   private static Bytes herald() {
     List<byte[]> told = new ArrayList<>();
     Collection<MemberId> others = List.of(new MemberId(2));
-    try (Heralds heralds =
-        new Heralds(
+    try (LeaderAnnouncer announcer =
+        new LeaderAnnouncer(
             Duration.ofHours(1),
             Duration.ofHours(1),
             () -> others,
             (to, note) -> add(told, note))) {
-      heralds.leads(new Candidate("one", "http://one"));
+      announcer.leads(new Candidate("one", "http://one"));
       Deadline.after(TestEnsemble.CALL).await("it was told", () -> first(told).isPresent());
     }
     return Bytes.of(first(told).orElseThrow());

@@ -43,7 +43,7 @@ class RecordTableTest {
     assertThat(keys).containsExactlyInAnyOrderElementsOf(seen.then().keySet());
   }
 
-  private static Contents changes(Random random, Map<RecordKey, byte[]> model) {
+  private static EntryPayload changes(Random random, Map<RecordKey, byte[]> model) {
     Map<RecordKey, byte[]> puts = new HashMap<>();
     for (int i = random.nextInt(50); i >= 0; i--) {
       puts.put(key(random), new byte[random.nextInt(20)]);
@@ -54,7 +54,7 @@ class RecordTableTest {
     model.remove(gone);
     List<StoredRecord> stored = new ArrayList<>();
     puts.forEach((key, value) -> stored.add(new StoredRecord(key, value)));
-    return new Contents(Header.EMPTY, stored, List.of(gone));
+    return new EntryPayload(Header.EMPTY, stored, List.of(gone));
   }
 
   private static RecordKey key(Random random) {

@@ -3,9 +3,9 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.transport.TestAuthority;
 import io.registrar.log.net.Security;
-import io.registrar.log.net.TestAuthority;
-import io.registrar.log.node.MemberAddress;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.MembershipAdmin.MemberReport;
@@ -126,11 +126,11 @@ class RegistryClientTest {
   @Test
   void theAuthorityAndAllCertificatesAreExchangedUnderWay() throws Exception {
     StorageSession session = EnsembleTest.lead(members.get(0));
-    Security.MutualTls newcomer = trustingBoth(fresh);
+    Security.MutualTls memberJoin = trustingBoth(fresh);
     for (int id = 1; id <= 3; id++) {
-      put(file(id, "ca"), Files.readString(newcomer.authority()));
+      put(file(id, "ca"), Files.readString(memberJoin.authority()));
     }
-    awaitTaken(newcomer);
+    awaitTaken(memberJoin);
     for (int id = 1; id <= 3; id++) {
       install(id, fresh);
       EnsembleTest.put(session, "during", "exchange " + id);

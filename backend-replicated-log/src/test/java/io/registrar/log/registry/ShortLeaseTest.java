@@ -2,8 +2,8 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.node.Pace;
-import io.registrar.log.paxos.Delivery;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class ShortLeaseTest {
   /** On the replica's thread, just before the candidate is told. */
   private static void atElection(LogStorage member, Runnable action) {
     member
-        .keeper()
+        .stateMachine()
         .addListener(
             delivery -> {
               if (delivery instanceof Delivery.Elected) {

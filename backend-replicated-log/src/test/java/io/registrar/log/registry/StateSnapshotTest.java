@@ -48,8 +48,8 @@ class StateSnapshotTest {
     byte[] value = new byte[1 << 10];
     RecordTable table = new RecordTable();
     StoredRecord only = new StoredRecord(new RecordKey("thing", "a"), value);
-    table.apply(new Contents(Header.EMPTY, List.of(only), List.of()));
-    RegistryState state = new RegistryState(3, 7, Header.EMPTY, table.view());
-    return new Held(new StateSnapshot(state, new Gate("a test")), new WeakReference<>(value));
+    table.apply(new EntryPayload(Header.EMPTY, List.of(only), List.of()));
+    AppliedState state = new AppliedState(3, 7, Header.EMPTY, table.view());
+    return new Held(new StateSnapshot(state, new CallGate("a test")), new WeakReference<>(value));
   }
 }

@@ -151,7 +151,7 @@ class StoppedMemberTest {
   private static String lastWords(LogStorage member) throws Exception {
     ReplicaStatus status =
         member.node().loop().await(it -> it.stopped().isPresent(), CALL.toNanos());
-    return Reach.describe(status);
+    return ReplicaReadiness.describe(status);
   }
 
   private static void awaitVote(LogStorage member) throws Exception {

@@ -27,29 +27,31 @@ class StoredFormsTest {
 
   @Test
   void batches() throws Exception {
-    StoredForms.check("batch", Map.of("both", ContentsCodec.encode(Contents.of(BATCH)).toArray()));
+    StoredForms.check(
+        "batch", Map.of("both", PayloadCodec.encode(EntryPayload.of(BATCH)).toArray()));
   }
 
   @Test
   void answersToClients() throws Exception {
     Map<String, byte[]> forms = new TreeMap<>();
-    forms.put("text", ClientParts.text("ä").toArray());
+    forms.put("text", ResponseCodec.text("ä").toArray());
     forms.put(
         "status",
-        ClientParts.status(new MemberStatus("It leads.", Map.of("log_position", 7L))).toArray());
+        ResponseCodec.status(new MemberStatus("It leads.", Map.of("log_position", 7L))).toArray());
     forms.put(
         "members",
-        ClientParts.members(
+        ResponseCodec.members(
                 List.of(
                     new MemberReport(
                         1, Role.COORDINATOR, Optional.of("host-1:5151"), OptionalLong.of(9)),
                     new MemberReport(2, Role.VOTER, Optional.empty(), OptionalLong.empty()),
                     new MemberReport(3, Role.LEARNER, Optional.empty(), OptionalLong.empty())))
             .toArray());
-    forms.put("head", ClientParts.head(new RegistryState(4, 5, HEADER, List.of())).toArray());
-    forms.put("change", ClientParts.change(new ChangeEvent.Committed(5, 4, BATCH)).toArray());
+    forms.put("head", ResponseCodec.head(new AppliedState(4, 5, HEADER, List.of())).toArray());
+    forms.put("change", ResponseCodec.change(new ChangeEvent.Committed(5, 4, BATCH)).toArray());
     forms.put(
-        "start-from-snapshot", ClientParts.change(new ChangeEvent.StartFromSnapshot(6)).toArray());
+        "start-from-snapshot",
+        ResponseCodec.change(new ChangeEvent.StartFromSnapshot(6)).toArray());
     StoredForms.check("answer", forms);
   }
 }

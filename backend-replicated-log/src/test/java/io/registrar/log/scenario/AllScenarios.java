@@ -1,6 +1,6 @@
 package io.registrar.log.scenario;
 
-import io.registrar.log.paxos.Replica;
+import io.registrar.log.internal.consensus.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.registrar.log.scenario;
 
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.RecordCodec;
+import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.MalformedException;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.RecordCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,13 +2,13 @@ package io.registrar.log.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.paxos.Damage;
-import io.registrar.log.paxos.DurableRecord;
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.ProtocolVersion;
-import io.registrar.log.paxos.RandomSource;
-import io.registrar.log.paxos.Replica;
-import io.registrar.log.paxos.ReplicaConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

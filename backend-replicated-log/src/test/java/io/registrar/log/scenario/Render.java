@@ -1,15 +1,15 @@
 package io.registrar.log.scenario;
 
-import io.registrar.log.paxos.Ballot;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.Vote;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Entry;
 import io.registrar.log.paxos.Membership;
-import io.registrar.log.paxos.Message;
-import io.registrar.log.paxos.Request;
-import io.registrar.log.paxos.Settlement;
-import io.registrar.log.paxos.Vote;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +112,7 @@ final class Render {
     } else if (delivery instanceof Delivery.Readable it) {
       return what(it.request(), asked) + ": readable at " + it.position();
     } else if (delivery instanceof Delivery.Settled it) {
-      return what(it.request(), asked) + ": " + settlement(it.settlement());
+      return what(it.request(), asked) + ": " + result(it.result());
     } else if (delivery instanceof Delivery.Elected it) {
       return what(it.request(), asked) + ": elected under " + it.ballot().round();
     } else if (delivery instanceof Delivery.LeaseEnded it) {
@@ -127,14 +127,14 @@ final class Render {
     throw new IllegalArgumentException("unknown delivery " + delivery);
   }
 
-  private static String what(Request request, Map<Long, String> asked) {
+  private static String what(RequestId request, Map<Long, String> asked) {
     return Optional.ofNullable(asked.get(request.number())).orElse("request of an earlier start");
   }
 
-  private static String settlement(Settlement settlement) {
-    if (settlement instanceof Settlement.Taken taken) {
+  private static String result(RequestResult result) {
+    if (result instanceof RequestResult.Taken taken) {
       return "taken at " + taken.position();
-    } else if (settlement instanceof Settlement.Refused refused) {
+    } else if (result instanceof RequestResult.Refused refused) {
       return "refused, " + refused.reason();
     }
     return "unknown";

@@ -1,9 +1,9 @@
 package io.registrar.log.scenario;
 
-import io.registrar.log.paxos.Input;
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.ProtocolVersion;
-import io.registrar.log.paxos.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,7 +75,7 @@ final class Script {
       case "read" -> world.ask(id, "read", Input.Read::new);
       case "campaign" -> world.ask(id, "campaign", Input.Campaign::new);
       case "withdraw" -> {
-        Request request = new Request(number(words, 0));
+        RequestId request = new RequestId(number(words, 0));
         world.site(id).give(new Input.Withdraw(request));
       }
       case "resign" -> world.site(id).give(new Input.Resign());

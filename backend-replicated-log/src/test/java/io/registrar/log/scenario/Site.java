@@ -1,18 +1,17 @@
 package io.registrar.log.scenario;
 
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Damage;
-import io.registrar.log.paxos.Delivery;
 import io.registrar.log.paxos.EnsembleId;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Load;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Output;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.RandomSource;
-import io.registrar.log.paxos.ReplicaConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +179,7 @@ final class Site {
         sync();
       }
     }
-    for (Load load : output.load()) {
+    for (Output.Load load : output.load()) {
       List<Entry> entries = disk.entries(load.from(), load.through());
       give(new Input.Loaded(load, cut(entries, load.most())));
     }

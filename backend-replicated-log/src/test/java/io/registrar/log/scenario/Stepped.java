@@ -1,15 +1,15 @@
 package io.registrar.log.scenario;
 
-import io.registrar.log.paxos.Damage;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Input;
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.LogBase;
-import io.registrar.log.paxos.Output;
 import io.registrar.log.paxos.Phase;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.RandomSource;
-import io.registrar.log.paxos.Replica;
-import io.registrar.log.paxos.ReplicaConfig;
 import java.util.Optional;
 
 /** A replica as scenarios drive it: the true one, or one broken on purpose. */

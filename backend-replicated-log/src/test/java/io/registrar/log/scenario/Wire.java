@@ -1,11 +1,11 @@
 package io.registrar.log.scenario;
 
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.EnvelopeCodec;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Envelope;
-import io.registrar.log.paxos.EnvelopeCodec;
-import io.registrar.log.paxos.MalformedException;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Outgoing;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -44,7 +44,7 @@ final class Wire {
   private final List<Flying> stashed = new ArrayList<>();
   private final Set<String> cut = new TreeSet<>();
 
-  void send(Site sender, Outgoing outgoing) {
+  void send(Site sender, Output.Outgoing outgoing) {
     if (!cut.contains(sender.id() + ">" + outgoing.to())) {
       flying.add(
           new Flying(sender, outgoing.to(), sender.heardLast(outgoing.to()), outgoing.frame()));

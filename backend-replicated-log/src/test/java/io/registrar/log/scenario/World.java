@@ -1,17 +1,17 @@
 package io.registrar.log.scenario;
 
-import io.registrar.log.paxos.Bounds;
+import io.registrar.log.internal.consensus.message.ProtocolVersion;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Input;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.ProtocolVersion;
-import io.registrar.log.paxos.RandomSource;
-import io.registrar.log.paxos.ReplicaConfig;
-import io.registrar.log.paxos.Request;
 import io.registrar.log.paxos.Timing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -135,9 +135,9 @@ final class World {
     }
   }
 
-  void ask(MemberId id, String what, java.util.function.Function<Request, Input> input) {
+  void ask(MemberId id, String what, java.util.function.Function<RequestId, Input> input) {
     long number = ++requests;
-    site(id).ask(number, what, input.apply(new Request(number)));
+    site(id).ask(number, what, input.apply(new RequestId(number)));
   }
 
   /** Writes a snapshot of so many chunks, and the cut. */

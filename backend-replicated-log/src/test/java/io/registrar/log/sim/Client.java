@@ -1,13 +1,13 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Input;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Request;
-import io.registrar.log.paxos.Settlement;
 import io.registrar.log.sim.oracle.Ensemble;
 import io.registrar.log.sim.oracle.Sessions;
 import io.registrar.log.sim.oracle.Violation;
@@ -23,7 +23,7 @@ import java.util.Set;
 final class Client {
   private final World world;
   private final Host host;
-  private final Set<Request> open = new HashSet<>();
+  private final Set<RequestId> open = new HashSet<>();
   private long epoch;
   private long version;
   private boolean lostCount;
@@ -69,7 +69,7 @@ final class Client {
   }
 
   private interface Ask {
-    Input of(Request request);
+    Input of(RequestId request);
   }
 
   private void reconfigure(Input.Change change) {
@@ -77,20 +77,20 @@ final class Client {
   }
 
   private void ask(Ask ask) {
-    Request request = world.nextRequest();
+    RequestId request = world.nextRequest();
     sessions().asked(host.ensemble().orElseThrow(), request);
     host.step(ask.of(request));
   }
 
   private void propose(Ensemble ensemble, Content.OfApplication content) {
-    Request request = world.nextRequest();
+    RequestId request = world.nextRequest();
     open.add(request);
     sessions().proposed(ensemble, request, content);
     world.after(2_000, () -> host.stepIfClient(this, () -> giveUp(request)));
     host.step(new Input.Propose(request, content));
   }
 
-  private void giveUp(Request request) {
+  private void giveUp(RequestId request) {
     if (open.contains(request)) {
       host.step(new Input.Withdraw(request));
     }
@@ -144,11 +144,11 @@ final class Client {
       lostCount = true;
     } else if (delivery instanceof Delivery.Settled it) {
       boolean mine = open.remove(it.request());
-      if (mine && it.settlement() instanceof Settlement.Taken) {
+      if (mine && it.result() instanceof RequestResult.Taken) {
         acknowledged++;
-      } else if (it.settlement() instanceof Settlement.Refused refused) {
+      } else if (it.result() instanceof RequestResult.Refused refused) {
         lostCount = true;
-        if (mine && refused.reason() == Settlement.Reason.FENCED) {
+        if (mine && refused.reason() == RequestResult.Reason.FENCED) {
           epoch = 0;
         }
       }

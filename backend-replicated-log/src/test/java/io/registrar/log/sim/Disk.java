@@ -1,9 +1,9 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.RecordCodec;
+import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.MalformedException;
-import io.registrar.log.paxos.RecordCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

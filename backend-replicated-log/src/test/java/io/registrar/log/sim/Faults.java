@@ -1,9 +1,9 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.model.BootstrapRecord;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.EnsembleId;
-import io.registrar.log.paxos.Founding;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.ReplicaConfig;
 import io.registrar.log.sim.oracle.Ensemble;
 import io.registrar.log.sim.oracle.Image;
 import io.registrar.log.sim.oracle.Voter;
@@ -138,7 +138,7 @@ final class Faults {
    * from then on a quorum of it must keep their disks. It is of no use for good once somebody has
    * lost a disk who never held it.
    */
-  private boolean mayLose(Host host, Founding record) {
+  private boolean mayLose(Host host, BootstrapRecord record) {
     List<Voter> missing = world.oracle().ensembles().notHolding(record);
     Set<Voter> there =
         world.everybody().stream()
@@ -157,7 +157,7 @@ final class Faults {
    * first one; with a disk lost besides, nobody can know which of the records has begun, if any
    * has.
    */
-  private boolean couldBegin(Founding record, Set<Voter> there) {
+  private boolean couldBegin(BootstrapRecord record, Set<Voter> there) {
     return there.containsAll(world.oracle().ensembles().notHolding(record));
   }
 
@@ -179,7 +179,7 @@ final class Faults {
     return world.everybody().stream().anyMatch(other -> other != host && other.isSuspect());
   }
 
-  private boolean names(Founding record, Host host) {
+  private boolean names(BootstrapRecord record, Host host) {
     return durable(host).self().filter(Voter.of(record.membership())::contains).isPresent();
   }
 

@@ -1,19 +1,17 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Damage;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.DurableRecord;
 import io.registrar.log.paxos.EnsembleId;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Load;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Outgoing;
-import io.registrar.log.paxos.Output;
-import io.registrar.log.paxos.Replica;
-import io.registrar.log.paxos.ReplicaConfig;
 import io.registrar.log.paxos.StopReason;
 import io.registrar.log.sim.oracle.Ensemble;
 import io.registrar.log.sim.oracle.Image;
@@ -309,10 +307,10 @@ final class Host {
           "I18", "process " + index + " sends " + output.send().size() + " messages in one step");
     }
     int inLife = life;
-    for (Outgoing outgoing : output.send()) {
+    for (Output.Outgoing outgoing : output.send()) {
       world.send(this, outgoing);
     }
-    for (Load load : output.load()) {
+    for (Output.Load load : output.load()) {
       world.after(1 + entropy.below(3), () -> inThisLife(inLife, () -> load(load)));
     }
     for (Delivery delivery : output.deliver()) {
@@ -381,7 +379,7 @@ final class Host {
     step(new Input.Persisted(through));
   }
 
-  private void load(Load load) {
+  private void load(Output.Load load) {
     if (disk.isRotten()) {
       step(new Input.Damaged());
       return;

@@ -1,8 +1,8 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Message;
 import java.util.Map;
 
 /** A message as the network carries it: its bytes, of what kind it is, and what hangs on it. */

@@ -1,6 +1,6 @@
 package io.registrar.log.sim;
 
-import io.registrar.log.paxos.Message;
+import io.registrar.log.internal.consensus.message.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

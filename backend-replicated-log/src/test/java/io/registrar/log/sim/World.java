@@ -1,14 +1,14 @@
 package io.registrar.log.sim;
 
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.EnvelopeCodec;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Envelope;
-import io.registrar.log.paxos.EnvelopeCodec;
-import io.registrar.log.paxos.MalformedException;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Outgoing;
-import io.registrar.log.paxos.ReplicaConfig;
-import io.registrar.log.paxos.Request;
 import io.registrar.log.sim.oracle.Oracle;
 import io.registrar.log.sim.oracle.Violation;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ final class World {
     }
   }
 
-  void send(Host from, Outgoing outgoing) {
+  void send(Host from, Output.Outgoing outgoing) {
     Bytes frame = outgoing.frame();
     // What goes to several peers in one step is one frame, and is looked at once.
     Letter letter =
@@ -133,7 +133,7 @@ final class World {
         .ifPresent(host -> network.send(from.index(), STRANGER, letter));
   }
 
-  private Letter look(Host from, Outgoing outgoing) {
+  private Letter look(Host from, Output.Outgoing outgoing) {
     Envelope envelope = decode(outgoing.frame());
     oracle.sent(from.index(), envelope);
     if (trace.keepsText()) {
@@ -260,7 +260,7 @@ final class World {
     schedule.after(millis, what);
   }
 
-  Request nextRequest() {
-    return new Request(++requests);
+  RequestId nextRequest() {
+    return new RequestId(++requests);
   }
 }

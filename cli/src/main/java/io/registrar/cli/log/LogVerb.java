@@ -3,10 +3,10 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.VerbGroup;
-import io.registrar.log.disk.DamagedPlace;
-import io.registrar.log.disk.LogInspector;
-import io.registrar.log.disk.LogStatus;
-import io.registrar.log.disk.StoredRecord;
+import io.registrar.log.internal.storage.DamagedRegion;
+import io.registrar.log.internal.storage.LocatedRecord;
+import io.registrar.log.internal.storage.LogInspector;
+import io.registrar.log.internal.storage.LogStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,7 +107,7 @@ public final class LogVerb extends VerbGroup {
     return damage(status.damaged());
   }
 
-  private int damage(List<DamagedPlace> places) {
+  private int damage(List<DamagedRegion> places) {
     places.forEach(place -> out().println("DAMAGED " + place));
     if (places.isEmpty()) {
       return ExitStatus.OK.status();
@@ -119,7 +119,7 @@ public final class LogVerb extends VerbGroup {
     return ExitStatus.NOT_KEPT.status();
   }
 
-  private static String describe(StoredRecord stored) {
+  private static String describe(LocatedRecord stored) {
     return stored.sequence()
         + " (file "
         + stored.segment()

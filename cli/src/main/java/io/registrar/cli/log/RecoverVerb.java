@@ -2,7 +2,7 @@ package io.registrar.cli.log;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.log.node.SurvivingLog;
+import io.registrar.log.internal.runtime.SurvivingLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class RecoverVerb implements Callable<Integer> {
       SurvivingLog log = SurvivingLog.read(directory);
       log.findings().forEach(out()::println);
       if (mode.decided) {
-        Path old = log.goOnAlone();
+        Path old = log.forceNewEnsemble();
         out().println("The old log is kept in " + old + "; what was done is written in");
         out().println(directory.resolve(SurvivingLog.NOTE) + ".");
         out()

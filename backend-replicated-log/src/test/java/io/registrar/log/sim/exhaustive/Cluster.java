@@ -1,23 +1,21 @@
 package io.registrar.log.sim.exhaustive;
 
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.EnvelopeCodec;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Damage;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Envelope;
-import io.registrar.log.paxos.EnvelopeCodec;
-import io.registrar.log.paxos.Input;
-import io.registrar.log.paxos.Load;
-import io.registrar.log.paxos.MalformedException;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Message;
-import io.registrar.log.paxos.Outgoing;
-import io.registrar.log.paxos.Output;
-import io.registrar.log.paxos.Replica;
-import io.registrar.log.paxos.ReplicaConfig;
-import io.registrar.log.paxos.Request;
 import io.registrar.log.paxos.Timing;
 import io.registrar.log.sim.oracle.Image;
 import io.registrar.log.sim.oracle.Oracle;
@@ -144,14 +142,14 @@ final class Cluster {
     if (move instanceof Move.Deliver it) {
       deliver(it.key());
     } else if (move instanceof Move.Acquire it) {
-      step(it.node(), new Input.Acquire(new Request(++requests), Bytes.of(), 0));
+      step(it.node(), new Input.Acquire(new RequestId(++requests), Bytes.of(), 0));
     } else if (move instanceof Move.Propose it) {
       propose(nodes[it.node()], it.node());
     } else if (move instanceof Move.Reconfigure it) {
       MemberId removed = new MemberId(it.removed() + 1);
       step(
           it.node(),
-          new Input.Reconfigure(new Request(++requests), new Input.Change.Remove(removed)));
+          new Input.Reconfigure(new RequestId(++requests), new Input.Change.Remove(removed)));
     } else if (move instanceof Move.Crash it) {
       start(it.node(), Damage.none());
     } else if (move instanceof Move.Wipe it) {
@@ -167,7 +165,7 @@ final class Cluster {
     Content.Append append =
         new Content.Append(
             node.epoch, node.version, node.version + 1, Bytes.of((byte) index, (byte) requests));
-    step(index, new Input.Propose(new Request(++requests), append));
+    step(index, new Input.Propose(new RequestId(++requests), append));
   }
 
   private void deliver(long key) {
@@ -193,7 +191,7 @@ final class Cluster {
   }
 
   private void handle(int index, Output output) {
-    for (Outgoing outgoing : output.send()) {
+    for (Output.Outgoing outgoing : output.send()) {
       Envelope envelope = decode(outgoing.frame());
       oracle.sent(index, envelope);
       sort(index, outgoing, envelope.message());
@@ -214,7 +212,7 @@ final class Cluster {
    * Heartbeats and refusals are always lost, and gossip arrives at once, so that the orders of the
    * votes themselves can be searched deep.
    */
-  private void sort(int from, Outgoing outgoing, Message message) {
+  private void sort(int from, Output.Outgoing outgoing, Message message) {
     int to = outgoing.to().value() - 1;
     boolean refusal = message instanceof Message.Rejected || message instanceof Message.Abstained;
     if (message instanceof Message.Voting && !refusal) {
@@ -233,7 +231,7 @@ final class Cluster {
     }
   }
 
-  private void load(int index, Load load) {
+  private void load(int index, Output.Load load) {
     List<Entry> entries = new ArrayList<>();
     for (long p = load.from().value(); p <= load.through().value(); p++) {
       Image.Written one = nodes[index].image.entries().get(p);

@@ -45,7 +45,7 @@ class MutantTest {
   }
 
   @Test
-  void theMutantsAreThoseOfTheListTheAncestorsAndTenMore() throws IOException {
+  void theMutantsAreThoseOfTheListThoseOfMesosAndTenMore() throws IOException {
     List<String> names =
         Mutant.readAll(MUTANTS).stream().map(mutant -> mutant.name().split("-")[0]).toList();
     List<String> wanted =

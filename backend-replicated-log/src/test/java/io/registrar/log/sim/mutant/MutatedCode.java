@@ -6,11 +6,13 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -26,7 +28,7 @@ import javax.tools.ToolProvider;
  * line of it.
  */
 final class MutatedCode extends ClassLoader {
-  private static final Path CORE = Path.of("src/main/java/io/registrar/log/paxos");
+  private static final Path CORE = Path.of("src/main/java/io/registrar/log");
   private static final Path SHELL = Path.of("src/test/java/io/registrar/log");
 
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
@@ -108,17 +110,23 @@ final class MutatedCode extends ClassLoader {
    * A file of the core by its name; one of the simulator's shell (its disk, its process) as {@code
    * sim/Disk.java}.
    */
-  private static Path pathOf(String file) {
-    return file.contains("/") ? SHELL.resolve(file) : CORE.resolve(file);
+  private static Path pathOf(String file) throws IOException {
+    if (file.contains("/")) {
+      return SHELL.resolve(file);
+    }
+    try (Stream<Path> files = Files.walk(CORE)) {
+      return files
+          .filter(path -> path.endsWith(file))
+          .findFirst()
+          .orElseThrow(() -> new NoSuchFileException(file));
+    }
   }
 
   private static final class Source extends SimpleJavaFileObject {
     private final String text;
 
     Source(String file, String text) {
-      super(
-          URI.create("string:///io/registrar/log/" + (file.contains("/") ? file : "paxos/" + file)),
-          Kind.SOURCE);
+      super(URI.create("string:///io/registrar/log/" + file), Kind.SOURCE);
       this.text = text;
     }
 

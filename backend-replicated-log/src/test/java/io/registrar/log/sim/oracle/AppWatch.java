@@ -1,6 +1,6 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Delivery;
+import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.paxos.Footing;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Entry;
+import io.registrar.log.internal.consensus.model.BootstrapRecord;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.paxos.Footing;
-import io.registrar.log.paxos.Founding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +118,7 @@ final class DiskWatch {
     }
   }
 
-  private void begun(Founding founding) {
+  private void begun(BootstrapRecord founding) {
     ensembles.holds(self(), founding);
     ensembles.begun(host, self(), founding);
     List<Voter> missing = ensembles.notHolding(founding);

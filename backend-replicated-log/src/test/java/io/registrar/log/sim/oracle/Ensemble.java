@@ -1,9 +1,9 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Entry;
+import io.registrar.log.internal.consensus.model.BootstrapRecord;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.paxos.Footing;
-import io.registrar.log.paxos.Founding;
 import io.registrar.log.paxos.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ public final class Ensemble {
   private final Map<Long, Round> leastPromiseAt = new HashMap<>();
   private long membershipsKnown;
 
-  Ensemble(Founding founding) {
+  Ensemble(BootstrapRecord founding) {
     votes = new Votes(Voter.of(founding.membership()));
   }
 

@@ -1,10 +1,10 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Ballot;
-import io.registrar.log.paxos.Content;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.BootstrapRecord;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.paxos.EnsembleId;
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Founding;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ public final class Ensembles {
   private record Holder(Voter voter, EnsembleId ensemble) {}
 
   private final Map<EnsembleId, Ensemble> founded = new HashMap<>();
-  private final Map<EnsembleId, Founding> records = new LinkedHashMap<>();
+  private final Map<EnsembleId, BootstrapRecord> records = new LinkedHashMap<>();
   private final Set<Holder> holders = new HashSet<>();
   private final Map<EnsembleId, Set<Voter>> beginners = new HashMap<>();
   private Optional<EnsembleId> ours = Optional.empty();
@@ -37,13 +37,13 @@ public final class Ensembles {
     return ours;
   }
 
-  void holds(Voter voter, Founding founding) {
+  void holds(Voter voter, BootstrapRecord founding) {
     records.put(founding.ensemble(), founding);
     holders.add(new Holder(voter, founding.ensemble()));
   }
 
   /** Every founding record that anybody has ever held. */
-  public Collection<Founding> records() {
+  public Collection<BootstrapRecord> records() {
     return records.values();
   }
 
@@ -52,7 +52,7 @@ public final class Ensembles {
   }
 
   /** Who is named by this record and has never held it; while there is one, it cannot begin. */
-  public List<Voter> notHolding(Founding founding) {
+  public List<Voter> notHolding(BootstrapRecord founding) {
     return Voter.of(founding.membership()).stream()
         .filter(voter -> !holders.contains(new Holder(voter, founding.ensemble())))
         .toList();
@@ -62,7 +62,7 @@ public final class Ensembles {
    * Somebody begins to vote under this record. The ensemble that the run is about is the one that a
    * quorum of its founders has begun; no second one can come to that.
    */
-  void begun(int host, Voter voter, Founding founding) {
+  void begun(int host, Voter voter, BootstrapRecord founding) {
     founded.computeIfAbsent(founding.ensemble(), unused -> new Ensemble(founding));
     Set<Voter> all = beginners.computeIfAbsent(founding.ensemble(), unused -> new HashSet<>());
     all.add(voter);

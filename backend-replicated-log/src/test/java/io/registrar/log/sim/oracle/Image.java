@@ -1,13 +1,13 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.DurableRecord;
+import io.registrar.log.internal.consensus.model.BootstrapRecord;
+import io.registrar.log.internal.consensus.model.DurableProgress;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.Observation;
+import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.paxos.EnsembleId;
-import io.registrar.log.paxos.Entry;
 import io.registrar.log.paxos.Footing;
-import io.registrar.log.paxos.Founding;
-import io.registrar.log.paxos.Load;
-import io.registrar.log.paxos.Sighting;
-import io.registrar.log.paxos.Vitals;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,10 +26,10 @@ public final class Image {
 
   private final NavigableMap<Long, Written> entries = new TreeMap<>();
   private final NavigableMap<Long, Written> staged = new TreeMap<>();
-  private final Map<Voter, Vitals> seen = new HashMap<>();
+  private final Map<Voter, DurableProgress> seen = new HashMap<>();
   private Optional<Voter> self = Optional.empty();
   private Optional<EnsembleId> ensemble = Optional.empty();
-  private Optional<Founding> held = Optional.empty();
+  private Optional<BootstrapRecord> held = Optional.empty();
   private Optional<Footing> footing = Optional.empty();
   private Optional<Footing> stagingOn = Optional.empty();
   private Round promised = Round.NONE;
@@ -89,15 +89,15 @@ public final class Image {
       votesAfter = it.position().value();
       raise(Round.of(it.promised()));
     } else if (record instanceof DurableRecord.Seen it) {
-      for (Sighting sighting : it.sightings()) {
-        seen.merge(Voter.of(sighting.of()), sighting.vitals(), Image::later);
+      for (Observation observation : it.observations()) {
+        seen.merge(Voter.of(observation.of()), observation.progress(), Image::later);
       }
     } else if (record instanceof DurableRecord.Retired) {
       retired = true;
     }
   }
 
-  private void begin(Founding founding) {
+  private void begin(BootstrapRecord founding) {
     held = Optional.of(founding);
     if (footing.isEmpty()) {
       stand(new Footing(founding.base(), io.registrar.log.paxos.Position.ZERO));
@@ -119,8 +119,8 @@ public final class Image {
     }
   }
 
-  private static Vitals later(Vitals a, Vitals b) {
-    return new Vitals(
+  private static DurableProgress later(DurableProgress a, DurableProgress b) {
+    return new DurableProgress(
         a.start().number() >= b.start().number() ? a.start() : b.start(),
         Round.of(a.promised()).isAbove(Round.of(b.promised())) ? a.promised() : b.promised(),
         a.end().value() >= b.end().value() ? a.end() : b.end());
@@ -134,7 +134,7 @@ public final class Image {
     return ensemble;
   }
 
-  public Optional<Founding> held() {
+  public Optional<BootstrapRecord> held() {
     return held;
   }
 
@@ -155,7 +155,7 @@ public final class Image {
   }
 
   /** The entries that are asked for, in order, as many as are there and the bytes allow. */
-  public List<Entry> read(Load load) {
+  public List<Entry> read(Output.Load load) {
     List<Entry> read = new ArrayList<>();
     int bytes = 0;
     for (long p = load.from().value();
@@ -195,7 +195,7 @@ public final class Image {
 
   /** Whether whoever holds this image would notice that a disk shows no more than {@code old}. */
   public boolean wouldNotice(Image old) {
-    Vitals known = old.self.map(seen::get).orElse(null);
+    DurableProgress known = old.self.map(seen::get).orElse(null);
     return known != null
         && (known.start().number() > old.startNumber
             || Round.of(known.promised()).isAbove(old.promised)

@@ -3,14 +3,14 @@ package io.registrar.log.sim.oracle;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.log.paxos.Ballot;
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.Request;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.paxos.StopReason;
 import org.junit.jupiter.api.Test;
 
 class LeasesTest {
-  private static final Request CAMPAIGN = new Request(1);
+  private static final RequestId CAMPAIGN = new RequestId(1);
   private static final Delivery ELECTED = new Delivery.Elected(CAMPAIGN, Ballot.NONE);
   private static final Delivery STOPPED = new Delivery.Stopped(StopReason.FOUNDED_ALONE);
 

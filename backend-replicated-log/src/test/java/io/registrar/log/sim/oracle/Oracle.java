@@ -1,8 +1,8 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Delivery;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Envelope;
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.paxos.LogBase;
 import java.util.HashMap;
 import java.util.List;
@@ -108,9 +108,9 @@ public final class Oracle {
 
   public void sent(int host, Envelope envelope) {
     wire.sent(disks.get(host), envelope);
-    if (envelope.sightings().size() > 64) {
+    if (envelope.observations().size() > 64) {
       throw new Violation(
-          "I18", "process " + host + " passes on " + envelope.sightings().size() + " sightings");
+          "I18", "process " + host + " passes on " + envelope.observations().size() + " sightings");
     }
   }
 
@@ -153,7 +153,7 @@ public final class Oracle {
       sessions.readable(e, it.request(), it.position().value());
       requireApplied(host, it.position().value());
     } else if (delivery instanceof Delivery.Settled it) {
-      sessions.settled(e, it.request(), it.settlement());
+      sessions.settled(e, it.request(), it.result());
     }
   }
 

@@ -1,6 +1,6 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Ballot;
+import io.registrar.log.internal.consensus.model.Ballot;
 
 /**
  * A ballot as the oracle orders it: by its number, then by the voter that proposes under it, then

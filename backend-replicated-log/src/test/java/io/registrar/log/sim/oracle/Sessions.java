@@ -1,8 +1,8 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Request;
-import io.registrar.log.paxos.Settlement;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Set;
 public final class Sessions {
   private record Asked(Content.OfApplication content, long chosenThen, long epochThen) {}
 
-  private final Map<Request, Asked> asked = new HashMap<>();
+  private final Map<RequestId, Asked> asked = new HashMap<>();
   private final Set<Content> refused = new HashSet<>();
   private long epochKnown;
 
@@ -28,15 +28,15 @@ public final class Sessions {
   }
 
   /** A client asks: what was chosen by then is what a read must hold. */
-  public void asked(Ensemble e, Request request) {
+  public void asked(Ensemble e, RequestId request) {
     asked.put(request, new Asked(null, e.history().through(), epochKnown));
   }
 
-  public void proposed(Ensemble e, Request request, Content.OfApplication content) {
+  public void proposed(Ensemble e, RequestId request, Content.OfApplication content) {
     asked.put(request, new Asked(content, e.history().through(), epochKnown));
   }
 
-  public void acquired(Ensemble e, Request request, long epoch, long position) {
+  public void acquired(Ensemble e, RequestId request, long epoch, long position) {
     e.requireChosenThrough(position, "the client of epoch " + epoch);
     if (e.history().positionOfEpoch(epoch) != position) {
       throw new Violation(
@@ -48,7 +48,7 @@ public final class Sessions {
     }
   }
 
-  public void confirmed(Request request, long epoch) {
+  public void confirmed(RequestId request, long epoch) {
     Asked then = asked.get(request);
     if (then != null && then.epochThen() > epoch) {
       throw new Violation(
@@ -62,7 +62,7 @@ public final class Sessions {
   }
 
   /** I14 (H5): a read holds everything chosen before it was asked for. */
-  public void readable(Ensemble e, Request request, long position) {
+  public void readable(Ensemble e, RequestId request, long position) {
     e.requireChosenThrough(position, "a reader");
     Asked then = asked.get(request);
     if (then != null && then.chosenThen() > position) {
@@ -75,15 +75,15 @@ public final class Sessions {
     }
   }
 
-  public void settled(Ensemble e, Request request, Settlement settlement) {
+  public void settled(Ensemble e, RequestId request, RequestResult result) {
     Asked then = asked.get(request);
     if (then == null || then.content() == null) {
       return;
     }
     Content.OfApplication content = then.content();
-    if (settlement instanceof Settlement.Taken taken) {
+    if (result instanceof RequestResult.Taken taken) {
       requireTaken(e, content, taken.position().value());
-    } else if (settlement instanceof Settlement.Refused
+    } else if (result instanceof RequestResult.Refused
         && content instanceof Content.Append append) {
       refused.add(append);
       requireNotTaken(e, append);

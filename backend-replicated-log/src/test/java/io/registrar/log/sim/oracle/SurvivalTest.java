@@ -2,15 +2,15 @@ package io.registrar.log.sim.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.DurableRecord;
-import io.registrar.log.paxos.Entry;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.ProposalTag;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

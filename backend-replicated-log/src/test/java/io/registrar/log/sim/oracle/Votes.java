@@ -1,7 +1,7 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Entry;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

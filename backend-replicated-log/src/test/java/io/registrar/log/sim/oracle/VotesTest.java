@@ -3,15 +3,15 @@ package io.registrar.log.sim.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.ProposalTag;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Content;
-import io.registrar.log.paxos.Entry;
 import io.registrar.log.paxos.Incarnation;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.ProposalTag;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package io.registrar.log.sim.oracle;
 
-import io.registrar.log.paxos.Entry;
-import io.registrar.log.paxos.Envelope;
-import io.registrar.log.paxos.Message;
-import io.registrar.log.paxos.ProposalTag;
-import io.registrar.log.paxos.Vote;
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.model.ProposalTag;
+import io.registrar.log.internal.consensus.model.Vote;
 import java.util.Optional;
 
 /**
@@ -23,7 +23,7 @@ final class WireWatch {
     if (!image.self().equals(Optional.of(Voter.of(envelope.from())))) {
       throw new Violation("I5", disk.name() + " speaks as " + envelope.from());
     }
-    vitals(disk, envelope);
+    progress(disk, envelope);
     Message message = envelope.message();
     if (message instanceof Message.Found
         || message instanceof Message.Holding
@@ -42,19 +42,19 @@ final class WireWatch {
   }
 
   /** I5: what a process shows of its disk is on its disk. */
-  private static void vitals(DiskWatch disk, Envelope envelope) {
-    Round promised = Round.of(envelope.vitals().promised());
+  private static void progress(DiskWatch disk, Envelope envelope) {
+    Round promised = Round.of(envelope.progress().promised());
     if (promised.isAbove(disk.image().promised())) {
       throw new Violation(
           "I5",
           disk.name() + " shows promise " + promised + ", durable is " + disk.image().promised());
     }
-    if (envelope.vitals().end().value() > disk.image().end()) {
+    if (envelope.progress().end().value() > disk.image().end()) {
       throw new Violation(
           "I5",
           disk.name()
               + " shows end "
-              + envelope.vitals().end()
+              + envelope.progress().end()
               + ", durable is #"
               + disk.image().end());
     }

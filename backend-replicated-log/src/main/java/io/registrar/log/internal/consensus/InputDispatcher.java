@@ -1,0 +1,100 @@
+package io.registrar.log.internal.consensus;
+
+import io.registrar.log.internal.consensus.leader.EntryProposal;
+import io.registrar.log.internal.consensus.leader.EpochProposal;
+import io.registrar.log.internal.consensus.leader.MembershipProposal;
+import io.registrar.log.internal.consensus.leader.PendingProposal;
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.consensus.wire.WireWriter;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import java.util.Optional;
+
+/** Which input goes to which role. */
+final class InputDispatcher {
+  private final ReplicaRoles roles;
+  private final ReplicaContext context;
+
+  InputDispatcher(ReplicaRoles roles) {
+    this.roles = roles;
+    this.context = roles.context;
+  }
+
+  void take(Input input) {
+    if (input instanceof Input.Tick) {
+      context.tick();
+      if (context.journal.isBatchEmpty()) {
+        context.log.writeChosen();
+      }
+    } else if (input instanceof Input.Received it) {
+      roles.validator.receive(it.from(), it.frame());
+    } else if (input instanceof Input.Ended it) {
+      roles.acceptor.lease().ended(it.member());
+    } else if (input instanceof Input.Loaded it) {
+      roles.catchUpSender.onLoaded(it);
+    } else if (input instanceof Input.Damaged) {
+      context.startAnew(Delivery.StartAnew.Cause.DAMAGED);
+    } else {
+      takeRequest(input);
+    }
+  }
+
+  /** Takes what a caller asks for; anything else is ignored. */
+  void takeRequest(Input input) {
+    if (input instanceof Input.Acquire it) {
+      proposal(it.request(), new EpochProposal(it), it.owner().size(), Content.LONGEST_OWNER);
+    } else if (input instanceof Input.Propose it) {
+      WireWriter size = new WireWriter();
+      it.content().write(size);
+      int limit = context.config.bounds().entryBytes();
+      proposal(it.request(), new EntryProposal(it), size.finish().size(), limit);
+    } else if (input instanceof Input.Reconfigure it) {
+      roles.proposals.add(
+          new MembershipProposal(
+              Optional.of(it.request()), step(it.change()), roles.coordinator::isNew));
+    } else if (input instanceof Input.Confirm it) {
+      roles.proposals.add(it);
+    } else if (input instanceof Input.Read it) {
+      roles.reads.read(it.request());
+    } else if (input instanceof Input.Campaign it) {
+      roles.proposals.campaign(it.request());
+    } else if (input instanceof Input.Resign) {
+      roles.coordinator.resign();
+    } else if (input instanceof Input.Withdraw it) {
+      roles.proposals.withdraw(it.request());
+      roles.reads.withdraw(it.request());
+    }
+  }
+
+  private void proposal(RequestId request, PendingProposal proposal, int size, int limit) {
+    if (size <= limit) {
+      roles.proposals.add(proposal);
+    } else {
+      context.refuse(request, RequestResult.Reason.TOO_LARGE);
+    }
+  }
+
+  /** A removal that leaves a membership without a quorum that is there could not be taken back. */
+  private boolean hasLiveQuorum(Membership next) {
+    return roles.coordinator.leading().filter(leading -> leading.reaches(next)).isPresent();
+  }
+
+  private MembershipProposal.Step step(Input.Change change) {
+    if (change instanceof Input.Change.Add add) {
+      return (now, position) ->
+          roles.coordinator.isSettled()
+              ? roles.replacement.add(add.member(), now, position)
+              : Optional.empty();
+    }
+    MemberId leaves = ((Input.Change.Remove) change).member();
+    return (now, position) ->
+        roles.coordinator.isSettled() && now.voters().size() > 1 && now.at(leaves).isPresent()
+            ? Optional.of(now.without(leaves, position)).filter(this::hasLiveQuorum)
+            : Optional.empty();
+  }
+}

@@ -1,0 +1,198 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.replication.Acceptor;
+import io.registrar.log.internal.consensus.replication.Learner;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.paxos.Timing;
+import java.util.Optional;
+
+/**
+ * Gets entries chosen, when somebody here wants it: takes the place of the present coordinator,
+ * learns what may have been chosen, and goes on from there (Paxos Made Simple, section 3).
+ *
+ * <ol>
+ *   <li>A ballot is above every one that this replica has promised or heard of; no two starts have
+ *       one in common.
+ *   <li>A ballot that has been refused by a voter is given up; a random while passes before the
+ *       next, so that two coordinators do not depose each other for ever.
+ *   <li>Coordinating is no authority: two may believe that they do. What counts is chosen under the
+ *       higher ballot.
+ * </ol>
+ */
+public final class Coordinator {
+  private static final int STEPS = 64;
+
+  final ReplicaContext context;
+  public final ProposalQueue proposals;
+  final Acceptor acceptor;
+  final Learner learner;
+  private final LeaderLease lease;
+  private CoordinatorPhase stage;
+  private Ballot highest = Ballot.NONE;
+  private long rounds;
+  private int givenUp;
+  private Position membersSince = Position.ZERO;
+  private long membersKnown;
+
+  public Coordinator(
+      ReplicaContext context, ProposalQueue proposals, Acceptor acceptor, Learner learner) {
+    this.context = context;
+    this.proposals = proposals;
+    this.acceptor = acceptor;
+    this.learner = learner;
+    this.lease = new LeaderLease(context, proposals);
+    this.stage = new IdlePhase(this, 0);
+  }
+
+  /** Whether this replica may vote, and so propose, at the position that is next. */
+  boolean isVoter() {
+    return acceptor.votesAt(context.log.next()) && context.log.membership().names(context.self);
+  }
+
+  public Optional<AcceptPhase> leading() {
+    return stage instanceof AcceptPhase it ? Optional.of(it) : Optional.empty();
+  }
+
+  /** Whether it leads for so short a time that an answer of everybody may still be on its way. */
+  public boolean isNew() {
+    return leading().filter(AcceptPhase::isNew).isPresent();
+  }
+
+  public LeaderLease lease() {
+    return lease;
+  }
+
+  Ballot newBallot() {
+    long round = Math.max(acceptor.promised().round(), highest.round()) + 1;
+    highest = new Ballot(round, context.self, context.start().nonce());
+    return highest;
+  }
+
+  /** Numbers a heartbeat; no two of this start have one number. */
+  long newRound() {
+    return ++rounds;
+  }
+
+  /**
+   * Ticks for the promises of a campaign. Each is synced first, and a disk may be slow for long:
+   * who has waited in vain waits twice as long the next time.
+   */
+  long patience() {
+    Timing timing = context.timing();
+    return Math.min(3L * timing.retry() << givenUp, timing.silence());
+  }
+
+  /** The promises of a campaign took too long. */
+  CoordinatorPhase giveUp(Ballot ballot) {
+    givenUp = Math.min(givenUp + 1, 16);
+    releaseLeases(ballot);
+    return rest();
+  }
+
+  void leads() {
+    givenUp = 0;
+  }
+
+  CoordinatorPhase rest() {
+    lease.end();
+    Timing timing = context.timing();
+    return new IdlePhase(
+        this, context.now() + context.entropy.between(timing.backoff(), 2 * timing.backoff()));
+  }
+
+  /** Ends what the log has decided. */
+  void observe() {
+    proposals.observe(context.log.takeLearned());
+    if (context.log.exists() && !context.log.membership().since().equals(membersSince)) {
+      membersSince = context.log.membership().since();
+      membersKnown = context.now();
+    }
+  }
+
+  /**
+   * Whether no lease can be left that was granted before the members last changed, but one that the
+   * present members know of. Between memberships that differ in one place, a lease has a voter in
+   * common with the next election; over two changes it need not.
+   */
+  public boolean isSettled() {
+    Timing timing = context.timing();
+    boolean granted =
+        leading().filter(it -> it.leaseUntil(timing.lease()) > context.now()).isPresent();
+    boolean neverChanged = membersSince.equals(Position.ZERO);
+    return neverChanged
+        || granted
+        || context.now() - membersKnown >= timing.lease() + timing.grace();
+  }
+
+  public void makeProgress() {
+    observe();
+    lease.makeProgress();
+    CoordinatorPhase before = null;
+    for (int i = 0; i < STEPS && before != stage; i++) {
+      before = stage;
+      stage = stage.progress();
+    }
+  }
+
+  public void resign() {
+    stage.ballot().ifPresent(this::releaseLeases);
+    leading().ifPresent(AcceptPhase::giveBackLease);
+    lease.end();
+    proposals
+        .campaign()
+        .ifPresent(request -> context.refuse(request, RequestResult.Reason.WITHDRAWN));
+    proposals.endCampaign();
+  }
+
+  void releaseLeases(Ballot ballot) {
+    Message resigned = new Message.Resigned(ballot, rounds);
+    context.log.membership().members().forEach(member -> context.send(member, resigned));
+  }
+
+  public void onRejected(Message.Rejected m, Envelope e) {
+    boolean voter = context.log.exists() && context.log.membership().names(e.from());
+    if (voter) {
+      highest = Ballot.max(highest, m.promised());
+      if (stage.ballot().filter(m.ballot()::equals).isPresent()) {
+        stage = rest();
+      }
+    }
+  }
+
+  public void onAbstained(Message.Abstained m, Envelope e) {
+    learner.hint(e.from().id(), m.chosen());
+    boolean mine = stage.ballot().filter(m.ballot()::equals).isPresent();
+    if (mine && m.reason() == Message.Abstained.Reason.LEASED) {
+      stage.onLeased(m);
+    } else if (mine && m.reason() == Message.Abstained.Reason.LEARNER) {
+      stage.onLearner(m);
+    }
+  }
+
+  public void onPromise(Message.Promise m, Envelope e) {
+    learner.hint(e.from().id(), m.chosen());
+    stage.onPromise(m, e);
+  }
+
+  public void onAccepted(Message.Accepted m, Envelope e) {
+    stage.onAccepted(m, e);
+  }
+
+  public void onFollowing(Message.Following m, Envelope e) {
+    learner.hint(e.from().id(), m.chosen());
+    stage.onFollowing(m, e);
+  }
+
+  public void onCanvassed(Message.Canvassed m, Envelope e) {
+    stage.onCanvassed(m, e);
+  }
+
+  public void heard(Envelope e) {
+    stage.heard(e);
+  }
+}

@@ -1,0 +1,54 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.state.ChosenLog;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Position;
+import java.util.Optional;
+
+/** The application's entry, which counts only in its own epoch and, a batch, on its version. */
+public final class EntryProposal extends PendingProposal {
+  private final Input.Propose asked;
+
+  public EntryProposal(Input.Propose asked) {
+    this.asked = asked;
+  }
+
+  @Override
+  Optional<RequestId> request() {
+    return Optional.of(asked.request());
+  }
+
+  @Override
+  Decision decide(ChosenLog log, Position position, Barrier barrier) {
+    EntryRules rules = log.rules();
+    if (rules.epoch() == 0 || asked.content().epoch() != rules.epoch()) {
+      return new Decision.Refuse(RequestResult.Reason.FENCED);
+    }
+    if (asked.content() instanceof Content.Append append && append.follows() != rules.version()) {
+      return new Decision.Refuse(RequestResult.Reason.STALE_VERSION);
+    }
+    return new Decision.Propose(asked.content());
+  }
+
+  @Override
+  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
+    if (chosen.effect() == Delivery.Effect.TAKEN) {
+      context.settle(asked.request(), new RequestResult.Taken(chosen.position()));
+    } else {
+      context.refuse(asked.request(), RequestResult.Reason.NO_EFFECT);
+    }
+  }
+
+  @Override
+  Optional<RequestResult.Reason> obsolete(EntryRules rules) {
+    return rules.epoch() > asked.content().epoch()
+        ? Optional.of(RequestResult.Reason.FENCED)
+        : Optional.empty();
+  }
+}

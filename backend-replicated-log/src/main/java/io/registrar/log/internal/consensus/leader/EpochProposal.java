@@ -1,0 +1,51 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.state.ChosenLog;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Position;
+import java.util.Optional;
+
+/** Begins an epoch above every earlier one and above a floor. */
+public final class EpochProposal extends PendingProposal {
+  private final Input.Acquire asked;
+
+  public EpochProposal(Input.Acquire asked) {
+    this.asked = asked;
+  }
+
+  @Override
+  Optional<RequestId> request() {
+    return Optional.of(asked.request());
+  }
+
+  @Override
+  Decision decide(ChosenLog log, Position position, Barrier barrier) {
+    long highest = Math.max(log.rules().epoch(), asked.floor());
+    if (highest == Long.MAX_VALUE) {
+      return new Decision.Refuse(RequestResult.Reason.NO_EFFECT);
+    }
+    return new Decision.Propose(new Content.BeginEpoch(highest + 1, asked.owner()));
+  }
+
+  @Override
+  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
+    Content.BeginEpoch begun = (Content.BeginEpoch) chosen.entry().content();
+    if (chosen.effect() == Delivery.Effect.TAKEN) {
+      context.deliveries.addAtOnce(
+          new Delivery.Acquired(asked.request(), begun.number(), chosen.position()));
+    } else {
+      context.refuse(asked.request(), RequestResult.Reason.FENCED);
+    }
+  }
+
+  @Override
+  Optional<RequestResult.Reason> obsolete(EntryRules rules) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,55 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Coordinates nothing, until somebody wants it and a while has passed. Whoever is far behind learns
+ * first, for as long as a silent member is waited for: it would depose who leads, and could propose
+ * nothing itself.
+ */
+final class IdlePhase extends CoordinatorPhase {
+  private final Coordinator coordinator;
+  private final long until;
+  private OptionalLong learnsUntil = OptionalLong.empty();
+
+  IdlePhase(Coordinator coordinator, long until) {
+    this.coordinator = coordinator;
+    this.until = until;
+  }
+
+  @Override
+  CoordinatorPhase progress() {
+    Optional<Message.Haste> wanted = coordinator.proposals.wanted();
+    if (wanted.isEmpty()) {
+      learnsUntil = OptionalLong.empty();
+      return this;
+    }
+    if (!coordinator.isVoter()) {
+      coordinator.lease().end();
+      coordinator.proposals.refuseAll(RequestResult.Reason.NOT_A_VOTER);
+      return this;
+    }
+    if (coordinator.context.now() < until || isLearning()) {
+      return this;
+    }
+    return wanted.get() == Message.Haste.AT_ONCE
+        ? new PreparePhase(
+            coordinator,
+            coordinator.newBallot(),
+            Message.Haste.AT_ONCE,
+            PendingProposal.Barrier.AHEAD)
+        : new PreVotePhase(coordinator);
+  }
+
+  private boolean isLearning() {
+    ReplicaContext context = coordinator.context;
+    if (learnsUntil.isEmpty()) {
+      learnsUntil = OptionalLong.of(context.now() + context.timing().silence());
+    }
+    return coordinator.learner.isFarBehind() && context.now() < learnsUntil.getAsLong();
+  }
+}

@@ -1,0 +1,53 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
+import java.util.Optional;
+
+/**
+ * The lease that this replica holds, while it campaigns: an election's result, never a fence.
+ *
+ * <ol>
+ *   <li>It is counted from when the heartbeat was sent that a quorum answered; the members that
+ *       granted it count longer, from when they received it.
+ * </ol>
+ */
+public final class LeaderLease {
+  private final ReplicaContext context;
+  private final ProposalQueue proposals;
+  private long until;
+  private Optional<RequestId> told = Optional.empty();
+
+  LeaderLease(ReplicaContext context, ProposalQueue proposals) {
+    this.context = context;
+    this.proposals = proposals;
+  }
+
+  /** A quorum has granted it until a moment. */
+  void granted(Ballot ballot, long newUntil) {
+    until = Math.max(until, newUntil);
+    if (told.isEmpty() && context.now() < until) {
+      told = proposals.campaign();
+      told.ifPresent(
+          request -> context.deliveries.addAtOnce(new Delivery.Elected(request, ballot)));
+    }
+  }
+
+  /** Ends it when it has run out. */
+  void makeProgress() {
+    if (told.isPresent() && context.now() >= until) {
+      end();
+    }
+  }
+
+  public void end() {
+    until = 0;
+    if (told.isPresent()) {
+      context.deliveries.addAtOnce(new Delivery.LeaseEnded(told.get()));
+      told = Optional.empty();
+      proposals.endCampaign();
+    }
+  }
+}

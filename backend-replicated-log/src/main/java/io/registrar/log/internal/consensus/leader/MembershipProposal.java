@@ -1,0 +1,91 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.state.ChosenLog;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Position;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+
+/** Changes one voter (Ongaro's thesis, section 4.1). */
+public final class MembershipProposal extends PendingProposal {
+  /** Makes the membership for a position from the one in force; empty if there is nothing to do. */
+  public interface Step extends BiFunction<Membership, Position, Optional<Membership>> {}
+
+  private final Optional<RequestId> request;
+  private final Step step;
+  private Optional<Position> putOffAt = Optional.empty();
+  private final BooleanSupplier tooEarly;
+
+  /**
+   * A wish to change one voter.
+   *
+   * @param request who asks; empty if the coordinator itself does
+   * @param step what it comes to
+   * @param tooEarly asked when there is nothing to do: whether the coordinator has led for so short
+   *     a time that it may still hear what it needs
+   */
+  public MembershipProposal(Optional<RequestId> request, Step step, BooleanSupplier tooEarly) {
+    this.request = request;
+    this.step = step;
+    this.tooEarly = tooEarly;
+  }
+
+  @Override
+  Optional<RequestId> request() {
+    return request;
+  }
+
+  /**
+   * No membership is proposed before an entry of the coordinator's own ballot is chosen (Ongaro,
+   * bug in single-server membership changes, raft-dev 2015). Here the voters of a position are
+   * fixed by the positions before it, so that agreement does not hang on it; it keeps two
+   * coordinators from changing the same membership in turn.
+   */
+  @Override
+  Decision decide(ChosenLog log, Position position, Barrier barrier) {
+    if (barrier == Barrier.AHEAD) {
+      return new Decision.BarrierFirst();
+    }
+    Membership now = log.membership();
+    Optional<Membership> next =
+        step.apply(now, position).filter(changed -> !changed.voters().equals(now.voters()));
+    return next.<Decision>map(
+            changed -> new Decision.Propose(new Content.ChangeMembership(changed)))
+        .orElseGet(() -> nothingToDo(position));
+  }
+
+  /**
+   * Put off under one leadership alone: nothing else is proposed meanwhile, so the position shows
+   * it. Two coordinators that each put off a change would otherwise depose each other for ever.
+   */
+  private Decision nothingToDo(Position position) {
+    if (putOffAt.isEmpty()) {
+      putOffAt = Optional.of(position);
+    }
+    boolean first = putOffAt.filter(position::equals).isPresent();
+    return first && tooEarly.getAsBoolean()
+        ? new Decision.Later()
+        : new Decision.Refuse(RequestResult.Reason.NOT_READY);
+  }
+
+  @Override
+  void chosen(Delivery.Chosen chosen, ReplicaContext context) {
+    RequestResult result =
+        chosen.effect() == Delivery.Effect.TAKEN
+            ? new RequestResult.Taken(chosen.position())
+            : new RequestResult.Refused(RequestResult.Reason.NO_EFFECT);
+    request.ifPresent(asked -> context.settle(asked, result));
+  }
+
+  @Override
+  Optional<RequestResult.Reason> obsolete(EntryRules rules) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,128 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.Vote;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.state.VoteCounter;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.Position;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Phase 1 for one position (Paxos Made Simple, section 2.2).
+ *
+ * <ol>
+ *   <li>Only voters of this very position are counted, under its own membership: after a membership
+ *       entry, this phase runs again among the new members, for the position after it.
+ *   <li>Every position before is chosen and known here before anything is proposed: whoever has
+ *       learned more is asked for it first, and then the phase runs for the position after.
+ *   <li>If any of the quorum has accepted an entry at the position, the one under the highest
+ *       ballot is proposed, and nothing else.
+ * </ol>
+ */
+final class PreparePhase extends CoordinatorPhase {
+  private final Coordinator coordinator;
+  private final ReplicaContext context;
+  private final Ballot ballot;
+  private final Message.Haste haste;
+  private final PendingProposal.Barrier barrier;
+  private final Position position;
+  private final VoteCounter tally;
+  private final Map<Member, Vote> accepted = new TreeMap<>();
+  private final long giveUp;
+  private boolean leased;
+  private long again;
+
+  PreparePhase(
+      Coordinator coordinator,
+      Ballot ballot,
+      Message.Haste haste,
+      PendingProposal.Barrier barrier) {
+    this.coordinator = coordinator;
+    this.context = coordinator.context;
+    this.ballot = ballot;
+    this.haste = haste;
+    this.barrier = barrier;
+    this.position = context.log.next();
+    this.tally = new VoteCounter(context.log.membership(), context.observations);
+    this.giveUp = context.now() + coordinator.patience();
+    ask();
+  }
+
+  private void ask() {
+    Message prepare = new Message.Prepare(ballot, position, haste);
+    tally.missing().forEach(member -> context.send(member, prepare));
+    again = context.now() + context.timing().retry();
+  }
+
+  @Override
+  Optional<Ballot> ballot() {
+    return Optional.of(ballot);
+  }
+
+  @Override
+  CoordinatorPhase progress() {
+    if (!coordinator.isVoter()) {
+      return coordinator.rest();
+    }
+    if (!context.log.next().equals(position)) {
+      return new PreparePhase(coordinator, ballot, haste, barrier);
+    }
+    if (tally.complete()) {
+      coordinator.leads();
+      return new AcceptPhase(coordinator, ballot, barrier, highestAccepted());
+    }
+    boolean campaign = haste == Message.Haste.AFTER_LEASE;
+    if (campaign && leased) {
+      coordinator.releaseLeases(ballot);
+      return coordinator.rest();
+    }
+    if (campaign && context.now() >= giveUp) {
+      return coordinator.giveUp(ballot);
+    }
+    if (context.now() >= again) {
+      ask();
+    }
+    return this;
+  }
+
+  /** P2c: the value of the highest-numbered proposal accepted by any of the quorum. */
+  private Optional<Vote> highestAccepted() {
+    return accepted.entrySet().stream()
+        .filter(vote -> tally.counts(vote.getKey()))
+        .map(Map.Entry::getValue)
+        .max(Comparator.comparing(Vote::ballot));
+  }
+
+  @Override
+  void onPromise(Message.Promise m, Envelope e) {
+    boolean mine = m.ballot().equals(ballot) && m.position().equals(position);
+    if (mine && position.isAfter(m.chosen())) {
+      tally.count(e);
+      m.accepted().ifPresent(vote -> accepted.put(e.from(), vote));
+    }
+  }
+
+  @Override
+  void onLeased(Message.Abstained m) {
+    leased = true;
+  }
+
+  /** It has been let vote, and is about to: the lease is too short to wait for long. */
+  @Override
+  void onLearner(Message.Abstained m) {
+    if (m.position().equals(position)) {
+      again = Math.min(again, context.now() + 1);
+    }
+  }
+
+  @Override
+  void heard(Envelope e) {
+    tally.refresh(e);
+  }
+}

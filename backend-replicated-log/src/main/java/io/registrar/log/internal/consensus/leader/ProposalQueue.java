@@ -1,0 +1,205 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Bounds;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Position;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What this replica's application and operators wait for, and what only a coordinator can do.
+ *
+ * <ol>
+ *   <li>At most {@link Bounds#pending} requests wait; one more is refused.
+ *   <li>Wishes are proposed in the order in which they came.
+ * </ol>
+ */
+public final class ProposalQueue {
+  private final ReplicaContext context;
+  private final Deque<PendingProposal> queue = new ArrayDeque<>();
+  private final List<Input.Confirm> confirmations = new ArrayList<>();
+  private Optional<RequestId> campaign = Optional.empty();
+  private Optional<Position> toResolve = Optional.empty();
+
+  public ProposalQueue(ReplicaContext context) {
+    this.context = context;
+  }
+
+  public void add(PendingProposal proposal) {
+    if (isFull()) {
+      proposal.refuse(RequestResult.Reason.BUSY, context);
+    } else {
+      queue.add(proposal);
+    }
+  }
+
+  public void add(Input.Confirm confirm) {
+    if (isFull()) {
+      context.refuse(confirm.request(), RequestResult.Reason.BUSY);
+    } else {
+      confirmations.add(confirm);
+    }
+  }
+
+  public void campaign(RequestId request) {
+    if (campaign.isPresent()) {
+      context.refuse(request, RequestResult.Reason.BUSY);
+    } else {
+      campaign = Optional.of(request);
+    }
+  }
+
+  Optional<RequestId> campaign() {
+    return campaign;
+  }
+
+  void endCampaign() {
+    campaign = Optional.empty();
+  }
+
+  /** A position that somebody must get chosen, because a read hangs on it. */
+  void resolve(Position position) {
+    toResolve = Optional.of(position);
+  }
+
+  boolean isFull() {
+    return queue.size() + confirmations.size() >= context.config.bounds().pending();
+  }
+
+  /** Whether a membership is already to be changed. */
+  public boolean changesMembership() {
+    return queue.stream().anyMatch(MembershipProposal.class::isInstance);
+  }
+
+  /** How a coordinator is wanted, if one is. */
+  Optional<Message.Haste> wanted() {
+    if (!queue.isEmpty() || !confirmations.isEmpty() || toResolve.isPresent()) {
+      return Optional.of(Message.Haste.AT_ONCE);
+    }
+    return campaign.map(waiting -> Message.Haste.AFTER_LEASE);
+  }
+
+  /** The first wish that is in flight nowhere. */
+  Optional<PendingProposal> next() {
+    for (PendingProposal proposal : queue) {
+      if (!proposal.isInFlight()) {
+        return Optional.of(proposal);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The entry that this replica proposed at a position under an earlier ballot. */
+  Optional<Entry> inFlightAt(Position position) {
+    for (PendingProposal proposal : queue) {
+      Optional<Entry> proposed = proposal.inFlightAt(position);
+      if (proposed.isPresent()) {
+        return proposed;
+      }
+    }
+    return Optional.empty();
+  }
+
+  Optional<Position> toResolve() {
+    return toResolve;
+  }
+
+  void drop(PendingProposal proposal) {
+    queue.remove(proposal);
+  }
+
+  List<Input.Confirm> confirmations() {
+    return List.copyOf(confirmations);
+  }
+
+  void drop(Input.Confirm confirm) {
+    confirmations.remove(confirm);
+  }
+
+  /** Ends what the log has decided. */
+  void observe(List<Delivery.Chosen> learned) {
+    for (Delivery.Chosen chosen : learned) {
+      for (PendingProposal proposal : List.copyOf(queue)) {
+        if (proposal.observe(chosen)) {
+          queue.remove(proposal);
+          proposal.chosen(chosen, context);
+        }
+      }
+    }
+    if (context.log.exists()) {
+      sweep();
+    }
+  }
+
+  private void sweep() {
+    EntryRules rules = context.log.rules();
+    for (Iterator<PendingProposal> all = queue.iterator(); all.hasNext(); ) {
+      PendingProposal proposal = all.next();
+      if (proposal.isLostBefore(context.log.next())) {
+        all.remove();
+        proposal.unknown(context);
+      } else if (!proposal.isInFlight() && proposal.isAbandoned()) {
+        all.remove();
+        proposal.refuse(RequestResult.Reason.WITHDRAWN, context);
+      } else if (!proposal.isInFlight() && proposal.obsolete(rules).isPresent()) {
+        all.remove();
+        proposal.refuse(proposal.obsolete(rules).orElseThrow(), context);
+      }
+    }
+    for (Input.Confirm confirm : confirmations()) {
+      if (rules.epoch() > confirm.epoch()) {
+        drop(confirm);
+        context.refuse(confirm.request(), RequestResult.Reason.FENCED);
+      }
+    }
+    toResolve = toResolve.filter(position -> position.isAfter(context.log.chosen()));
+  }
+
+  /** Refuses one that was not proposed; one that was is not proposed anew. */
+  public void withdraw(RequestId request) {
+    for (PendingProposal proposal : List.copyOf(queue)) {
+      boolean asked = proposal.request().filter(request::equals).isPresent();
+      if (asked && proposal.isInFlight()) {
+        proposal.abandon();
+      } else if (asked) {
+        drop(proposal);
+        proposal.refuse(RequestResult.Reason.WITHDRAWN, context);
+      }
+    }
+    for (Input.Confirm confirm : confirmations()) {
+      if (confirm.request().equals(request)) {
+        drop(confirm);
+        context.refuse(request, RequestResult.Reason.WITHDRAWN);
+      }
+    }
+  }
+
+  /** Ends all, because this replica takes no part any more, or does not vote. */
+  public void refuseAll(RequestResult.Reason reason) {
+    for (PendingProposal proposal : List.copyOf(queue)) {
+      if (!proposal.isInFlight()) {
+        drop(proposal);
+        proposal.refuse(reason, context);
+      } else if (reason == RequestResult.Reason.STOPPED) {
+        drop(proposal);
+        proposal.unknown(context);
+      }
+    }
+    confirmations.forEach(confirm -> context.refuse(confirm.request(), reason));
+    confirmations.clear();
+    campaign.ifPresent(request -> context.refuse(request, reason));
+    campaign = Optional.empty();
+    toResolve = Optional.empty();
+  }
+}

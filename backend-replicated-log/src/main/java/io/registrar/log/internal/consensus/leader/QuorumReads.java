@@ -1,0 +1,173 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.replication.Learner;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.state.VoteCounter;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Phase;
+import io.registrar.log.paxos.Position;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads that hold everything chosen before they were asked for; any replica with a log may ask. A
+ * round asks the voters of the next position how far they have accepted: what was chosen at that
+ * position or beyond, a quorum of them has accepted.
+ *
+ * <ol>
+ *   <li>A read ends at a position that a quorum's answers to a round begun after it bound from
+ *       above, once everything through it has been learned and delivered.
+ *   <li>If a membership is learned on the way there, positions beyond may have other voters:
+ *       another round is asked.
+ *   <li>It fences nobody, and deposes nobody who leads. Only if all before the last position is
+ *       known here, and that one stays open because no coordinator is there, this replica gets it
+ *       decided, without an epoch: after a while, for another may be at it, or at once if it is the
+ *       only voter. What lies further on, somebody has learned, and tells.
+ * </ol>
+ */
+public final class QuorumReads {
+  private static final int MOST_ROUNDS = 8;
+
+  private final ReplicaContext context;
+  private final ProposalQueue proposals;
+  private final Learner learner;
+  private final List<RequestId> waiting = new ArrayList<>();
+  private Optional<Round> round = Optional.empty();
+  private long numbered;
+
+  /** One question to the voters of a position, on behalf of those who waited when it began. */
+  private static final class Round {
+    final long number;
+    final Position position;
+    final Membership membership;
+    final VoteCounter tally;
+    final List<RequestId> asking;
+    final long begun;
+    Position end;
+    long again;
+
+    Round(long number, ReplicaContext context, List<RequestId> asking) {
+      this.number = number;
+      this.position = context.log.next();
+      this.membership = context.log.membership();
+      this.tally = new VoteCounter(membership, context.observations);
+      this.asking = List.copyOf(asking);
+      this.begun = context.now();
+      this.end = context.log.chosen();
+      this.again = context.now();
+    }
+  }
+
+  public QuorumReads(ReplicaContext context, ProposalQueue proposals, Learner learner) {
+    this.context = context;
+    this.proposals = proposals;
+    this.learner = learner;
+    // Late answers to an earlier start must not be taken for answers to this one.
+    this.numbered = context.entropy.nextLong() >>> 2;
+  }
+
+  public void read(RequestId request) {
+    if (waiting.size() >= context.config.bounds().pending()) {
+      context.refuse(request, RequestResult.Reason.BUSY);
+    } else {
+      waiting.add(request);
+    }
+  }
+
+  public void withdraw(RequestId request) {
+    if (waiting.remove(request)) {
+      context.refuse(request, RequestResult.Reason.WITHDRAWN);
+    }
+  }
+
+  public void refuseAll(RequestResult.Reason reason) {
+    waiting.forEach(request -> context.refuse(request, reason));
+    waiting.clear();
+    round = Optional.empty();
+  }
+
+  public void onEndIs(Message.EndIs m, Envelope e) {
+    round
+        .filter(open -> open.number == m.round() && open.position.equals(m.position()))
+        .ifPresent(
+            open -> {
+              open.tally.count(e);
+              if (open.membership.names(e.from())) {
+                open.end = Position.max(open.end, m.end());
+                learner.hint(e.from().id(), m.end());
+              }
+            });
+  }
+
+  public void heard(Envelope e) {
+    round.ifPresent(open -> open.tally.refresh(e));
+  }
+
+  public void makeProgress() {
+    if (!context.log.exists()) {
+      return;
+    }
+    for (int i = 0; i < MOST_ROUNDS && step(); i++) {
+      // Each step ends a round or begins one.
+    }
+  }
+
+  private boolean step() {
+    // Those that were asked may be gone for good, and their answers would end nothing.
+    round = round.filter(open -> open.membership.equals(context.log.membership()));
+    if (round.isEmpty()) {
+      if (waiting.isEmpty()) {
+        return false;
+      }
+      round = Optional.of(new Round(++numbered, context, waiting));
+    }
+    Round open = round.orElseThrow();
+    if (!open.tally.complete()) {
+      ask(open);
+      return false;
+    }
+    if (open.end.isAfter(context.log.chosen())) {
+      pursue(open);
+      return false;
+    }
+    round = Optional.empty();
+    finish(open);
+    return true;
+  }
+
+  private void ask(Round open) {
+    if (context.now() >= open.again) {
+      open.again = context.now() + context.timing().retry();
+      Message question = new Message.AskEnd(open.number, open.position);
+      open.tally.missing().forEach(member -> context.send(member, question));
+    }
+  }
+
+  /** Waits for what is accepted to be learned; gets it decided, or asks again, if that lasts. */
+  private void pursue(Round open) {
+    boolean isLate =
+        context.now() - open.begun >= context.timing().lease() + (long) context.timing().grace();
+    boolean isAlone = open.membership.members().equals(List.of(context.self));
+    boolean isNext = open.end.equals(context.log.next());
+    if (isNext && (isLate || isAlone) && context.phase() == Phase.VOTING) {
+      proposals.resolve(open.end);
+    }
+    if (isLate) {
+      round = Optional.empty();
+    }
+  }
+
+  private void finish(Round open) {
+    for (RequestId request : open.asking) {
+      if (waiting.remove(request)) {
+        context.deliveries.addAtOnce(new Delivery.Readable(request, context.log.chosen()));
+      }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.registrar.log.internal.consensus.membership;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.replication.Learner;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Phase;
+import java.util.Optional;
+
+/** Gossip: how each one stands, told to everybody now and then, and to whoever asks. */
+public final class StatusGossip {
+  private final ReplicaContext context;
+  private final Bootstrap bootstrap;
+  private final Learner learner;
+  private long again;
+
+  public StatusGossip(ReplicaContext context, Bootstrap bootstrap, Learner learner) {
+    this.context = context;
+    this.bootstrap = bootstrap;
+    this.learner = learner;
+  }
+
+  /** Introduces itself to everybody when it is time. */
+  public void makeProgress() {
+    if (context.now() >= again) {
+      boolean young = context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING;
+      again = context.now() + (young ? context.timing().retry() : context.timing().status());
+      Message status = status(Message.Status.Wish.ANSWER);
+      context.peers().forEach(peer -> context.send(peer, status));
+    }
+  }
+
+  public void onStatus(Message.Status m, Envelope e) {
+    if (context.ensemble().isPresent() && context.ensemble().equals(e.ensemble())) {
+      learner.hint(e.from().id(), m.chosen());
+    }
+    if (m.proposal() == Message.Status.Wish.ANSWER) {
+      context.send(e.from(), status(Message.Status.Wish.NOTHING));
+    }
+  }
+
+  private Message status(Message.Status.Wish proposal) {
+    Optional<Membership> membership =
+        context.log.exists() ? Optional.of(context.log.membership()) : Optional.empty();
+    return new Message.Status(
+        context.phase(), bootstrap.attempt(), context.log.chosen(), membership, proposal);
+  }
+}

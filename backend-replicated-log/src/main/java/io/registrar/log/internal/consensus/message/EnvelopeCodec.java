@@ -1,0 +1,85 @@
+package io.registrar.log.internal.consensus.message;
+
+import io.registrar.log.internal.consensus.model.DurableProgress;
+import io.registrar.log.internal.consensus.model.Observation;
+import io.registrar.log.internal.consensus.wire.MalformedException;
+import io.registrar.log.internal.consensus.wire.ValueCodec;
+import io.registrar.log.internal.consensus.wire.WireReader;
+import io.registrar.log.internal.consensus.wire.WireWriter;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.Member;
+import java.util.Optional;
+
+/**
+ * The frame of an {@link Envelope}: the version it is written in, the newest that the sender
+ * speaks, and the rest. Every count and length is checked against its bound before anything is
+ * allocated.
+ */
+public final class EnvelopeCodec {
+  private EnvelopeCodec() {}
+
+  /** Who has sent a frame, as it says itself. */
+  public record Sender(EnsembleId ensemble, Member member) {}
+
+  /** Writes a frame in the given version. */
+  public static Bytes encode(Envelope envelope, ProtocolVersion version) {
+    WireWriter out = new WireWriter();
+    out.u8(version.ordinal() + 1).u8(envelope.version().ordinal() + 1);
+    out.optional(envelope.ensemble(), ValueCodec::write);
+    ValueCodec.write(envelope.from(), out);
+    envelope.progress().write(out);
+    out.many(envelope.observations(), Observation::write);
+    envelope.message().dispatch(new MessageWriter(out, version), envelope);
+    return out.finish();
+  }
+
+  /**
+   * Reads a frame.
+   *
+   * @throws MalformedException for any bytes that {@link #encode} did not make
+   */
+  public static Envelope decode(Bytes frame) throws MalformedException {
+    return decode(frame, ProtocolVersion.NEWEST);
+  }
+
+  /** Reads no more than who has sent it; empty without an ensemble, and for what is no frame. */
+  public static Optional<Sender> sender(Bytes frame) {
+    WireReader in = new WireReader(frame);
+    try {
+      in.u8();
+      in.u8();
+      Optional<EnsembleId> ensemble = in.optional(ValueCodec::readEnsembleId);
+      Member member = ValueCodec.readMember(in);
+      return ensemble.map(its -> new Sender(its, member));
+    } catch (MalformedException notOurs) {
+      return Optional.empty();
+    }
+  }
+
+  /** Reads a frame as a replica does that speaks no later version than this one. */
+  public static Envelope decode(Bytes frame, ProtocolVersion spokenHere) throws MalformedException {
+    WireReader in = new WireReader(frame);
+    int written = in.u8();
+    if (written < 1 || written > spokenHere.ordinal() + 1) {
+      throw new MalformedException("a frame in protocol version " + written);
+    }
+    ProtocolVersion version = ProtocolVersion.values()[written - 1];
+    int spoken = in.u8();
+    if (spoken < written) {
+      throw new MalformedException("a frame in a version above what its sender speaks");
+    }
+    ProtocolVersion newest =
+        ProtocolVersion.values()[Math.min(spoken, ProtocolVersion.NEWEST.ordinal() + 1) - 1];
+    Envelope envelope =
+        new Envelope(
+            newest,
+            in.optional(ValueCodec::readEnsembleId),
+            ValueCodec.readMember(in),
+            DurableProgress.read(in),
+            in.many(Envelope.MOST_OBSERVATIONS, Observation::read),
+            MessageCodec.read(in, version));
+    in.end();
+    return envelope;
+  }
+}

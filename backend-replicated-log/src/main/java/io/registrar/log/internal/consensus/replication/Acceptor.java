@@ -1,0 +1,196 @@
+package io.registrar.log.internal.consensus.replication;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.message.Message.Abstained;
+import io.registrar.log.internal.consensus.message.Message.Abstained.Reason;
+import io.registrar.log.internal.consensus.message.Message.Following;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Vote;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.Phase;
+import io.registrar.log.paxos.Position;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Promises and accepts (Paxos Made Simple, section 2.2, with one promise for all later positions as
+ * in section 3).
+ *
+ * <ol>
+ *   <li>The promise never falls; it is synced before anybody hears of it.
+ *   <li>Nothing is accepted under a ballot below the promise, and an accept raises the promise to
+ *       its ballot (in Mesos it does not, and a late write can undo a chosen value).
+ *   <li>A position is voted on only when every earlier one has been learned, and only if it comes
+ *       after the position at which this incarnation was admitted.
+ *   <li>A learned position is not voted on again.
+ *   <li>Every question is answered, if only by saying that there is no vote.
+ * </ol>
+ */
+public final class Acceptor {
+  private final ReplicaContext context;
+  private final GrantedLease lease;
+  private Ballot promised = Ballot.NONE;
+  private @Nullable Position votesAfter;
+
+  public Acceptor(ReplicaContext context) {
+    this.context = context;
+    this.lease = new GrantedLease(context.timing());
+  }
+
+  public void restore(Ballot promise, Optional<Position> after) {
+    promised = promise;
+    votesAfter = after.orElse(null);
+  }
+
+  public Ballot promised() {
+    return promised;
+  }
+
+  public Optional<Position> votesAfter() {
+    return Optional.ofNullable(votesAfter);
+  }
+
+  public GrantedLease lease() {
+    return lease;
+  }
+
+  /** Whether this replica votes at a position: it was admitted before it, and not removed. */
+  public boolean votesAt(Position position) {
+    boolean admitted = votesAfter != null && position.isAfter(votesAfter) && context.log.exists();
+    return admitted
+        && (context.log.next().isAfter(position) || context.log.membership().names(context.self));
+  }
+
+  /** Begins to vote after a position, having adopted a promise. */
+  public void admit(Position after, Ballot adopted) {
+    promised = Ballot.max(promised, adopted);
+    votesAfter = after;
+    context.journal.write(new DurableRecord.VotesAfter(after, promised));
+    context.enter(Phase.VOTING);
+  }
+
+  /** Begins to vote from the first position: the ensemble has been founded. */
+  public void found() {
+    votesAfter = Position.ZERO;
+    context.enter(Phase.VOTING);
+  }
+
+  public void onPrepare(Message.Prepare m, Envelope e) {
+    Optional<Reason> rejectionReason = rejectionReason(e.from(), m.ballot(), m.position());
+    boolean campaign = m.haste() == Message.Haste.AFTER_LEASE;
+    if (rejectionReason.isEmpty() && campaign && !lease.isFreeFor(e.from(), context.now())) {
+      rejectionReason = Optional.of(Reason.LEASED);
+    }
+    if (rejectionReason.isPresent()) {
+      abstain(e, m.ballot(), m.position(), rejectionReason.get());
+    } else if (promised.beats(m.ballot())) {
+      context.send(e.from(), new Message.Rejected(m.ballot(), promised));
+    } else {
+      raise(m.ballot());
+      if (campaign) {
+        lease.grant(e.from(), context.now());
+      }
+      Optional<Vote> accepted =
+          context.log.next().equals(m.position()) ? context.log.accepted() : Optional.empty();
+      context.send(
+          e.from(), new Message.Promise(m.ballot(), m.position(), context.log.chosen(), accepted));
+    }
+  }
+
+  public void onAccept(Message.Accept m, Envelope e) {
+    Optional<Reason> rejectionReason = rejectionReason(e.from(), m.ballot(), m.position());
+    if (rejectionReason.isPresent()) {
+      abstain(e, m.ballot(), m.position(), rejectionReason.get());
+      return;
+    }
+    if (promised.beats(m.ballot())) {
+      context.send(e.from(), new Message.Rejected(m.ballot(), promised));
+      return;
+    }
+    m.previous().ifPresent(tag -> context.log.learnTagged(m.position().previous(), tag));
+    if (m.position().isAfter(context.log.next())) {
+      raise(m.ballot());
+      abstain(e, m.ballot(), m.position(), Reason.BEHIND);
+    } else if (context.log.next().isAfter(m.position())) {
+      raise(m.ballot());
+      abstain(e, m.ballot(), m.position(), Reason.CHOSEN);
+    } else {
+      accept(new Vote(m.ballot(), m.entry()));
+      context.send(e.from(), new Message.Accepted(m.ballot(), m.position()));
+    }
+  }
+
+  private void accept(Vote vote) {
+    boolean again =
+        context.log.accepted().filter(held -> held.ballot().equals(vote.ballot())).isPresent();
+    if (!again) {
+      promised = vote.ballot();
+      context.log.accept(vote);
+    }
+  }
+
+  private void raise(Ballot ballot) {
+    if (ballot.beats(promised)) {
+      promised = ballot;
+      context.journal.write(new DurableRecord.Promised(ballot));
+    }
+  }
+
+  private Optional<Reason> rejectionReason(Member asking, Ballot ballot, Position position) {
+    if (!votesAt(position)) {
+      return Optional.of(Reason.LEARNER);
+    }
+    boolean named = position.isAfter(context.log.next()) || context.log.membership().names(asking);
+    return named && ballot.proposer().equals(asking)
+        ? Optional.empty()
+        : Optional.of(Reason.NOT_A_MEMBER);
+  }
+
+  private void abstain(Envelope e, Ballot ballot, Position position, Reason reason) {
+    context.send(e.from(), new Abstained(ballot, position, context.log.chosen(), reason));
+  }
+
+  public void onHeartbeat(Message.Heartbeat m, Envelope e) {
+    if (rejectionReason(e.from(), m.ballot(), context.log.next()).isPresent()) {
+      return;
+    }
+    if (promised.beats(m.ballot())) {
+      context.send(e.from(), new Message.Rejected(m.ballot(), promised));
+      return;
+    }
+    boolean granted =
+        m.lease() == Message.Heartbeat.Lease.ASKED && lease.isFreeFor(e.from(), context.now());
+    if (granted) {
+      lease.grant(e.from(), context.now());
+      lease.answered(m);
+    }
+    Following.Lease answer = granted ? Following.Lease.GRANTED : Following.Lease.WITHHELD;
+    context.send(e.from(), new Following(m.ballot(), m.round(), context.log.chosen(), answer));
+  }
+
+  public void onCanvass(Message.Canvass m, Envelope e) {
+    if (votesAt(context.log.next()) && lease.isFreeFor(e.from(), context.now())) {
+      context.send(e.from(), new Message.Canvassed(m.round()));
+    }
+  }
+
+  public void onResigned(Message.Resigned m, Envelope e) {
+    lease.release(e.from(), m);
+  }
+
+  public void onAskEnd(Message.AskEnd m, Envelope e) {
+    if (votesAt(m.position())) {
+      context.send(e.from(), new Message.EndIs(m.round(), m.position(), context.log.end()));
+    }
+  }
+
+  /** A promise read after the entry that admitted the asker was chosen. */
+  public void onAskPromise(Message.AskPromise m, Envelope e) {
+    if (votesAt(m.after().next())) {
+      context.send(e.from(), new Message.PromiseIs(m.after(), promised));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.registrar.log.internal.consensus.replication;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.paxos.Timing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Feeds peers that catch up, and deletes what nobody needs any more.
+ *
+ * <ol>
+ *   <li>Only chosen entries are handed out.
+ *   <li>One read of the store is open a peer, and one answer of bounded size.
+ *   <li>The log is cut only below a snapshot that is synced here in whole, and not while a peer is
+ *       being fed what would go, unless that peer has shown that it has all of it by now, or has
+ *       been silent for {@link Timing#feedSilence}.
+ * </ol>
+ */
+public final class CatchUpSender {
+  private static final int MOST_FED = 32;
+
+  /** A peer that is being fed: what it asked for last, and since when it is owed an answer. */
+  private record Fed(Member peer, Position next, long heard, long readUntil) {}
+
+  private final ReplicaContext context;
+  private final Map<MemberId, Fed> fed = new TreeMap<>();
+  private final List<Output.Load> loads = new ArrayList<>();
+
+  public CatchUpSender(ReplicaContext context) {
+    this.context = context;
+  }
+
+  public void onFetch(Message.Fetch m, Envelope e) {
+    if (!context.log.exists()) {
+      return;
+    }
+    MemberId peer = e.from().id();
+    Footing footing = context.log.footing();
+    Position begin = footing.base().begin();
+    if (begin.isAfter(m.from())) {
+      context.send(peer, new Message.StandsOn(footing, context.log.chosen()));
+      feed(new Fed(e.from(), begin, context.now(), 0));
+    } else if (m.from().isAfter(context.log.chosen())) {
+      context.send(peer, new Message.Entries(m.from(), List.of(), context.log.chosen()));
+      fed.remove(peer);
+    } else {
+      load(e.from(), m);
+    }
+  }
+
+  private void load(Member peer, Message.Fetch m) {
+    Fed before = fed.get(peer.id());
+    boolean reading = before != null && context.now() < before.readUntil;
+    if (!reading) {
+      int most = Math.min(m.most(), context.config.bounds().catchUpBytes());
+      loads.add(new Output.Load(peer.id(), m.from(), context.log.chosen(), most));
+      feed(new Fed(peer, m.from(), context.now(), context.now() + context.timing().retry()));
+    }
+  }
+
+  private void feed(Fed state) {
+    MemberId peer = state.peer.id();
+    if (fed.size() < MOST_FED || fed.containsKey(peer)) {
+      fed.put(peer, state);
+    }
+  }
+
+  public void onLoaded(Input.Loaded loaded) {
+    Output.Load load = loaded.load();
+    context.send(
+        load.to(), new Message.Entries(load.from(), loaded.entries(), context.log.chosen()));
+    Fed before = fed.get(load.to());
+    if (before != null) {
+      Position next = new Position(load.from().value() + loaded.entries().size());
+      feed(new Fed(before.peer, next, context.now(), 0));
+    }
+  }
+
+  public List<Output.Load> takeLoads() {
+    List<Output.Load> taken = List.copyOf(loads);
+    loads.clear();
+    return taken;
+  }
+
+  /** Cuts the log where it may be cut. */
+  public void makeProgress() {
+    long quiet = context.now() - context.timing().feedSilence();
+    fed.values().removeIf(state -> state.heard < quiet);
+    context
+        .log
+        .truncatable()
+        .filter(footing -> !isNeeded(footing))
+        .ifPresent(context.log::truncate);
+  }
+
+  /** One that votes on a position has learned all before it, from whomever. */
+  private boolean isNeeded(Footing footing) {
+    Position begin = footing.base().begin();
+    return fed.values().stream()
+        .filter(state -> begin.isAfter(state.next))
+        .anyMatch(state -> begin.isAfter(context.observations.of(state.peer).end()));
+  }
+}

@@ -1,0 +1,220 @@
+package io.registrar.log.internal.consensus.replication;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns what is chosen: from notices about what was accepted here, and in bulk from a peer that
+ * has learned more (Paxos Made Live, section 5.1: catch-up and snapshots).
+ *
+ * <ol>
+ *   <li>Entries are taken where they continue what is known here, however late they come: over a
+ *       slow line, every answer may.
+ *   <li>One question is open at a time; a peer that does not answer is passed over until it shows
+ *       itself again, and the next one is asked for half as much.
+ *   <li>A snapshot takes the place of the log only when all of it is written; the record that says
+ *       so is synced before anything older may be deleted.
+ *   <li>A snapshot takes the place of a log, or of another snapshot, only when the application has
+ *       been told to read that one: it may not find in the store what it was told of otherwise.
+ * </ol>
+ */
+public final class Learner {
+  private record Question(MemberId to, Position from, long until) {}
+
+  /** Ticks: the coordinator tells with its next one at the latest. */
+  private static final int TOLD_WITHIN = 2;
+
+  private static final int MOST_AHEAD = 64;
+
+  /** Bytes; an answer holds one entry at least, whatever its size. */
+  private static final int LEAST_PIECE = 16 << 10;
+
+  private final ReplicaContext context;
+  private final Map<MemberId, Position> ahead = new TreeMap<>();
+  private @Nullable Question open;
+  private int piece;
+  private Position furthest = Position.ZERO;
+  private Position awaited = Position.ZERO;
+  private long toldToRead;
+  private long awaitedUntil;
+  private @Nullable SnapshotStaging staging;
+
+  public Learner(ReplicaContext context) {
+    this.context = context;
+    this.piece = context.config.bounds().catchUpBytes();
+  }
+
+  /** The application is told of the restored log with the first batch. */
+  public void restore(@Nullable SnapshotStaging unfinished) {
+    staging = unfinished;
+    toldToRead = context.journal.sequence() + 1;
+  }
+
+  /** The footing of a snapshot that is being fetched. */
+  public Optional<Footing> staged() {
+    return Optional.ofNullable(staging).map(SnapshotStaging::footing);
+  }
+
+  /**
+   * Somebody of this ensemble shows how far it has learned. It may be a member that this replica
+   * has not heard of yet: those who were here before may all be gone.
+   */
+  public void hint(MemberId peer, Position chosen) {
+    furthest = Position.max(furthest, chosen);
+    boolean room = ahead.size() < MOST_AHEAD || ahead.containsKey(peer);
+    if (isUseful(chosen) && room && !peer.equals(context.self.id())) {
+      ahead.merge(peer, chosen, Position::max);
+    }
+  }
+
+  /** Whether others are known to have come much further, whoever is still there. */
+  public boolean isFarBehind() {
+    long near = context.log.chosen().value() + context.config.bounds().distance();
+    return furthest.value() > near;
+  }
+
+  public void onHeartbeat(Message.Heartbeat m, Envelope e) {
+    boolean member = context.log.exists() && context.log.membership().names(e.from());
+    if (member && m.ballot().proposer().equals(e.from())) {
+      m.tag().ifPresent(tag -> context.log.learnTagged(m.chosen(), tag));
+    }
+    hint(e.from().id(), m.chosen());
+  }
+
+  public void onEntries(Message.Entries m, Envelope e) {
+    Question asked = open;
+    if (asked != null && asked.to.equals(e.from().id()) && asked.from.equals(m.from())) {
+      open = null;
+      piece = Math.min(2 * piece, context.config.bounds().catchUpBytes());
+    }
+    Position at = m.from();
+    for (Entry entry : m.entries()) {
+      take(at, entry);
+      at = at.next();
+    }
+    if (m.entries().isEmpty()) {
+      ahead.remove(e.from().id());
+    }
+    hint(e.from().id(), m.chosen());
+  }
+
+  private void take(Position at, Entry entry) {
+    if (context.log.exists() && at.equals(context.log.next())) {
+      context.log.learn(entry);
+    } else if (staging != null && !staging.isComplete() && at.equals(staging.next())) {
+      context.journal.write(new DurableRecord.Staged(at, entry));
+      context.log.noteStaged(staging.add(entry));
+      endStaging(staging);
+    }
+  }
+
+  /** Installs a snapshot when it is whole; drops one that turns out not to be what it said. */
+  private void endStaging(SnapshotStaging now) {
+    if (now.isComplete() && context.journal.synced(toldToRead)) {
+      staging = null;
+      if (now.isWhole()) {
+        context.journal.write(new DurableRecord.Installed(now.footing()));
+        toldToRead = context.journal.mark();
+        context.log.standOn(now.footing(), now.rules(), now.next().previous(), now.tag());
+      }
+    }
+  }
+
+  public void onStandsOn(Message.StandsOn m, Envelope e) {
+    Question asked = open;
+    if (asked == null || !asked.to.equals(e.from().id())) {
+      return;
+    }
+    open = null;
+    hint(e.from().id(), m.chosen());
+    Footing footing = m.footing();
+    boolean ours =
+        context.ensemble().filter(id -> id.equals(footing.base().ensemble())).isPresent();
+    boolean needed = !context.log.exists() || footing.base().begin().isAfter(context.log.next());
+    boolean known = staging != null && staging.footing().equals(footing);
+    if (ours && needed && !known && context.journal.synced(toldToRead)) {
+      staging = new SnapshotStaging(footing);
+      context.journal.write(new DurableRecord.Staging(footing));
+    }
+  }
+
+  /** Installs what is whole, and asks for what is missing. */
+  public void makeProgress() {
+    SnapshotStaging now = staging;
+    if (now != null
+        && context.log.exists()
+        && !now.footing().base().begin().isAfter(context.log.next())) {
+      staging = null;
+    } else if (now != null) {
+      endStaging(now);
+    }
+    if (open != null && context.now() >= open.until) {
+      ahead.remove(open.to);
+      open = null;
+      piece = Math.max(piece / 2, Math.min(piece, LEAST_PIECE));
+    }
+    ahead.values().removeIf(chosen -> !isUseful(chosen));
+    if (open == null && !isToldSoon()) {
+      ask();
+    }
+  }
+
+  /**
+   * An entry that is accepted here costs no second copy: the next proposal or heartbeat tells that
+   * it is chosen.
+   */
+  private boolean isToldSoon() {
+    boolean held =
+        context.log.exists()
+            && context.log.accepted().isPresent()
+            && ahead.values().stream().noneMatch(chosen -> chosen.isAfter(context.log.next()));
+    if (held && !context.log.next().equals(awaited)) {
+      awaited = context.log.next();
+      awaitedUntil = context.now() + TOLD_WITHIN;
+    }
+    return held && !ahead.isEmpty() && context.now() < awaitedUntil;
+  }
+
+  /**
+   * Whether who has learned so far has what is asked for next. While a snapshot is fetched, that
+   * may lie beyond what others know, who would answer with nothing, at once, again and again.
+   */
+  private boolean isUseful(Position chosen) {
+    boolean isAhead = !context.log.exists() || chosen.isAfter(context.log.chosen());
+    return isAhead && !wanted().isAfter(chosen);
+  }
+
+  private void ask() {
+    boolean isFetched = staging != null && staging.isComplete();
+    if (ahead.isEmpty() || isFetched) {
+      return;
+    }
+    Optional<MemberId> peer =
+        ahead.entrySet().stream()
+            .max(Comparator.comparing(Map.Entry<MemberId, Position>::getValue))
+            .map(Map.Entry::getKey);
+    if (peer.isPresent() && context.ensemble().isPresent()) {
+      Position from = wanted();
+      open = new Question(peer.get(), from, context.now() + 2L * context.timing().retry());
+      context.send(peer.get(), new Message.Fetch(from, piece));
+    }
+  }
+
+  private Position wanted() {
+    if (staging != null) {
+      return staging.next();
+    }
+    return context.log.exists() ? context.log.next() : Position.ZERO;
+  }
+}

@@ -1,0 +1,48 @@
+package io.registrar.log.internal.consensus.state;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Things that wait, in order, for the records that they rest on.
+ *
+ * @param <T> what waits
+ */
+public final class AwaitingSync<T> {
+  private record Waiting<T>(long mark, T item) {}
+
+  private final Deque<Waiting<T>> queue = new ArrayDeque<>();
+  private final Journal journal;
+
+  public AwaitingSync(Journal journal) {
+    this.journal = journal;
+  }
+
+  /** Waits for every record written so far, and for all that was added before. */
+  public void add(T item) {
+    queue.add(new Waiting<>(journal.mark(), item));
+  }
+
+  /** Waits only for what was added before. */
+  public void addAtOnce(T item) {
+    queue.add(new Waiting<>(0, item));
+  }
+
+  /** Takes out all that may go. */
+  public List<T> release() {
+    if (queue.isEmpty()) {
+      return List.of();
+    }
+    List<T> free = new ArrayList<>();
+    while (!queue.isEmpty() && journal.synced(queue.peek().mark())) {
+      free.add(queue.remove().item());
+    }
+    return free;
+  }
+
+  void clear() {
+    queue.clear();
+  }
+}

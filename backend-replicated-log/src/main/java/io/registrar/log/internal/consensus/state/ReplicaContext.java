@@ -1,0 +1,171 @@
+package io.registrar.log.internal.consensus.state;
+
+import io.registrar.log.internal.consensus.message.Envelope;
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.DurableProgress;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.ProposalTag;
+import io.registrar.log.internal.consensus.model.Start;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Phase;
+import io.registrar.log.paxos.StopReason;
+import io.registrar.log.paxos.Timing;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What all roles of a replica share: who it is, its log, and the ways out. */
+public final class ReplicaContext implements Outbox.EnvelopeMaker {
+  public final ReplicaConfig config;
+  public final RandomSource entropy;
+  public final Member self;
+  private Start start;
+  public final Journal journal = new Journal();
+  public final AwaitingSync<Delivery> deliveries = new AwaitingSync<>(journal);
+  public final Outbox outbox;
+  public final ChosenLog log = new ChosenLog(journal, deliveries);
+  public final ObservedProgress observations = new ObservedProgress();
+  private final SortedSet<MemberId> visitors = new TreeSet<>();
+  private Phase phase = Phase.EMPTY;
+  private Optional<EnsembleId> ensemble = Optional.empty();
+  private DurableProgress syncedProgress = DurableProgress.NONE;
+  private long now;
+  private long numbered;
+  private Runnable stopReport = () -> {};
+
+  public ReplicaContext(ReplicaConfig config, RandomSource entropy, Member self, Start start) {
+    this.config = config;
+    this.entropy = entropy;
+    this.self = self;
+    this.start = start;
+    this.outbox = new Outbox(config, journal);
+  }
+
+  public long now() {
+    return now;
+  }
+
+  public void tick() {
+    now++;
+  }
+
+  public Timing timing() {
+    return config.timing();
+  }
+
+  public Phase phase() {
+    return phase;
+  }
+
+  public void enter(Phase next) {
+    phase = next;
+  }
+
+  public Optional<EnsembleId> ensemble() {
+    return ensemble;
+  }
+
+  public void belongTo(EnsembleId id) {
+    ensemble = Optional.of(id);
+  }
+
+  public Start start() {
+    return start;
+  }
+
+  /** Notes how far this replica had come before this start. */
+  public void begins(Ballot promised) {
+    start = start.from(promised, log.end());
+  }
+
+  /** A tag that no entry has had. */
+  public ProposalTag newTag() {
+    return new ProposalTag(start.nonce(), ++numbered);
+  }
+
+  public void send(MemberId to, Message message) {
+    outbox.send(to, message);
+  }
+
+  public void send(Member to, Message message) {
+    outbox.send(to.id(), message);
+  }
+
+  public void notice(Delivery.Notice notice, MemberId about) {
+    deliveries.addAtOnce(new Delivery.Noticed(notice, about));
+  }
+
+  public void settle(RequestId request, RequestResult result) {
+    deliveries.addAtOnce(new Delivery.Settled(request, result));
+  }
+
+  public void refuse(RequestId request, RequestResult.Reason reason) {
+    settle(request, new RequestResult.Refused(reason));
+  }
+
+  /** Ends this replica for good. */
+  public void stop(StopReason reason) {
+    if (phase != Phase.STOPPED) {
+      journal.write(new DurableRecord.Retired(reason));
+      quit(() -> deliveries.add(new Delivery.Stopped(reason)));
+    }
+  }
+
+  /** Ends this process: its disk must be set aside. */
+  public void startAnew(Delivery.StartAnew.Cause cause) {
+    if (phase != Phase.STOPPED) {
+      quit(() -> deliveries.addAtOnce(new Delivery.StartAnew(cause, ensemble)));
+    }
+  }
+
+  private void quit(Runnable last) {
+    stopReport = last;
+    enter(Phase.STOPPED);
+    outbox.clear();
+  }
+
+  /**
+   * Tells that it has ended, once all who wait were told: they need not wait for this disk, least
+   * of all the application that holds a lease.
+   */
+  public void reportStopped() {
+    stopReport.run();
+  }
+
+  /** A learner that is not a member, but wants to be told how things stand. */
+  public void welcome(MemberId visitor) {
+    if (visitors.size() < Membership.MOST) {
+      visitors.add(visitor);
+    }
+  }
+
+  /** Everybody that this replica knows of, but itself. */
+  public SortedSet<MemberId> peers() {
+    SortedSet<MemberId> peers = new TreeSet<>(config.members());
+    peers.addAll(visitors);
+    if (log.exists()) {
+      peers.addAll(log.membership().voters().keySet());
+    }
+    peers.remove(config.self());
+    return peers;
+  }
+
+  public void synced(DurableProgress progress) {
+    syncedProgress = progress;
+  }
+
+  @Override
+  public Envelope wrap(Message message) {
+    return new Envelope(
+        config.version(), ensemble, self, syncedProgress, observations.toPassOn(log), message);
+  }
+}

@@ -1,0 +1,129 @@
+package io.registrar.log.internal.consensus.wire;
+
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.Coded;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads what {@link WireWriter} wrote.
+ *
+ * <ol>
+ *   <li>Nothing is allocated before its length has been checked against what is left of the input
+ *       and against its bound.
+ *   <li>Whatever the input, the only failure is {@link MalformedException}.
+ * </ol>
+ */
+public final class WireReader {
+  private final Bytes input;
+  private int at;
+
+  public WireReader(Bytes input) {
+    this.input = input;
+  }
+
+  /** Reads one element. */
+  @FunctionalInterface
+  public interface Element<T> {
+    T read(WireReader in) throws MalformedException;
+  }
+
+  public int u8() throws MalformedException {
+    need(1);
+    return input.at(at++) & 0xff;
+  }
+
+  public int i32() throws MalformedException {
+    need(4);
+    int value =
+        input.at(at) << 24
+            | (input.at(at + 1) & 0xff) << 16
+            | (input.at(at + 2) & 0xff) << 8
+            | input.at(at + 3) & 0xff;
+    at += 4;
+    return value;
+  }
+
+  public long i64() throws MalformedException {
+    long high = i32();
+    return high << 32 | i32() & 0xffff_ffffL;
+  }
+
+  /** A number that must not be negative: a position, a round, an epoch, a version. */
+  public long natural() throws MalformedException {
+    long value = i64();
+    if (value < 0) {
+      throw new MalformedException("a number below zero at byte " + (at - 8));
+    }
+    return value;
+  }
+
+  /** A number that is counted up from, and is never near the end of its range: not from us. */
+  public long counter() throws MalformedException {
+    long value = natural();
+    if (value > Long.MAX_VALUE / 2) {
+      throw new MalformedException("a counter of " + value);
+    }
+    return value;
+  }
+
+  public Bytes bytes(int limit) throws MalformedException {
+    int length = count(limit, 1);
+    Bytes value = input.slice(at, length);
+    at += length;
+    return value;
+  }
+
+  public <T> Optional<T> optional(Element<T> element) throws MalformedException {
+    return switch (u8()) {
+      case 0 -> Optional.empty();
+      case 1 -> Optional.of(element.read(this));
+      default -> throw new MalformedException("neither absent nor present at byte " + (at - 1));
+    };
+  }
+
+  public <T> List<T> many(int limit, Element<T> element) throws MalformedException {
+    int count = count(limit, 1);
+    List<T> values = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      values.add(element.read(this));
+    }
+    return values;
+  }
+
+  public <E extends Coded> E choice(E[] values) throws MalformedException {
+    int code = u8();
+    for (E value : values) {
+      if (value.code() == code) {
+        return value;
+      }
+    }
+    throw new MalformedException("choice " + code + " of " + values.length);
+  }
+
+  boolean exhausted() {
+    return at == input.size();
+  }
+
+  /** Everything must have been read: trailing bytes are no part of any form of ours. */
+  public void end() throws MalformedException {
+    if (!exhausted()) {
+      throw new MalformedException((input.size() - at) + " bytes after the end");
+    }
+  }
+
+  private int count(int limit, int elementBytes) throws MalformedException {
+    int count = i32();
+    if (count < 0 || count > limit || (long) count * elementBytes > input.size() - at) {
+      throw new MalformedException("a length of " + count + ", limit " + limit);
+    }
+    return count;
+  }
+
+  private void need(int bytes) throws MalformedException {
+    if (input.size() - at < bytes) {
+      throw new MalformedException("cut short at byte " + at);
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package io.registrar.log.internal.port;
+
+import org.jspecify.annotations.Nullable;
+
+/** The replica takes no part any more: it was closed, its store has failed, or it has stopped. */
+public final class ReplicaEndedException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** With what to do next, and the cause where there is one. */
+  public ReplicaEndedException(String message, @Nullable Throwable cause) {
+    super(message, cause);
+  }
+}

@@ -1,0 +1,217 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.disk.DurableNames;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.node.LogOptions;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * A small file beside the log's directory, which keeps the ensemble and its members' addresses: if
+ * the log vanishes, it says from whom to recover it. Replaced as one, synced.
+ */
+final class EnsembleFile implements EnsembleMemory {
+  private static final String NOT_KNOWN = "-";
+  private static final String MEMBER = "member.";
+
+  /** When its address was said; an earlier release does not know it, and leaves it out. */
+  private static final String SINCE = "since.";
+
+  /** What the flags said of it at the last start. */
+  private static final String GIVEN = "given.";
+
+  /** Where it listened itself. */
+  private static final String LISTENED = "listened";
+
+  private final Path file;
+  private final LogOptions.Beginning beginning;
+  private String written;
+  private final Optional<EnsembleId> ensemble;
+  private final Map<MemberId, Optional<AddressBook.Word>> members;
+  private final Map<MemberId, InetSocketAddress> givenBefore;
+  private final Optional<InetSocketAddress> listenedBefore;
+  private volatile Map<MemberId, InetSocketAddress> given = Map.of();
+  private volatile Optional<InetSocketAddress> listens = Optional.empty();
+
+  private EnsembleFile(Path file, LogOptions.Beginning beginning, String written)
+      throws IOException {
+    this.file = file;
+    this.beginning = beginning;
+    this.written = written;
+    Properties read = new Properties();
+    try {
+      read.load(new StringReader(written));
+      this.ensemble = Optional.ofNullable(read.getProperty("ensemble")).map(EnsembleFile::ensemble);
+      this.members = members(read);
+      this.givenBefore = givenBefore(read);
+      this.listenedBefore =
+          Optional.ofNullable(read.getProperty(LISTENED)).map(MemberAddress::read);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          file
+              + " does not say which log was here ("
+              + e.getMessage()
+              + "); restore it, or remove"
+              + " it if the log beside it is whole",
+          e);
+    }
+  }
+
+  static EnsembleFile at(Path file, LogOptions.Beginning beginning) throws IOException {
+    String text;
+    try {
+      text = Files.readString(file);
+    } catch (NoSuchFileException e) {
+      text = "";
+    }
+    return new EnsembleFile(file, beginning, text);
+  }
+
+  private static EnsembleId ensemble(String text) {
+    if (text.length() != 32) {
+      throw new IllegalArgumentException("ensemble=" + text);
+    }
+    return new EnsembleId(
+        Long.parseUnsignedLong(text.substring(0, 16), 16),
+        Long.parseUnsignedLong(text.substring(16), 16));
+  }
+
+  private static Map<MemberId, Optional<AddressBook.Word>> members(Properties read) {
+    Map<MemberId, Optional<AddressBook.Word>> members = new TreeMap<>();
+    for (String name : read.stringPropertyNames()) {
+      if (name.startsWith(MEMBER)) {
+        String place = name.substring(MEMBER.length());
+        String text = read.getProperty(name);
+        long since = Long.parseLong(read.getProperty(SINCE + place, "0"));
+        members.put(
+            new MemberId(Integer.parseInt(place)),
+            text.equals(NOT_KNOWN)
+                ? Optional.empty()
+                : Optional.of(new AddressBook.Word(MemberAddress.read(text), since)));
+      }
+    }
+    return members;
+  }
+
+  private static Map<MemberId, InetSocketAddress> givenBefore(Properties read) {
+    Map<MemberId, InetSocketAddress> given = new TreeMap<>();
+    for (String name : read.stringPropertyNames()) {
+      if (name.startsWith(GIVEN)) {
+        given.put(
+            new MemberId(Integer.parseInt(name.substring(GIVEN.length()))),
+            MemberAddress.read(read.getProperty(name)));
+      }
+    }
+    return given;
+  }
+
+  @Override
+  public Optional<EnsembleId> ensemble() {
+    return ensemble;
+  }
+
+  /** The members that were there when it was last written, with the addresses that were known. */
+  Map<MemberId, Optional<AddressBook.Word>> members() {
+    return members;
+  }
+
+  /**
+   * Whether the flags said the same at the last start. Then they are no news: they stay in a unit
+   * file, and a member may have moved since.
+   */
+  boolean wasGiven(MemberId member, InetSocketAddress address) {
+    InetSocketAddress before = givenBefore.get(member);
+    return before != null && MemberAddress.write(before).equals(MemberAddress.write(address));
+  }
+
+  /** Where this member listened after the last start; empty if that is not known. */
+  Optional<InetSocketAddress> listenedBefore() {
+    return listenedBefore;
+  }
+
+  /** What the flags say now, for the next start. */
+  void give(Map<MemberId, InetSocketAddress> now) {
+    given = Map.copyOf(now);
+  }
+
+  /** The same of this member itself, which listens. */
+  void give(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
+    Map<MemberId, InetSocketAddress> now = new TreeMap<>(given);
+    now.put(self, address);
+    given = Map.copyOf(now);
+    listens = Optional.of(listen);
+  }
+
+  @Override
+  public Damage meaningOfEmpty() {
+    boolean fresh = ensemble.isEmpty() && beginning == LogOptions.Beginning.ALLOWED;
+    return fresh ? Damage.none() : Damage.lost(ensemble);
+  }
+
+  @Override
+  public void keep(EnsembleId now, Membership membership, AddressBook addresses)
+      throws IOException {
+    StringBuilder text =
+        new StringBuilder("# Which log is kept beside this file. Do not edit.\n")
+            .append("ensemble=")
+            .append(now)
+            .append('\n');
+    Map<MemberId, AddressBook.Word> said = addresses.said();
+    for (MemberId id : membership.voters().keySet()) {
+      String address = addresses.find(id).map(MemberAddress::write).orElse(NOT_KNOWN);
+      line(text, MEMBER, id, address);
+      AddressBook.Word word = said.get(id);
+      if (word != null) {
+        line(text, SINCE, id, Long.toString(word.since()));
+      }
+    }
+    new TreeMap<>(given)
+        .forEach((id, address) -> line(text, GIVEN, id, MemberAddress.write(address)));
+    listens.ifPresent(
+        at -> text.append(LISTENED).append('=').append(MemberAddress.write(at)).append('\n'));
+    if (!text.toString().equals(written)) {
+      replace(text.toString());
+      written = text.toString();
+    }
+  }
+
+  private static void line(StringBuilder text, String name, MemberId id, String value) {
+    text.append(name).append(id.value()).append('=').append(value).append('\n');
+  }
+
+  private void replace(String text) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    try (FileChannel channel =
+        FileChannel.open(
+            fresh,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    DurableNames.sync(Optional.ofNullable(file.getParent()).orElse(Path.of(".")));
+  }
+}

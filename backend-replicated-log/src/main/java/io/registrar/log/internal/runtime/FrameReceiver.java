@@ -1,0 +1,52 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.transport.PeerNetwork;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts what comes from the network before the replica's thread. Thread-safe. */
+final class FrameReceiver implements PeerNetwork.Receiver {
+  private static final Logger LOG = LoggerFactory.getLogger(FrameReceiver.class);
+
+  private final Mailbox mailbox;
+  private final ReplicaListener listener;
+  private final ReplicaDriver driver;
+  private final LastHeard lastHeard;
+
+  FrameReceiver(
+      Mailbox mailbox, ReplicaListener listener, ReplicaDriver driver, LastHeard lastHeard) {
+    this.mailbox = mailbox;
+    this.listener = listener;
+    this.driver = driver;
+    this.lastHeard = lastHeard;
+  }
+
+  @Override
+  public void received(MemberId from, Bytes frame) {
+    if (PeerNote.isOne(frame)) {
+      mailbox.offer(() -> noted(from, PeerNote.read(frame)), frame.size());
+    } else {
+      lastHeard.received(from, frame);
+      mailbox.offer(() -> driver.step(new Input.Received(from, frame)), frame.size());
+    }
+  }
+
+  private void noted(MemberId from, PeerNote note) {
+    if (driver.ensemble().filter(note.ensemble()::equals).isPresent()) {
+      listener.noted(from, note.content());
+    }
+  }
+
+  @Override
+  public void ended(Member member) {
+    mailbox.put(
+        () -> {
+          LOG.info("the process of member {} has ended", member.id().value());
+          driver.step(new Input.Ended(member));
+        });
+  }
+}

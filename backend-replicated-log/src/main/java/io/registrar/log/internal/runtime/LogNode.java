@@ -1,0 +1,204 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.port.ClientHandler;
+import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.port.RequestRefusedException;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.storage.SegmentSizes;
+import io.registrar.log.internal.storage.SegmentedStore;
+import io.registrar.log.internal.transport.NetworkOptions;
+import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.internal.transport.PeerIdentity;
+import io.registrar.log.internal.transport.PeerNetwork;
+import io.registrar.log.internal.transport.SocketPeerNetwork;
+import io.registrar.log.node.LogOptions;
+import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** One member of a log: its store, its network, and the replica that runs between them. */
+public final class LogNode implements AutoCloseable {
+  private final ReplicaLoop loop;
+  private final PeerNetwork network;
+  private final PeriodicTasks rounds;
+  private final Pace pace;
+  private final boolean isUnknown;
+
+  private LogNode(
+      ReplicaLoop loop, PeerNetwork network, PeriodicTasks rounds, Pace pace, boolean isUnknown) {
+    this.loop = loop;
+    this.network = network;
+    this.rounds = rounds;
+    this.pace = pace;
+    this.isUnknown = isUnknown;
+  }
+
+  /**
+   * Opens a member, and lets a follower know all that its log holds and learns.
+   *
+   * @throws IOException the directory cannot be written or is in use, the address is taken, or a
+   *     file is not as it was written; the message says which. Nothing is left open
+   */
+  public static LogNode open(LogOptions options, ReplicaListener listener) throws IOException {
+    return open(options, listener, LogNode::refuse);
+  }
+
+  private static void refuse(ClientRequest request, ClientHandler.Answer answer)
+      throws RequestRefusedException {
+    throw new RequestRefusedException("this member answers no clients");
+  }
+
+  /**
+   * The same, and has clients answered where it listens.
+   *
+   * @throws IOException as {@link #open(LogOptions, ReplicaListener)}
+   */
+  public static LogNode open(LogOptions options, ReplicaListener listener, ClientHandler clients)
+      throws IOException {
+    Path directory = options.directory().toAbsolutePath().normalize();
+    Path parent = options.memory().toAbsolutePath().getParent();
+    if (parent != null) {
+      Files.createDirectories(parent);
+    }
+    EnsembleFile memory = EnsembleFile.at(options.memory().toAbsolutePath(), options.beginning());
+    SortedSet<MemberId> members = new TreeSet<>(options.members().keySet());
+    members.addAll(memory.members().keySet());
+    members.add(options.self());
+    RecordStore store = SegmentedStore.open(directory, options.self(), SegmentSizes.DEFAULT);
+    AtomicReference<ReplicaLoop> running = new AtomicReference<>();
+    PeerNetwork network =
+        network(
+            options,
+            clients,
+            () ->
+                identity(Objects.requireNonNull(running.get(), "the network was started before")));
+    boolean started = false;
+    try {
+      InitialAddresses initialAddresses =
+          new InitialAddresses(options, memory, network.addresses());
+      initialAddresses.recall();
+      ReplicaConfig config =
+          ReplicaConfig.of(options.self(), members).withTiming(options.pace().timing());
+      RandomSource entropy = new SecureRandom()::nextLong;
+      ReplicaLoop loop =
+          ReplicaLoop.restore(
+              new ReplicaSetup(config, options.pace().tick(), store, memory, network, entropy),
+              listener);
+      running.set(loop);
+      loop.start();
+      started = true;
+      listening(network).ifPresent(initialAddresses::listensAt);
+      PeriodicTasks rounds = new PeriodicTasks(loop);
+      if (network instanceof SocketPeerNetwork sockets) {
+        rounds.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST));
+        rounds.start();
+      }
+      boolean isUnknown = memory.ensemble().isEmpty() && members.size() == 1;
+      return new LogNode(loop, network, rounds, options.pace(), isUnknown);
+    } finally {
+      if (!started) {
+        network.close();
+        store.close();
+      }
+    }
+  }
+
+  private static PeerNetwork network(
+      LogOptions options, ClientHandler clients, Supplier<PeerIdentity> identity) {
+    if (options.listen().isEmpty()) {
+      return new NoPeers();
+    }
+    InetSocketAddress listen = options.listen().get();
+    NetworkOptions how =
+        NetworkOptions.of(
+                options.self(), new InetSocketAddress(listen.getHostString(), listen.getPort()))
+            .withSecurity(options.security());
+    SocketPeerNetwork network = new SocketPeerNetwork(how, identity);
+    network.serve(clients);
+    return network;
+  }
+
+  private static PeerIdentity identity(ReplicaLoop loop) {
+    ReplicaStatus status = loop.status();
+    return new PeerIdentity(status.member(), status.base().map(LogBase::ensemble));
+  }
+
+  private static Optional<InetSocketAddress> listening(PeerNetwork network) {
+    return network instanceof SocketPeerNetwork sockets
+        ? Optional.of(sockets.listening())
+        : Optional.empty();
+  }
+
+  /** Where it listens, if it has a network. */
+  public Optional<InetSocketAddress> listening() {
+    return listening(network);
+  }
+
+  /**
+   * Whether nothing here knew of any log or any other member when it was opened: a new one, or one
+   * that has lost everything, and that others may still name.
+   */
+  public boolean isUnknown() {
+    return isUnknown;
+  }
+
+  /** The replica. */
+  public ReplicaLoop loop() {
+    return loop;
+  }
+
+  /** How it reaches the others. */
+  public PeerNetwork network() {
+    return network;
+  }
+
+  /** After which a member that is not heard may be gone: one that lives speaks twice a second. */
+  public Duration silence() {
+    return Duration.ofSeconds(3).plus(pace.election());
+  }
+
+  /** Has something done each second, where there are others, for as long as the replica runs. */
+  public void eachSecond(Runnable task) {
+    rounds.add(task);
+  }
+
+  /** Until when its certificate is valid, if it has one. */
+  public Optional<Instant> certificateValidUntil() {
+    return network instanceof SocketPeerNetwork sockets
+        ? sockets.certificateValidUntil()
+        : Optional.empty();
+  }
+
+  /** How many connections were refused or ended at its port, for whatever reason. */
+  public long refusedConnections() {
+    return network instanceof SocketPeerNetwork sockets
+        ? sockets.counters().refused().values().stream().mapToLong(Long::longValue).sum()
+        : 0;
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+
+  /** The same, but waits for at most so long; see {@link ReplicaLoop#close(long)}. */
+  public void close(long nanos) {
+    loop.close(nanos);
+  }
+}

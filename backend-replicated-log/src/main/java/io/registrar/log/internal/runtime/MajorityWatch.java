@@ -1,0 +1,130 @@
+package io.registrar.log.internal.runtime;
+
+import static java.util.stream.Collectors.joining;
+
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.transport.PeerState;
+import io.registrar.log.internal.transport.SocketPeerNetwork;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * As long as a member reaches too few of the others, it says now and then whom it seeks where, and
+ * who answers: nobody leads then, and nothing else tells why. Used by one thread.
+ */
+final class MajorityWatch implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
+
+  /** Masters that are started one after another need not hear of it. */
+  static final Duration FIRST = Duration.ofSeconds(10);
+
+  private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private final ReplicaLoop loop;
+  private final SocketPeerNetwork network;
+  private final SortedSet<MemberId> told;
+  private final long first;
+  private long sayAt;
+  private boolean said;
+
+  /**
+   * @param told the members that it knew of when it was opened; they count until it has a log
+   * @param first how long it waits before it says so
+   */
+  MajorityWatch(
+      ReplicaLoop loop, SocketPeerNetwork network, SortedSet<MemberId> told, Duration first) {
+    this.loop = loop;
+    this.network = network;
+    this.told = told;
+    this.first = first.toNanos();
+    this.sayAt = System.nanoTime() + this.first;
+  }
+
+  @Override
+  public void run() {
+    Search search = Search.of(loop.status(), told, network.counters().peers());
+    long now = System.nanoTime();
+    if (search.isEnough()) {
+      if (said) {
+        LOG.info("enough members of the log answer again: {}", names(search.answering()));
+      }
+      said = false;
+      sayAt = now + first;
+    } else if (now - sayAt >= 0) {
+      said = true;
+      sayAt = now + AGAIN_NANOS;
+      LOG.warn(describe(search));
+    }
+  }
+
+  private String describe(Search search) {
+    return "member "
+        + loop.status().member().id().value()
+        + " reaches too few members of the log, so that no master can lead: "
+        + search.needed()
+        + " of "
+        + search.all().size()
+        + " are needed, and of them answer: "
+        + names(search.answering())
+        + ". It seeks "
+        + search.missing().stream().map(this::sought).collect(joining("; "))
+        + ". If one has moved, 'registrar member move ID@HOST:PORT' at this master says where it is,"
+        + " or --log_members at the next start";
+  }
+
+  private static String names(SortedSet<MemberId> members) {
+    return members.isEmpty()
+        ? "none"
+        : members.stream().map(id -> String.valueOf(id.value())).collect(joining(", "));
+  }
+
+  private String sought(MemberId id) {
+    PeerState state = network.counters().peers().get(id);
+    return "member "
+        + id.value()
+        + network.addresses().find(id).map(at -> " at " + MemberAddress.write(at)).orElse("")
+        + (state == null
+            ? " (its address is not known)"
+            : state.failure().map(why -> " (" + why + ")").orElse(""));
+  }
+
+  /**
+   * Who is needed, and who is there.
+   *
+   * @param needed how many of them must answer: a majority, or all where the log has not begun
+   * @param answering those who are connected, with this member itself
+   */
+  record Search(SortedSet<MemberId> all, int needed, SortedSet<MemberId> answering) {
+    static Search of(
+        ReplicaStatus status, SortedSet<MemberId> told, Map<MemberId, PeerState> peers) {
+      SortedSet<MemberId> all =
+          new TreeSet<>(
+              status.base().map(base -> base.membership().voters().keySet()).orElse(told));
+      int needed = status.base().map(base -> base.membership().quorum()).orElse(all.size());
+      SortedSet<MemberId> answering = new TreeSet<>(all);
+      answering.removeIf(
+          id -> {
+            PeerState state = peers.get(id);
+            boolean reached = state != null && state.reach() != PeerState.Reach.NONE;
+            return !reached && !id.equals(status.member().id());
+          });
+      return new Search(all, needed, answering);
+    }
+
+    boolean isEnough() {
+      return answering.size() >= needed;
+    }
+
+    SortedSet<MemberId> missing() {
+      SortedSet<MemberId> missing = new TreeSet<>(all);
+      missing.removeAll(answering);
+      return missing;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.model.Observation;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import io.registrar.log.paxos.Position;
+import java.util.Collections;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * How the ensemble looks from one replica.
+ *
+ * @param promised the highest ballot that any member is known to have promised; its proposer leads,
+ *     or was the last that tried to. None where nobody else is
+ * @param lags by how many positions each other voter or learner is behind what is known here to be
+ *     chosen, as last seen
+ * @param behind which of these have not shown that they speak the newest version of the protocol
+ */
+public record PeerMetrics(
+    Ballot promised, SortedMap<MemberId, Long> lags, SortedSet<MemberId> behind) {
+  /** Of a replica that has seen nobody. */
+  static final PeerMetrics NONE =
+      new PeerMetrics(Ballot.NONE, Collections.emptySortedMap(), Collections.emptySortedSet());
+
+  static PeerMetrics of(Replica replica) {
+    Ballot promised = Ballot.NONE;
+    SortedMap<MemberId, Position> ends = new TreeMap<>();
+    for (Observation seen : replica.observations()) {
+      ends.merge(seen.of().id(), seen.progress().end(), PeerMetrics::further);
+      if (seen.progress().promised().beats(promised)) {
+        promised = seen.progress().promised();
+      }
+    }
+    Set<MemberId> others = new TreeSet<>();
+    replica.base().ifPresent(base -> others.addAll(voters(base.membership())));
+    replica
+        .learners()
+        .forEach(
+            (learner, end) -> {
+              others.add(learner.id());
+              ends.merge(learner.id(), end, PeerMetrics::further);
+            });
+    others.remove(replica.member().id());
+    SortedMap<MemberId, Long> lags = new TreeMap<>();
+    SortedSet<MemberId> behind = new TreeSet<>();
+    for (MemberId other : others) {
+      long end = ends.getOrDefault(other, Position.ZERO).value();
+      lags.put(other, Math.max(0, replica.chosen().value() - end));
+      if (!replica.isCurrent(other)) {
+        behind.add(other);
+      }
+    }
+    return new PeerMetrics(
+        promised,
+        Collections.unmodifiableSortedMap(lags),
+        Collections.unmodifiableSortedSet(behind));
+  }
+
+  private static Set<MemberId> voters(Membership membership) {
+    return membership.voters().keySet();
+  }
+
+  private static Position further(Position a, Position b) {
+    return a.isAfter(b) ? a : b;
+  }
+}

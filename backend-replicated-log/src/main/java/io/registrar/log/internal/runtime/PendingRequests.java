@@ -1,0 +1,43 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that wait for an answer. Thread-safe. */
+final class PendingRequests {
+  private final AtomicLong numbered = new AtomicLong();
+  private final Map<RequestId, PendingRequest> open = new ConcurrentHashMap<>();
+  private volatile @Nullable ReplicaEndedException ended;
+
+  /** A new one; after the end it is failed at once. */
+  PendingRequest begin() {
+    PendingRequest answer = new PendingRequest(new RequestId(numbered.incrementAndGet()));
+    open.put(answer.request(), answer);
+    ReplicaEndedException over = ended;
+    if (over != null) {
+      open.remove(answer.request());
+      answer.fail(over);
+    }
+    return answer;
+  }
+
+  Optional<PendingRequest> take(RequestId request) {
+    return Optional.ofNullable(open.remove(request));
+  }
+
+  void forget(PendingRequest answer) {
+    open.remove(answer.request());
+  }
+
+  /** Fails those that wait, and all that come. */
+  void end(ReplicaEndedException why) {
+    ended = why;
+    open.values().forEach(answer -> answer.fail(why));
+    open.clear();
+  }
+}

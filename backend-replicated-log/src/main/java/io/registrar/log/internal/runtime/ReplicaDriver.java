@@ -1,0 +1,309 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.state.EntryRules;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.storage.DamagedEntryException;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.paxos.StopReason;
+import io.registrar.log.replica.ReplicaStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One replica with its store: takes an input, and does what the output asks for, in the order that
+ * {@link Output} lays down. Driven by one thread at a time, but for {@link #read}.
+ */
+final class ReplicaDriver {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
+  private static final int REPLAY_BYTES = 1 << 20;
+
+  private final ReplicaSetup setup;
+  private final ReplicaListener listener;
+  private final PendingRequests requests;
+  private final ReplicaMetrics metrics;
+  private final RecordStore store;
+  private final NoticeLog notices = new NoticeLog();
+  private final Deque<Delivery> waiting = new ArrayDeque<>();
+  private Replica replica;
+  private Optional<StopReason> stopped = Optional.empty();
+  private long sequence;
+  private long synced;
+  private boolean readsFail;
+
+  private ReplicaDriver(
+      ReplicaSetup setup,
+      ReplicaListener listener,
+      PendingRequests requests,
+      ReplicaMetrics metrics,
+      Replica replica) {
+    this.setup = setup;
+    this.listener = listener;
+    this.requests = requests;
+    this.metrics = metrics;
+    this.store = setup.store();
+    this.replica = replica;
+  }
+
+  /**
+   * Restores the replica from its store.
+   *
+   * @throws IOException the store cannot be read, or, if it is damaged, not be set aside
+   */
+  static ReplicaDriver open(ReplicaSetup setup, ReplicaListener listener, PendingRequests requests)
+      throws IOException {
+    RecordStore store = setup.store();
+    Damage damage = store.damage();
+    ReplicaMetrics metrics = new ReplicaMetrics();
+    if (damage.kind() == Damage.Kind.LOST) {
+      metrics.damaged(Math.max(1, store.damagedPlaces().size()));
+      metrics.recovered();
+      LOG.warn("the log here is damaged or lost; what is left of it is set aside");
+      store.setAside();
+      damage = Damage.lost(damage.ensemble().or(() -> setup.memory().ensemble()));
+    } else if (!store.survived().iterator().hasNext()) {
+      damage = setup.memory().meaningOfEmpty();
+    }
+    Replica replica;
+    try {
+      replica = Replica.restore(setup.config(), store.survived(), damage, setup.entropy());
+    } catch (UncheckedIOException e) {
+      throw e.getCause(); // the records are read from the disk one by one
+    }
+    return new ReplicaDriver(setup, listener, requests, metrics, replica);
+  }
+
+  void step(Input input) throws IOException {
+    take(replica.step(input));
+  }
+
+  boolean hasToSync() {
+    return sequence > synced;
+  }
+
+  /** Makes durable all that was written, and tells the replica, which may have more to write. */
+  void sync() throws IOException {
+    long through = sequence;
+    long began = System.nanoTime();
+    store.sync();
+    metrics.synced(Duration.ofNanos(System.nanoTime() - began));
+    synced = through;
+    step(new Input.Persisted(through));
+    deliverWaiting();
+  }
+
+  /** Gives back a part of the disk space that the log does not need any more, if there is any. */
+  void tidy() throws IOException {
+    store.tidy();
+  }
+
+  ReplicaMetrics metrics() {
+    return metrics;
+  }
+
+  /** Looks how the others stand. */
+  void look() {
+    metrics.seen(PeerMetrics.of(replica));
+  }
+
+  ReplicaStatus status() {
+    return new ReplicaStatus(
+        replica.member(),
+        replica.phase(),
+        replica.chosen(),
+        replica.footing(),
+        replica.base(),
+        replica.coordinates() ? ReplicaStatus.Role.COORDINATOR : ReplicaStatus.Role.FOLLOWER,
+        stopped,
+        null);
+  }
+
+  /** The ensemble that its log is of, once it has one. */
+  Optional<EnsembleId> ensemble() {
+    return replica.base().map(LogBase::ensemble);
+  }
+
+  /** How far each member and learner has come, as last seen here. */
+  Map<Member, Position> peers() {
+    Map<Member, Position> peers = new TreeMap<>(replica.learners());
+    replica.observations().forEach(seen -> peers.put(seen.of(), seen.progress().end()));
+    peers.put(replica.member(), replica.chosen());
+    return peers;
+  }
+
+  /** Chosen entries, as {@link RecordStore#read}; any thread may ask. */
+  List<Entry> read(Position from, Position through, int most) throws IOException {
+    return store.read(from, through, most);
+  }
+
+  void close() throws IOException {
+    store.close();
+  }
+
+  private void take(Output output) throws IOException {
+    output.send().forEach(outgoing -> setup.network().send(outgoing.to(), outgoing.frame()));
+    if (!output.persist().isEmpty()) {
+      store.append(output.persist(), replica::checkpoint);
+      sequence = output.sequence();
+    }
+    waiting.addAll(output.deliver());
+    if (!mayWait(output)) {
+      deliverWaiting();
+    }
+    for (Output.Load load : output.load()) {
+      load(load);
+    }
+  }
+
+  /**
+   * At once, on this thread: it is bounded to one message's worth, which the cache mostly holds.
+   */
+  private void load(Output.Load load) throws IOException {
+    List<Entry> entries;
+    try {
+      entries = store.read(load.from(), load.through(), load.most());
+    } catch (DamagedEntryException e) {
+      damaged(e);
+      return;
+    } catch (IOException e) {
+      unread(load, e);
+      return;
+    }
+    readsFail = false;
+    step(new Input.Loaded(load, entries));
+  }
+
+  /** The peer gets no answer, and asks again, or another one. Said once while it lasts. */
+  private void unread(Output.Load load, IOException why) {
+    if (!readsFail) {
+      LOG.warn(
+          "entries from position {} on cannot be read now, and member {} has to wait for them: {}",
+          load.from().value(),
+          load.to().value(),
+          why.toString());
+    }
+    readsFail = true;
+  }
+
+  private void damaged(DamagedEntryException found) throws IOException {
+    LOG.warn("the log's store has lost or altered an entry", found);
+    metrics.damaged(1);
+    step(new Input.Damaged());
+  }
+
+  /**
+   * Whoever coordinates waits for this replica's vote, and the vote for the sync: what is chosen
+   * can be taken up after it.
+   */
+  private boolean mayWait(Output output) {
+    return hasToSync()
+        && !replica.coordinates()
+        && output.deliver().stream().allMatch(Delivery.Chosen.class::isInstance);
+  }
+
+  private void deliverWaiting() throws IOException {
+    for (Delivery next = waiting.poll(); next != null; next = waiting.poll()) {
+      deliver(next);
+    }
+  }
+
+  private void deliver(Delivery delivery) throws IOException {
+    if (delivery instanceof Delivery.Chosen it) {
+      listener.chosen(it.position(), it.entry(), it.effect());
+    } else if (delivery instanceof Delivery.Replay it) {
+      replay(it);
+    } else if (delivery instanceof Delivery.Truncated it) {
+      store.truncate(it.footing());
+    } else if (delivery instanceof Delivery.StartAnew it) {
+      startAnew(it);
+    } else {
+      if (delivery instanceof Delivery.Stopped it) {
+        stopped = Optional.of(it.reason());
+      } else if (delivery instanceof Delivery.Noticed it) {
+        notices.tell(it);
+      } else if (delivery instanceof Delivery.Elected) {
+        metrics.elected();
+      }
+      listener.told(delivery);
+      answer(delivery);
+    }
+  }
+
+  private void answer(Delivery delivery) {
+    Optional<PendingRequest> waiting = Optional.empty();
+    if (delivery instanceof Delivery.Settled it) {
+      waiting = requests.take(it.request());
+    } else if (delivery instanceof Delivery.Acquired it) {
+      waiting = requests.take(it.request());
+    } else if (delivery instanceof Delivery.Confirmed it) {
+      waiting = requests.take(it.request());
+    } else if (delivery instanceof Delivery.Readable it) {
+      waiting = requests.take(it.request());
+    } else if (delivery instanceof Delivery.Elected it) {
+      waiting = requests.take(it.request());
+    }
+    waiting.ifPresent(answer -> answer.complete(delivery));
+  }
+
+  private void replay(Delivery.Replay replay) throws IOException {
+    LogBase base = replay.footing().base();
+    EntryRules rules = new EntryRules(base);
+    listener.reset(replay.footing());
+    Position at = base.begin();
+    while (!at.isAfter(replay.through())) {
+      List<Entry> entries;
+      try {
+        entries = store.read(at, replay.through(), REPLAY_BYTES);
+      } catch (DamagedEntryException e) {
+        damaged(e);
+        return;
+      }
+      for (Entry entry : entries) {
+        listener.chosen(at, entry, rules.apply(at, entry.content()));
+        at = at.next();
+      }
+    }
+  }
+
+  private void startAnew(Delivery.StartAnew anew) throws IOException {
+    LOG.warn(
+        "the log's store is set aside ({}); its entries are fetched from the other members",
+        anew.cause());
+    metrics.recovered();
+    Optional<EnsembleId> ensemble = anew.ensemble().or(() -> setup.memory().ensemble());
+    store.setAside();
+    // It may have been the only member when this process began: now it is to ask the others.
+    Set<MemberId> others = new LinkedHashSet<>();
+    replica.base().ifPresent(base -> others.addAll(base.membership().voters().keySet()));
+    others.addAll(setup.network().addresses().all().keySet());
+    replica =
+        Replica.restore(
+            setup.config().knowing(others),
+            store.survived(),
+            Damage.lost(ensemble),
+            setup.entropy());
+    sequence = 0;
+    synced = 0;
+    step(new Input.Start());
+  }
+}

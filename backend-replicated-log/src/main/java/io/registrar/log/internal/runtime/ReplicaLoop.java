@@ -1,0 +1,405 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.Patience;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running replica: one thread that takes all that waits, steps the core with it, sends, writes,
+ * syncs once, and says so to the core. It is the only thread that touches the core, and the only
+ * clock.
+ *
+ * <p>A write or a sync that fails ends the replica, and never the process: callers that wait are
+ * failed, as are all who come later. All methods are thread-safe.
+ */
+public final class ReplicaLoop implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
+
+  /** So much is taken before what it has written is synced. */
+  private static final int MOST_STEPS = 1_000;
+
+  private static final long CLOSE_SECONDS = 10;
+
+  private final ReplicaSetup setup;
+  private final ReplicaListener listener;
+  private final ReplicaDriver driver;
+  private final PendingRequests requests;
+  private final Mailbox mailbox = new Mailbox();
+  private final LastHeard lastHeard = new LastHeard();
+  private final Patience patience = new Patience();
+  private final StatusPublisher published;
+  private final Thread thread;
+  private volatile boolean closing;
+
+  private ReplicaLoop(
+      ReplicaSetup setup,
+      ReplicaListener listener,
+      ReplicaDriver driver,
+      PendingRequests requests) {
+    this.setup = setup;
+    this.listener = listener;
+    this.driver = driver;
+    this.requests = requests;
+    this.published = new StatusPublisher(driver.status());
+    this.thread = new Thread(this::run, "log-replica-" + setup.config().self());
+    thread.setDaemon(true);
+  }
+
+  /**
+   * Restores the replica from its store; it does nothing until {@link #start}.
+   *
+   * @throws IOException the store cannot be read, or, if it is damaged, not be set aside
+   * @throws IllegalArgumentException the store belongs to another member
+   */
+  public static ReplicaLoop restore(ReplicaSetup setup, ReplicaListener listener)
+      throws IOException {
+    PendingRequests requests = new PendingRequests();
+    return new ReplicaLoop(
+        setup, listener, ReplicaDriver.open(setup, listener, requests), requests);
+  }
+
+  /**
+   * Listens, and begins.
+   *
+   * @throws IOException the address is taken; the replica is not begun
+   */
+  public void start() throws IOException {
+    setup.network().start(new FrameReceiver(mailbox, listener, driver, lastHeard));
+    thread.start();
+  }
+
+  /** Asks the replica something; the input carries the request that it is given. */
+  public PendingRequest ask(Function<RequestId, Input> asking) {
+    PendingRequest answer = requests.begin();
+    mailbox.put(
+        () -> {
+          if (answer.give()) {
+            driver.step(asking.apply(answer.request()));
+          }
+        });
+    return answer;
+  }
+
+  /**
+   * Waits for the answer. When the time has run out, or the thread is interrupted, the request is
+   * given up, and the answer says what that means: {@link RequestResult.Reason#WITHDRAWN} is
+   * certain, {@link RequestResult.Unknown} is not. The interrupt's flag stays set.
+   *
+   * @throws ReplicaEndedException the replica has ended, and the request's outcome is unknown
+   */
+  public Delivery await(PendingRequest answer, long nanos) throws ReplicaEndedException {
+    boolean interrupted = false;
+    try {
+      try {
+        return answer.await(nanos);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      } catch (TimeoutException e) {
+        LOG.debug("request {} is given up", answer.request());
+      }
+      return giveUp(answer);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /**
+   * Proposes an entry and waits for its end, whatever interrupts this thread meanwhile; the
+   * interrupt's flag stays set. Where answers come quickly, this thread stays awake for one. When
+   * the time has run out, the answer says what that means, as in {@link #await(PendingRequest,
+   * long)}.
+   *
+   * @throws ReplicaEndedException the replica has ended, and the entry's outcome is unknown
+   */
+  public Delivery propose(Content.Append entry, long nanos) throws ReplicaEndedException {
+    long began = System.nanoTime();
+    PendingRequest answer = ask(request -> new Input.Propose(request, entry));
+    if (nanos > Patience.MOST_NANOS) {
+      patience.await(answer::isDone);
+    }
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          Delivery end = answer.await(nanos - (System.nanoTime() - began));
+          patience.took(System.nanoTime() - began);
+          return end;
+        } catch (InterruptedException e) {
+          interrupted = true;
+        } catch (TimeoutException e) {
+          return giveUp(answer);
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Gives a request up: whoever awaits its answer is told so soon. */
+  public void withdraw(PendingRequest answer) {
+    if (answer.withdraw()) {
+      requests.forget(answer);
+    } else {
+      mailbox.put(
+          () -> {
+            driver.step(new Input.Withdraw(answer.request()));
+            answer.settle(new RequestResult.Unknown());
+            requests.forget(answer);
+          });
+    }
+  }
+
+  private Delivery giveUp(PendingRequest answer) throws ReplicaEndedException {
+    withdraw(answer);
+    // The replica's thread may hang in the disk: this wait is short, and bounds the caller's call.
+    try {
+      return answer.await(TimeUnit.MILLISECONDS.toNanos(200));
+    } catch (TimeoutException e) {
+      return new Delivery.Settled(answer.request(), new RequestResult.Unknown());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Delivery.Settled(answer.request(), new RequestResult.Unknown());
+    }
+  }
+
+  /**
+   * Stands for election; one candidacy at a time. The lease is renewed until {@link #resign}, or
+   * until the follower is told {@link Delivery.LeaseEnded}.
+   *
+   * @return the request that the lease is held under; empty if the time has run out, or this
+   *     replica may not be elected now
+   * @throws InterruptedException the candidacy is given up
+   * @throws ReplicaEndedException the replica takes no part any more
+   */
+  public Optional<RequestId> campaign(long nanos)
+      throws InterruptedException, ReplicaEndedException {
+    PendingRequest answer = ask(Input.Campaign::new);
+    boolean elected = false;
+    try {
+      elected = answer.await(nanos) instanceof Delivery.Elected;
+    } catch (TimeoutException e) {
+      LOG.debug("nobody was elected here within the time");
+    } finally {
+      if (!elected) {
+        resign();
+        requests.forget(answer);
+      }
+    }
+    return elected ? Optional.of(answer.request()) : Optional.empty();
+  }
+
+  /** Gives up the lease, or the campaign for it. */
+  public void resign() {
+    mailbox.put(() -> driver.step(new Input.Resign()));
+  }
+
+  /** Runs something on the replica's thread, between two steps: what it reads belongs together. */
+  public <T> Optional<T> between(Supplier<T> reading, long nanos) throws InterruptedException {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    mailbox.put(() -> result.complete(reading.get()));
+    try {
+      return Optional.ofNullable(result.get(nanos, TimeUnit.NANOSECONDS));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a reading failed", e);
+    }
+  }
+
+  /** What a snapshot taken now would stand on; only on the replica's thread. */
+  public Optional<LogBase> base() {
+    return driver.status().base();
+  }
+
+  /** How far the other members and the learners have come, as last seen here. */
+  public Optional<Map<Member, Position>> peers(long nanos) throws InterruptedException {
+    return between(driver::peers, nanos);
+  }
+
+  /**
+   * Sends a note to a member, outside of the protocol. It may be lost; one of another ensemble does
+   * not hear it.
+   */
+  public void note(MemberId to, byte[] note) {
+    published
+        .now()
+        .base()
+        .map(base -> new PeerNote(base.ensemble(), Bytes.of(note)))
+        .ifPresent(said -> setup.network().send(to, said.frame()));
+  }
+
+  /** How the replica stands. */
+  public ReplicaStatus status() {
+    return published.now();
+  }
+
+  /** Waits until it stands as wished, or the time has run out; answers how it stands then. */
+  public ReplicaStatus await(Predicate<ReplicaStatus> condition, long nanos)
+      throws InterruptedException {
+    return published.await(condition, nanos);
+  }
+
+  /**
+   * Has everybody who is in {@link #await(Predicate, long)} look at his wish again: for one that
+   * rests on more than the status.
+   */
+  public void wake() {
+    published.wake();
+  }
+
+  /** Chosen entries; see {@link RecordStore#read}. */
+  public List<Entry> read(Position from, Position through, int most) throws IOException {
+    return driver.read(from, through, most);
+  }
+
+  /** What it has counted so far. */
+  public ReplicaMetrics metrics() {
+    return driver.metrics();
+  }
+
+  /** Who was heard, and when. */
+  public LastHeard lastHeard() {
+    return lastHeard;
+  }
+
+  /** How many frames of peers were forgotten because too many waited. */
+  public long forgottenFrames() {
+    return mailbox.forgotten();
+  }
+
+  /** Ends the thread, the network and the store. Waits for at most ten seconds. Idempotent. */
+  @Override
+  public void close() {
+    close(TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
+  }
+
+  /** The same, but waits for at most so long. */
+  public void close(long nanos) {
+    closing = true;
+    mailbox.put(() -> {});
+    boolean interrupted = Thread.interrupted();
+    try {
+      thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))); // 0 would be for ever
+      if (thread.isAlive()) {
+        LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
+      }
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void run() {
+    ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
+    try {
+      turn();
+    } catch (IOException e) {
+      why = failed("the log's store has failed: " + e.getMessage(), e);
+    } catch (RuntimeException | Error e) {
+      why = failed("a fault in the program has ended the replica: " + e, e);
+    } finally {
+      end(why);
+    }
+  }
+
+  private ReplicaEndedException failed(String what, Throwable cause) {
+    LOG.error("{}; this replica takes no part until it is opened again", what, cause);
+    published.publishFailure(driver.status(), cause);
+    return new ReplicaEndedException(what + "; close the storage and open it again", cause);
+  }
+
+  private void turn() throws IOException {
+    TickClock ticks = new TickClock(setup.tick(), System.nanoTime());
+    driver.step(new Input.Start());
+    while (!closing) {
+      if (!driver.hasToSync()) {
+        mailbox.await(ticks.nanosLeft(System.nanoTime()));
+      }
+      int due = ticks.due(System.nanoTime(), company());
+      for (int left = due; left > 0; left--) {
+        driver.step(new Input.Tick());
+      }
+      if (due > 0) {
+        driver.look();
+      }
+      takeWhatWaits();
+      if (driver.hasToSync()) {
+        driver.sync();
+      }
+      publish();
+      driver.tidy();
+    }
+  }
+
+  private void takeWhatWaits() throws IOException {
+    Optional<Mailbox.Step> step = mailbox.poll();
+    for (int taken = 1; step.isPresent(); taken++) {
+      step.get().take();
+      step = taken < MOST_STEPS ? mailbox.poll() : Optional.empty();
+    }
+  }
+
+  private TickClock.Company company() {
+    boolean alone =
+        published.now().base().filter(it -> it.membership().voters().size() == 1).isPresent();
+    return alone ? TickClock.Company.ALONE : TickClock.Company.OTHERS;
+  }
+
+  private void publish() throws IOException {
+    ReplicaStatus status = driver.status();
+    if (status.base().isPresent()) {
+      LogBase base = status.base().get();
+      setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());
+    }
+    published.publish(status);
+  }
+
+  private void end(ReplicaEndedException why) {
+    requests.end(why);
+    if (!published.now().hasEnded()) {
+      published.publishFailure(published.now(), why);
+    }
+    listener.ended();
+    try {
+      setup.network().close();
+    } catch (RuntimeException e) {
+      LOG.error("a fault in the program: the network was not closed in order", e);
+    }
+    try {
+      driver.close();
+    } catch (IOException e) {
+      LOG.warn("the log's store could not be closed: {}", e.getMessage(), e);
+    }
+  }
+}

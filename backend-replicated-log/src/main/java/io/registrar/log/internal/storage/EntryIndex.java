@@ -1,0 +1,124 @@
+package io.registrar.log.internal.storage;
+
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.Position;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Where the last entry written at each position stands: 8 bytes a position. Follows the records as
+ * {@code Restored} in the core reads them: staged entries become the log when they are installed.
+ *
+ * <p>Thread-safe.
+ */
+final class EntryIndex {
+  /** A segment, and the offset in it. */
+  record Location(long segment, long offset) {}
+
+  private Locations log = new Locations();
+  private Locations staged = new Locations();
+  private Optional<Footing> staging = Optional.empty();
+
+  synchronized void note(LocatedRecord stored) {
+    DurableRecord durable = stored.record();
+    if (durable instanceof DurableRecord.Accepted it) {
+      log.put(it.position().value(), stored.segment(), stored.offset());
+    } else if (durable instanceof DurableRecord.Learned it) {
+      log.put(it.position().value(), stored.segment(), stored.offset());
+    } else if (durable instanceof DurableRecord.Staged it) {
+      staged.put(it.position().value(), stored.segment(), stored.offset());
+    } else if (durable instanceof DurableRecord.Staging it) {
+      if (staging.filter(it.footing()::equals).isEmpty()) {
+        staging = Optional.of(it.footing());
+        staged = new Locations();
+      }
+    } else if (durable instanceof DurableRecord.Installed) {
+      log = staged;
+      staged = new Locations();
+      staging = Optional.empty();
+    } else if (durable instanceof DurableRecord.Truncated it) {
+      log.dropBelow(it.footing().base().begin().value());
+    }
+  }
+
+  synchronized void dropBelow(Position begin) {
+    log.dropBelow(begin.value());
+  }
+
+  synchronized Optional<Location> find(Position position) {
+    return log.find(position.value());
+  }
+
+  /** The first position that has an entry; {@link Position#ZERO} if none has. */
+  synchronized Position begin() {
+    return log.begin();
+  }
+
+  /** The last position that has an entry; {@link Position#ZERO} if none has. */
+  synchronized Position end() {
+    return log.end();
+  }
+
+  /** The first segment that holds an entry which is still needed. */
+  synchronized OptionalLong firstSegment() {
+    long first = Math.min(log.firstSegment(), staged.firstSegment());
+    return first == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(first);
+  }
+
+  /**
+   * A location for each position of a run without gaps; a position beyond the run's end begins a
+   * new run, since a log never has a gap. Segment numbers below 2^31 and offsets below 2^32.
+   */
+  private static final class Locations {
+    private static final long OFFSET = 0xffff_ffffL;
+
+    private long base;
+    private long[] packed = new long[64];
+    private int size;
+
+    void put(long position, long segment, long offset) {
+      if (size == 0 || position < base || position > base + size) {
+        base = position;
+        size = 0;
+      }
+      int at = (int) (position - base);
+      if (at == packed.length) {
+        packed = Arrays.copyOf(packed, packed.length * 2);
+      }
+      packed[at] = segment << 32 | offset;
+      size = Math.max(size, at + 1);
+    }
+
+    void dropBelow(long position) {
+      int dropped = (int) Math.max(0, Math.min(size, position - base));
+      if (dropped > 0) {
+        packed = Arrays.copyOfRange(packed, dropped, Math.max(size, dropped + 64));
+        base += dropped;
+        size -= dropped;
+      }
+    }
+
+    Optional<EntryIndex.Location> find(long position) {
+      if (position < base || position >= base + size) {
+        return Optional.empty();
+      }
+      long found = packed[(int) (position - base)];
+      return Optional.of(new EntryIndex.Location(found >>> 32, found & OFFSET));
+    }
+
+    Position begin() {
+      return size == 0 ? Position.ZERO : new Position(base);
+    }
+
+    Position end() {
+      return size == 0 ? Position.ZERO : new Position(base + size - 1);
+    }
+
+    /** The lowest segment of any location; {@link Long#MAX_VALUE} if there is none. */
+    long firstSegment() {
+      return Arrays.stream(packed, 0, size).map(found -> found >>> 32).min().orElse(Long.MAX_VALUE);
+    }
+  }
+}

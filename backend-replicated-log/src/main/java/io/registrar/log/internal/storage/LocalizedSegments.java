@@ -1,0 +1,150 @@
+package io.registrar.log.internal.storage;
+
+import io.registrar.disk.DurableNames;
+import io.registrar.log.paxos.StopReason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds a log again that version 0.1 has hidden from itself. It named segments in the digits of the
+ * machine's language; so when that had changed, it did not see them, or took them for damaged and
+ * set them aside. If this was the only member, it then wrote an obituary: a log that says nothing
+ * but that the one before it is gone.
+ *
+ * <p>Whatever step is the last before a crash, the next start goes on from there.
+ */
+final class LocalizedSegments {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalizedSegments.class);
+
+  private final Path path;
+  private final Directory current;
+
+  private LocalizedSegments(Path path) {
+    this.path = path;
+    this.current = new NioDirectory(path);
+  }
+
+  /**
+   * Puts it back in its place, if there is one. The directory must be locked.
+   *
+   * @param current where the segments in use are, or would be
+   * @param lastSetAside what was set aside last
+   */
+  static void putBack(Path current, Optional<Path> lastSetAside) throws IOException {
+    LocalizedSegments log = new LocalizedSegments(current);
+    if (Files.isDirectory(current)) {
+      log.renameSegments();
+    }
+    if (lastSetAside.isPresent()) {
+      log.bringBack(lastSetAside.get());
+    }
+  }
+
+  private void renameSegments() throws IOException {
+    TreeMap<Long, Path> hidden = segmentsInOtherDigits();
+    if (hidden.isEmpty()) {
+      return;
+    }
+    if (stoppedAsLost(current).isPresent()) {
+      current.delete(SegmentName.of(1));
+    }
+    if (!goesOnWith(header(hidden.firstEntry().getValue()).orElseThrow())) {
+      LOG.warn("{} are of an earlier log than the one in use, and not read", hidden.values());
+      return;
+    }
+    for (long number : hidden.keySet()) {
+      Path name = current.path(SegmentName.of(number));
+      Files.move(hidden.get(number), name, StandardCopyOption.ATOMIC_MOVE);
+      LOG.info("{} has got its name, which was in other digits", name);
+    }
+    current.sync();
+  }
+
+  /** By the number that they say to have. */
+  private TreeMap<Long, Path> segmentsInOtherDigits() throws IOException {
+    TreeMap<Long, Path> segments = new TreeMap<>();
+    for (Path file : files(path)) {
+      if (SegmentName.isInOtherDigits(file.getFileName().toString())) {
+        header(file).ifPresent(header -> segments.put(header.number(), file));
+      }
+    }
+    return segments;
+  }
+
+  private Optional<SegmentHeader> header(Path file) throws IOException {
+    ByteBuffer head = ByteBuffer.allocate(SegmentHeader.SIZE);
+    try (FileChannel channel = FileChannel.open(file)) {
+      new NioFile(channel).read(head, 0);
+    }
+    return SegmentHeader.decode(head.array(), file, current.newestFormat());
+  }
+
+  /** Whether a segment follows those that have their names: none yet, or a part of them. */
+  private boolean goesOnWith(SegmentHeader next) throws IOException {
+    LogStatus before = status(current);
+    List<LogStatus.Segment> named = before.segments();
+    return named.isEmpty()
+        || next.number() == named.get(named.size() - 1).number() + 1
+            && next.firstSequence() == named.get(0).firstSequence() + before.records();
+  }
+
+  /** Exchanges an obituary for the log that it is about, if that is whole. */
+  private void bringBack(Path setAside) throws IOException {
+    Path stoppedAsLost = setAside.resolveSibling("obituary");
+    if (Files.isDirectory(path)) {
+      Optional<LogStatus> found = stoppedAsLost(current);
+      if (found.isEmpty() || !isAbout(found.get(), new NioDirectory(setAside))) {
+        return;
+      }
+      Files.move(path, stoppedAsLost, StandardCopyOption.ATOMIC_MOVE);
+    } else if (Files.notExists(stoppedAsLost)) {
+      return;
+    }
+    Files.move(setAside, path, StandardCopyOption.ATOMIC_MOVE);
+    DurableNames.sync(setAside.resolveSibling("."));
+    for (Path file : files(stoppedAsLost)) {
+      Files.delete(file);
+    }
+    Files.delete(stoppedAsLost);
+    LOG.info("{} is whole, and in use again as {}", setAside, path);
+  }
+
+  private static boolean isAbout(LogStatus stoppedAsLost, Directory setAside) throws IOException {
+    LogStatus log = status(setAside);
+    return log.damaged().isEmpty()
+        && log.votesAfter().isPresent()
+        && log.ensemble().equals(stoppedAsLost.ensemble());
+  }
+
+  private static Optional<LogStatus> stoppedAsLost(Directory directory) throws IOException {
+    if (!SegmentName.in(directory).keySet().equals(Set.of(1L))) {
+      return Optional.empty(); // it is short, and a log need not be read to its end
+    }
+    return Optional.of(status(directory))
+        .filter(log -> log.retired().equals(Optional.of(StopReason.LOST_ALONE)))
+        .filter(log -> log.votesAfter().isEmpty() && log.damaged().isEmpty());
+  }
+
+  private static LogStatus status(Directory directory) throws IOException {
+    StatusCollector fold = new StatusCollector(directory);
+    LogScan.of(directory, fold);
+    return fold.status();
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package io.registrar.log.internal.storage;
+
+import io.registrar.log.internal.port.IncompatibleStoreException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** Reads the frames of one segment, each by its place. Driven by one thread. */
+final class SegmentReader implements Closeable {
+  private final SegmentFile file;
+  private final SegmentHeader header;
+  private final ReadBuffer window;
+
+  private SegmentReader(SegmentFile file, SegmentHeader header, ReadBuffer window) {
+    this.file = file;
+    this.header = header;
+    this.window = window;
+  }
+
+  /**
+   * Opens a segment; empty if its header is damaged.
+   *
+   * @throws IncompatibleStoreException if it is of another format
+   */
+  static Optional<SegmentReader> open(Directory directory, String name) throws IOException {
+    SegmentFile file = directory.openToRead(name);
+    try {
+      ReadBuffer window = new ReadBuffer(file);
+      byte[] head = window.bytes(0, SegmentHeader.SIZE);
+      Optional<SegmentReader> reader =
+          SegmentHeader.decode(head, directory.path(name), directory.newestFormat())
+              .filter(header -> SegmentName.of(header.number()).equals(name))
+              .map(header -> new SegmentReader(file, header, window));
+      if (reader.isEmpty()) {
+        file.close();
+      }
+      return reader;
+    } catch (IOException | RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  SegmentHeader header() {
+    return header;
+  }
+
+  long size() {
+    return window.size();
+  }
+
+  /**
+   * Reads the frame that begins where its predecessor ended.
+   *
+   * @param sequence that it must have
+   */
+  Result read(long end, long sequence) throws IOException {
+    long place = Frame.place(end);
+    if (place + SegmentWriter.MARGIN > size()) {
+      return new Result.Damaged(place, "the file is cut off: it has " + size() + " bytes");
+    }
+    byte[] head = window.bytes(place, Frame.HEADER);
+    Optional<Frame> found = Frame.header(head, header.salt(), place);
+    if (found.isEmpty()) {
+      return Frame.isHeaderCutOff(head)
+          ? new Result.Missing(place)
+          : new Result.Damaged(place, "the header of record " + sequence + " has changed");
+    }
+    Frame frame = found.get();
+    if (frame.sequence() != sequence) {
+      return new Result.Damaged(
+          place, "record " + frame.sequence() + " stands in the place of record " + sequence);
+    }
+    if (place + frame.size() > size()) {
+      return new Result.Damaged(place, "the file is cut off: it has " + size() + " bytes");
+    }
+    return payload(frame, place);
+  }
+
+  /** Reads the frame at a place where one was written, whatever its sequence. */
+  Result readAt(long place) throws IOException {
+    byte[] head = window.bytes(place, Frame.HEADER);
+    if (head.length == Frame.HEADER) {
+      Optional<Frame> found = Frame.header(head, header.salt(), place);
+      if (found.isPresent() && place + found.get().size() <= size()) {
+        return payload(found.get(), place);
+      }
+    }
+    return new Result.Damaged(place, "its header has changed");
+  }
+
+  private Result payload(Frame frame, long place) throws IOException {
+    byte[] bytes = window.bytes(place, frame.size());
+    if (frame.isWhole(bytes, header.salt())) {
+      byte[] payload = new byte[frame.length()];
+      System.arraycopy(bytes, Frame.HEADER, payload, 0, payload.length);
+      return new Result.Whole(frame, place, payload);
+    }
+    return frame.isTorn(bytes, place)
+        ? new Result.Missing(place)
+        : new Result.Damaged(place, "record " + frame.sequence() + " has changed");
+  }
+
+  /** A header that is whole, and where. */
+  record Sighted(long place, Frame frame) {}
+
+  /** The first frame at or after a place that has a whole header. */
+  Optional<Sighted> next(long from) throws IOException {
+    for (long place = Frame.place(from);
+        place + Frame.HEADER <= size();
+        place = Frame.place(place + 1)) {
+      byte[] head = window.bytes(place, Frame.HEADER);
+      if (!Frame.isHeaderCutOff(head)) {
+        Optional<Frame> frame = Frame.header(head, header.salt(), place);
+        if (frame.isPresent()) {
+          return Optional.of(new Sighted(place, frame.get()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The highest sequence that any frame after a place says was synced; 0 if there is none. */
+  long syncedAfter(long place) throws IOException {
+    long synced = 0;
+    Optional<Sighted> later = next(place + 1);
+    while (later.isPresent()) {
+      synced = Math.max(synced, later.get().frame().synced());
+      later = next(later.get().place() + 1);
+    }
+    return synced;
+  }
+
+  /** Whether every byte from here to the end of the file is zero. */
+  boolean isBlankFrom(long from) throws IOException {
+    int step = 64 << 10;
+    for (long at = from; at < size(); at += step) {
+      byte[] bytes = window.bytes(at, step);
+      if (!Zeros.only(bytes, 0, bytes.length)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  /** Reads a file in large steps, for a reader that goes forward. */
+  private static final class ReadBuffer {
+    private static final int STEP = 128 << 10;
+
+    private final SegmentFile file;
+    private final long size;
+    private ByteBuffer buffer;
+    private long start;
+
+    ReadBuffer(SegmentFile file) throws IOException {
+      this.file = file;
+      this.size = file.size();
+      this.buffer = ByteBuffer.allocate((int) Math.min(STEP, size)).limit(0);
+    }
+
+    long size() {
+      return size;
+    }
+
+    /** The bytes at an offset: fewer than asked for where the file ends. */
+    byte[] bytes(long at, int length) throws IOException {
+      int there = (int) Math.max(0, Math.min(length, size - at));
+      if (at < start || at + there > start + buffer.limit()) {
+        load(at, there);
+      }
+      int from = (int) (at - start);
+      byte[] bytes = new byte[Math.max(0, Math.min(there, buffer.limit() - from))];
+      buffer.get(from, bytes);
+      return bytes;
+    }
+
+    private void load(long at, int length) throws IOException {
+      if (length > buffer.capacity()) {
+        buffer = ByteBuffer.allocate(length);
+      }
+      start = at;
+      buffer.clear();
+      buffer.limit(file.read(buffer, at));
+    }
+  }
+
+  /** What is found where a frame could be. */
+  sealed interface Result {
+    /** A frame as it was written; {@code payload} belongs to whoever reads it. */
+    record Whole(Frame frame, long place, byte[] payload) implements Result {
+      /** Where the frame ends. */
+      long end() {
+        return place + frame.size();
+      }
+    }
+
+    /** Nothing, or the beginning of a frame that was never written in full. */
+    record Missing(long place) implements Result {}
+
+    /** Bytes that were written and have changed since, or another record than the one expected. */
+    record Damaged(long place, String what) implements Result {}
+  }
+}

@@ -1,0 +1,224 @@
+package io.registrar.log.internal.storage;
+
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.port.IncompatibleStoreException;
+import io.registrar.log.internal.port.StoreInUseException;
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records in a directory of segment files, written ahead with zeros, each record with its check sum
+ * and sequence. {@code docs/replicated-log-disk.md} gives the form of the files, and the argument
+ * why a torn end is told from damage.
+ *
+ * <p>A store that is damaged hands back nothing and takes nothing until {@link #setAside}: which
+ * records are lost cannot be known from those that are left.
+ */
+public final class SegmentedStore implements RecordStore {
+  private final ReplicaDirectory home;
+  private final MemberId member;
+  private final SegmentSizes sizes;
+  private final WriteGuard latch;
+  private volatile Segments segments;
+  private Iterable<DurableRecord> survived = List.of();
+  private List<DamagedRegion> damagedPlaces = List.of();
+  private Optional<EnsembleId> ensemble = Optional.empty();
+  private Damage damage = Damage.none();
+  private boolean closed;
+
+  private SegmentedStore(ReplicaDirectory home, MemberId member, SegmentSizes sizes) {
+    this.home = home;
+    this.member = member;
+    this.sizes = sizes;
+    this.latch = new WriteGuard(home.path());
+    this.segments = Segments.none(home.current(), member, sizes);
+  }
+
+  /**
+   * Opens the store of a member, or begins one.
+   *
+   * @param path a directory for this store alone; it is made if need be
+   * @throws StoreInUseException if it is open already
+   * @throws IncompatibleStoreException if it is not this member's, or not of this format
+   * @throws IOException if the file system fails
+   */
+  public static SegmentedStore open(Path path, MemberId member, SegmentSizes sizes)
+      throws IOException {
+    return open(LockedReplicaDirectory.open(path), member, sizes);
+  }
+
+  static SegmentedStore open(ReplicaDirectory home, MemberId member, SegmentSizes sizes)
+      throws IOException {
+    SegmentedStore store = new SegmentedStore(home, member, sizes);
+    try {
+      store.recover();
+      return store;
+    } catch (IOException | RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private void recover() throws IOException {
+    Directory directory = home.current();
+    StoreRecovery.Found found = StoreRecovery.from(directory, member);
+    StoreRecovery recovery = found.recovery();
+    Optional<Directory> earlier = home.lastSetAside();
+    ensemble = recovery.ensemble;
+    damagedPlaces = List.copyOf(recovery.damaged);
+    if (ensemble.isEmpty() && earlier.isPresent()) {
+      ensemble = StoreRecovery.from(earlier.get(), member).recovery().ensemble;
+    }
+    if (!damagedPlaces.isEmpty()) {
+      latch.refuse("is damaged, and has not been set aside: " + damagedPlaces.get(0));
+      damage = Damage.lost(ensemble);
+      return;
+    }
+    if (recovery.isEmpty && earlier.isPresent()) {
+      damage = Damage.lost(ensemble);
+    }
+    if (recovery.segments.isEmpty()) {
+      refuseUnknown(directory);
+    } else {
+      segments = Segments.goOn(directory, found, member, sizes);
+      survived =
+          new IntactRecords(directory, recovery.segments.values(), found.tail().nextSequence());
+    }
+  }
+
+  /** A directory is empty only if nothing is in it that may be a log. */
+  private static void refuseUnknown(Directory directory) throws IOException {
+    for (String name : directory.names()) {
+      if (!name.endsWith(SegmentName.UNFINISHED) && !name.equals("lost+found")) {
+        throw new IncompatibleStoreException(
+            directory.path(name)
+                + " is no segment that this program knows, and there is none beside it: no log is"
+                + " begun there. Start the version that wrote it, or move it away if it is no log");
+      }
+    }
+  }
+
+  @Override
+  public Iterable<DurableRecord> survived() {
+    return survived;
+  }
+
+  @Override
+  public Damage damage() {
+    return damage;
+  }
+
+  @Override
+  public List<DamagedRegion> damagedPlaces() {
+    return damagedPlaces;
+  }
+
+  @Override
+  public void append(List<DurableRecord> records, Supplier<List<DurableRecord>> checkpoint)
+      throws IOException {
+    latch.write(() -> segments.append(records, checkpoint));
+    for (DurableRecord durable : records) {
+      ensemble = StoreRecovery.ensembleOf(durable).or(() -> ensemble);
+    }
+  }
+
+  @Override
+  public void sync() throws IOException {
+    latch.write(segments::sync);
+  }
+
+  @Override
+  public List<Entry> read(Position from, Position through, int most) throws IOException {
+    return segments.read(from, through, most);
+  }
+
+  @Override
+  public void truncate(Footing footing) throws IOException {
+    latch.write(() -> segments.truncate(footing.base().begin()));
+  }
+
+  @Override
+  public void tidy() throws IOException {
+    latch.write(segments::tidy);
+  }
+
+  @Override
+  public void setAside() throws IOException {
+    if (closed) {
+      throw new IOException("the log in " + home.path() + " is closed");
+    }
+    segments.close();
+    home.setAside();
+    damage = Damage.lost(ensemble);
+    survived = List.of();
+    segments = Segments.none(home.current(), member, sizes);
+    latch.reset();
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed = true;
+    latch.refuse("is closed");
+    try {
+      segments.close();
+    } finally {
+      home.close();
+    }
+  }
+
+  /** Lets writes through until one has failed, and none after it. Driven by one thread. */
+  private static final class WriteGuard {
+    /** Something that changes files. */
+    @FunctionalInterface
+    interface Write {
+      void run() throws IOException;
+    }
+
+    private final Path home;
+    private @Nullable String refusal;
+    private @Nullable Exception cause;
+
+    WriteGuard(Path home) {
+      this.home = home;
+    }
+
+    void write(Write write) throws IOException {
+      if (refusal != null) {
+        throw new IOException("the log in " + home + " " + refusal, cause);
+      }
+      try {
+        write.run();
+      } catch (IOException | RuntimeException e) {
+        refusal =
+            "has failed, and takes no more writes until it is opened again: what the disk holds is"
+                + " not known ("
+                + e.getMessage()
+                + ")";
+        cause = e;
+        throw e;
+      }
+    }
+
+    /** From now on every write is refused. */
+    void refuse(String why) {
+      refusal = why;
+      cause = null;
+    }
+
+    /** Lets writes through again: to other files. */
+    void reset() {
+      refusal = null;
+      cause = null;
+    }
+  }
+}

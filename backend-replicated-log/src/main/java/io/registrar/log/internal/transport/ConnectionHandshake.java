@@ -1,0 +1,83 @@
+package io.registrar.log.internal.transport;
+
+import io.registrar.log.paxos.MemberId;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Where connections come in: its first packet tells whose it is. */
+final class ConnectionHandshake {
+  private final Transport transport;
+  private final ConnectionLimiter gate;
+  private final NetworkMeter meter;
+  private final PeerHandshake peers;
+  private final Optional<ClientHandshake> clients;
+
+  ConnectionHandshake(
+      Transport transport,
+      ConnectionLimiter gate,
+      NetworkMeter meter,
+      PeerHandshake peers,
+      Optional<ClientHandshake> clients) {
+    this.transport = transport;
+    this.gate = gate;
+    this.meter = meter;
+    this.peers = peers;
+    this.clients = clients;
+  }
+
+  /** Serves a connection to its end, on this thread. */
+  void serve(Socket accepted) {
+    String why = "it was ended here";
+    try {
+      Socket secured = transport.accepted(Connection.prepared(accepted));
+      dispatchByFirstPacket(accepted, secured, Connection.over(accepted, secured));
+    } catch (IOException e) {
+      why = ConnectionFailures.describe(e);
+      transport.failed(accepted.getRemoteSocketAddress(), e);
+    } catch (RejectedExecutionException e) {
+      why = "this member closes its network";
+    } finally {
+      gate.left(accepted, why);
+    }
+  }
+
+  private void dispatchByFirstPacket(Socket accepted, Socket secured, Connection connection)
+      throws IOException {
+    try {
+      Packet first = first(connection);
+      Optional<Set<MemberId>> certified = transport.certified(secured);
+      if (first.kind() == Packet.Kind.HELLO) {
+        peers.welcome(accepted, connection, first, certified);
+      } else if (first.kind() == Packet.Kind.REQUEST && clients.isPresent()) {
+        clients.get().answer(accepted, connection, first);
+      } else if (first.kind() == Packet.Kind.REQUEST) {
+        throw new ConnectionRejectedException(
+            RejectReason.NOT_OURS, "this member answers no clients");
+      } else {
+        throw new ConnectionRejectedException(RejectReason.NOT_OURS, "it did not introduce itself");
+      }
+    } catch (ConnectionRejectedException e) {
+      meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));
+      gate.dismiss(accepted);
+      // A client may try again where there are too many.
+      Packet.Kind kind =
+          e.refusal() == RejectReason.TOO_MANY_REQUESTS ? Packet.Kind.FAILED : Packet.Kind.REFUSED;
+      connection.write(Packet.text(kind, e.refusal() + ": " + e.getMessage()));
+      connection.drain();
+    }
+  }
+
+  /** Whatever cannot be read so early is another protocol. */
+  private static Packet first(Connection connection)
+      throws IOException, ConnectionRejectedException {
+    try {
+      return connection.read(HelloCodec.MOST_BYTES);
+    } catch (ConnectionRejectedException e) {
+      throw new ConnectionRejectedException(
+          RejectReason.NOT_OURS, "its first bytes cannot be read: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.registrar.log.internal.transport;
+
+import io.registrar.log.paxos.MemberId;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts for {@link NetworkCounters}. Thread-safe. */
+final class NetworkMeter {
+  final LongAdder framesSent = new LongAdder();
+  final LongAdder bytesSent = new LongAdder();
+  final LongAdder framesReceived = new LongAdder();
+  final LongAdder bytesReceived = new LongAdder();
+  final LongAdder framesDropped = new LongAdder();
+  private final Map<RejectReason, LongAdder> refused = new EnumMap<>(RejectReason.class);
+  private final ThrottledLog log = new ThrottledLog();
+
+  NetworkMeter() {
+    for (RejectReason refusal : RejectReason.values()) {
+      refused.put(refusal, new LongAdder());
+    }
+  }
+
+  /** Counts a refusal, and writes a line to the log unless there was one of its kind lately. */
+  void refused(RejectReason refusal, Object whom, String why) {
+    LongAdder count = refused.get(refusal);
+    if (count != null) {
+      count.increment();
+    }
+    log.warn(refusal, "Refused a connection with {} ({}): {}", whom, refusal, why);
+  }
+
+  /** Counts a frame of ours that nobody would take. */
+  void tooLarge(MemberId to, int size, int limit) {
+    framesDropped.increment();
+    log.warn("too large", "Forgot a frame of {} bytes to {}: over {}", size, to, limit);
+  }
+
+  Map<RejectReason, Long> refusals() {
+    Map<RejectReason, Long> sums = new EnumMap<>(RejectReason.class);
+    refused.forEach((refusal, count) -> sums.put(refusal, count.sum()));
+    return sums;
+  }
+}

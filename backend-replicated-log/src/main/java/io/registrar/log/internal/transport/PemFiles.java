@@ -1,0 +1,93 @@
+package io.registrar.log.internal.transport;
+
+import io.registrar.log.net.Security;
+import io.registrar.log.paxos.MemberId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The three files, read again when one of them has changed. Looked at when a connection is made, at
+ * most once a second. Files that do not belong together, as in the middle of an exchange, are
+ * looked at again; until they do, what was read before holds. Thread-safe.
+ */
+final class PemFiles {
+  private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final Duration SOON = Duration.ofDays(14);
+
+  private final Security.MutualTls files;
+  private final Optional<MemberId> self;
+  private final ThrottledLog log = new ThrottledLog();
+  private PemMaterial current;
+  private List<Object> marks;
+  private long looked = System.nanoTime();
+
+  /**
+   * Reads the files.
+   *
+   * @param self whom the certificate must name; empty for a client
+   * @throws IOException they cannot be used; says why
+   */
+  PemFiles(Security.MutualTls files, Optional<MemberId> self) throws IOException {
+    this.files = files;
+    this.self = self;
+    this.marks = marks(files);
+    this.current = read();
+  }
+
+  synchronized PemMaterial current() {
+    long now = System.nanoTime();
+    if (now - looked >= LOOK_AGAIN_NANOS) {
+      looked = now;
+      try {
+        List<Object> found = marks(files);
+        if (!found.equals(marks)) {
+          current = read();
+          marks = found;
+        }
+      } catch (IOException e) {
+        log.warn("files", "Keeping the certificate and key read before: {}", e.toString());
+      }
+    }
+    return current;
+  }
+
+  /** This member's certificate, for a sentence. */
+  String describe(Instant now) {
+    return files.certificate() + " (" + current().describe(now) + ")";
+  }
+
+  private PemMaterial read() throws IOException {
+    PemMaterial material = PemMaterial.read(files);
+    Instant now = Instant.now();
+    if (material.left(now).compareTo(SOON) < 0) {
+      log.warn(
+          "expiry",
+          "The certificate in {} has expired, or soon will: {}; put a new one into the file, which is"
+              + " read again",
+          files.certificate(),
+          material.describe(now));
+    }
+    if (self.isPresent()) {
+      material.checkNames(self.get(), files.certificate());
+    }
+    return material;
+  }
+
+  private static List<Object> marks(Security.MutualTls files) throws IOException {
+    List<Object> marks = new ArrayList<>();
+    for (Path file : List.of(files.certificate(), files.key(), files.authority())) {
+      BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
+      marks.add(is.lastModifiedTime());
+      marks.add(is.size());
+      marks.add(String.valueOf(is.fileKey()));
+    }
+    return marks;
+  }
+}

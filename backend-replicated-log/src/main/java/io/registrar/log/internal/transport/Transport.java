@@ -1,0 +1,71 @@
+package io.registrar.log.internal.transport;
+
+import io.registrar.log.net.Security;
+import io.registrar.log.paxos.MemberId;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/** How connections are made and accepted: in the clear, or with mutual TLS. Thread-safe. */
+interface Transport {
+  /** Refuses an address to listen at that this security does not allow. */
+  void checkListen(InetSocketAddress address) throws IOException;
+
+  /** Refuses a resolved address to dial that this security does not allow. */
+  void checkDial(InetSocketAddress address) throws IOException;
+
+  /**
+   * Secures a connection that was dialed; waits for the other end.
+   *
+   * @param to who must answer; empty if any member may
+   * @return what to speak over
+   * @throws IOException the two do not trust each other, or the connection is lost or closed
+   */
+  Socket dialed(Socket connected, Optional<MemberId> to) throws IOException;
+
+  /**
+   * Secures a connection that was accepted; waits for the other end.
+   *
+   * @return what to speak over
+   * @throws IOException the two do not trust each other, or the connection is lost or closed
+   */
+  Socket accepted(Socket connected) throws IOException;
+
+  /**
+   * The members that the certificate shown on an accepted connection speaks for; empty where there
+   * is no TLS.
+   */
+  Optional<Set<MemberId>> certified(Socket accepted) throws IOException;
+
+  /**
+   * Tells this member's log if a connection has failed because the other end does not take what
+   * this one shows: there, only its own log would say so.
+   *
+   * @param whom who was at the other end, as far as that is known
+   */
+  void failed(Object whom, IOException failure);
+
+  /** Until when its own certificate is valid; empty where there is no TLS. */
+  default Optional<Instant> validUntil() {
+    return Optional.empty();
+  }
+
+  /**
+   * The transport that a {@link Security} asks for.
+   *
+   * @param self whom the certificate must name; empty for a client
+   * @throws IOException the certificate, key or authority cannot be used; says why
+   */
+  static Transport of(Security security, Optional<MemberId> self) throws IOException {
+    if (security instanceof Security.MutualTls files) {
+      return new TlsTransport(new PemFiles(files, self));
+    }
+    return new PlainTransport(
+        security instanceof Security.Insecure
+            ? PlainTransport.Reach.ANYWHERE
+            : PlainTransport.Reach.LOOPBACK);
+  }
+}

@@ -1,0 +1,100 @@
+package io.registrar.log.registry;
+
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.runtime.PendingRequest;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The commits after a version, out of the backlog that every replica keeps. */
+final class LogChangeFeed implements ChangeFeed {
+  private final LogStorage storage;
+  private final RecentCommits backlog;
+  private final CallGate gate;
+  private volatile boolean closed;
+  private volatile @Nullable PendingRequest asked;
+  private boolean caughtUp;
+  private long version;
+  private Optional<ChangeEvent> last = Optional.empty();
+
+  LogChangeFeed(LogStorage storage, RecentCommits backlog, CallGate gate, long afterVersion) {
+    this.storage = storage;
+    this.backlog = backlog;
+    this.gate = gate;
+    this.version = afterVersion;
+  }
+
+  @Override
+  public ChangeEvent next(Duration timeout) throws StorageException {
+    Deadline deadline = Deadline.after(timeout);
+    requireOpen();
+    if (last.isPresent()) {
+      return last.get();
+    }
+    if (!caughtUp) {
+      catchUp(deadline);
+      caughtUp = true;
+    }
+    try {
+      Optional<ChangeEvent> next =
+          backlog.next(version, deadline.leftNanos(), () -> closed || gate.isClosed());
+      requireOpen();
+      if (next.isEmpty()) {
+        // Of a replica that takes no part any more nothing will ever come.
+        ReplicaReadiness.requireActive(storage.node().loop().status());
+        return new ChangeEvent.Quiet();
+      }
+      if (next.get() instanceof ChangeEvent.Committed commit) {
+        version = commit.version();
+      } else {
+        last = next;
+      }
+      return next.get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted while waiting for a change", e);
+    }
+  }
+
+  /** This replica may be behind: a version unknown here is not yet one that was never made. */
+  private void catchUp(Deadline deadline) throws StorageException {
+    try {
+      storage.barrier("following the changes", deadline, this::asked);
+    } catch (UnavailableException e) {
+      requireOpen();
+      throw e;
+    } finally {
+      asked = null;
+    }
+  }
+
+  /** Either this sees that the feed is closed, or {@link #close} sees what was asked. */
+  private void asked(PendingRequest answer) {
+    asked = answer;
+    if (closed) {
+      storage.node().loop().withdraw(answer);
+    }
+  }
+
+  private void requireOpen() throws ClosedException {
+    gate.requireOpen();
+    if (closed) {
+      throw new ClosedException("the feed was closed");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    PendingRequest waitedFor = asked;
+    if (waitedFor != null) {
+      storage.node().loop().withdraw(waitedFor);
+    }
+    backlog.wake();
+  }
+}

@@ -1,0 +1,183 @@
+package io.registrar.log.registry;
+
+import static java.util.stream.Collectors.joining;
+
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.MembershipAdmin.Health;
+import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.MembershipAdmin.Role;
+import io.registrar.spi.MembershipAdmin.State;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Who votes and who learns, and how each is. What was seen of a member outlives it, and so its
+ * position says nothing about whether it is there: when it was last heard does.
+ */
+final class MemberReports {
+  /** So many positions are chosen between two signs of life of a member that keeps pace. */
+  private static final long KEEPS_PACE = 5_000;
+
+  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final LogNode node;
+  private final Function<MemberId, Optional<String>> masters;
+
+  /**
+   * @param masters knows where the master of a member is
+   */
+  MemberReports(LogNode node, Function<MemberId, Optional<String>> masters) {
+    this.node = node;
+    this.masters = masters;
+  }
+
+  /** How far each incarnation has come, as last seen here; those that are gone, too. */
+  Map<Member, Position> peers() {
+    try {
+      return node.loop().peers(LOOK_NANOS).orElse(Map.of());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Map.of();
+    }
+  }
+
+  /**
+   * Who is to lead after this member.
+   *
+   * @param candidate a member's number, or the address of its master
+   * @throws UnavailableException if nobody of that name could lead now; says who could
+   */
+  MemberReport successor(String candidate) throws UnavailableException {
+    List<MemberReport> all = list();
+    if (all.stream().anyMatch(it -> it.role() == Role.COORDINATOR && isNamed(it, candidate))) {
+      throw new UnavailableException("'" + candidate + "' leads already");
+    }
+    List<MemberReport> ready =
+        all.stream()
+            .filter(member -> member.role() != Role.LEARNER && member.master().isPresent())
+            .filter(member -> member.id() != node.loop().status().member().id().value())
+            .filter(it -> it.health().filter(now -> now.state() == State.HEALTHY).isPresent())
+            .toList();
+    return ready.stream()
+        .filter(member -> isNamed(member, candidate))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UnavailableException(
+                    "'"
+                        + candidate
+                        + "' cannot lead next; "
+                        + (ready.isEmpty()
+                            ? "no other master stands by"
+                            : "these can: "
+                                + ready.stream()
+                                    .map(it -> it.id() + " (" + it.master().orElse("") + ")")
+                                    .collect(joining(", ")))));
+  }
+
+  private static boolean isNamed(MemberReport member, String candidate) {
+    String address = member.master().orElse("");
+    String asked = candidate.endsWith("/") ? candidate.replaceFirst("/+$", "") : candidate;
+    return asked.equals(String.valueOf(member.id()))
+        || asked.equals(address)
+        || asked.equals(address.replaceFirst("^[a-z]+://", ""));
+  }
+
+  /** The members and learners; whoever was removed is none. */
+  List<MemberReport> list() {
+    Map<Member, Position> peers = peers();
+    ReplicaStatus status = node.loop().status();
+    SortedSet<MemberId> ids = new TreeSet<>(node.loop().metrics().peers().lags().keySet());
+    status.base().ifPresent(base -> ids.addAll(base.membership().voters().keySet()));
+    ids.add(status.member().id());
+    List<MemberReport> reports = new ArrayList<>();
+    for (MemberId id : ids) {
+      long position =
+          peers.entrySet().stream()
+              .filter(peer -> peer.getKey().id().equals(id))
+              .mapToLong(peer -> peer.getValue().value())
+              .max()
+              .orElse(0);
+      reports.add(
+          new MemberReport(
+              id.value(),
+              role(id, status),
+              node.network().addresses().find(id).map(MemberAddress::write),
+              position == 0 ? OptionalLong.empty() : OptionalLong.of(position),
+              status.base().map(base -> health(id, base, status, peers)),
+              masters.apply(id)));
+    }
+    return reports;
+  }
+
+  private static Role role(MemberId id, ReplicaStatus status) {
+    if (status.base().flatMap(base -> base.membership().at(id)).isEmpty()) {
+      return Role.LEARNER;
+    }
+    boolean coordinates =
+        id.equals(status.member().id()) && status.role() == ReplicaStatus.Role.COORDINATOR;
+    return coordinates ? Role.COORDINATOR : Role.VOTER;
+  }
+
+  /**
+   * Of the incarnation that votes: another process under its number, with a new disk, learns yet,
+   * and until it votes a vote is missing.
+   */
+  private Health health(
+      MemberId id, LogBase base, ReplicaStatus status, Map<Member, Position> peers) {
+    Optional<Member> voter = base.membership().at(id);
+    Optional<Duration> heard = sinceHeard(id, base, status, peers);
+    Position end =
+        voter.map(it -> peers.getOrDefault(it, Position.ZERO)).orElseGet(() -> furthest(id, peers));
+    long lag = Math.max(0, status.chosen().value() - end.value());
+    if (heard.isEmpty() || heard.get().compareTo(node.silence()) > 0) {
+      return new Health(State.SILENT, heard, lag);
+    }
+    boolean votes = voter.isPresent() && isThere(voter.get(), base, status);
+    boolean keepsPace = lag <= KEEPS_PACE && (votes || voter.isEmpty());
+    return new Health(keepsPace ? State.HEALTHY : State.BEHIND, heard, lag);
+  }
+
+  private static Position furthest(MemberId id, Map<Member, Position> peers) {
+    return peers.entrySet().stream()
+        .filter(peer -> peer.getKey().id().equals(id))
+        .map(Map.Entry::getValue)
+        .reduce(Position.ZERO, (a, b) -> a.isAfter(b) ? a : b);
+  }
+
+  /** Since any process under this number was heard. */
+  private Optional<Duration> sinceHeard(
+      MemberId id, LogBase base, ReplicaStatus status, Map<Member, Position> peers) {
+    if (id.equals(status.member().id())) {
+      return Optional.of(Duration.ZERO);
+    }
+    return peers.keySet().stream()
+        .filter(peer -> peer.id().equals(id))
+        .flatMap(peer -> node.loop().lastHeard().sinceHeard(base.ensemble(), peer).stream())
+        .min(Duration::compareTo);
+  }
+
+  private boolean isThere(Member voter, LogBase base, ReplicaStatus status) {
+    return voter.equals(status.member())
+        || node.loop()
+            .lastHeard()
+            .sinceHeard(base.ensemble(), voter)
+            .filter(since -> since.compareTo(node.silence()) <= 0)
+            .isPresent();
+  }
+}

@@ -1,0 +1,48 @@
+package io.registrar.log.internal.consensus.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.paxos.Incarnation;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import org.junit.jupiter.api.Test;
+
+/** Who shows less than was seen has lost something, also when it has made up for that since. */
+class DurableProgressTest {
+  private static final Member OTHER = new Member(new MemberId(2), new Incarnation(2));
+  private static final Ballot LOW = new Ballot(2, OTHER, 7);
+  private static final Ballot HIGH = new Ballot(3, OTHER, 7);
+  private static final Position FOUR = new Position(4);
+  private static final Position FIVE = new Position(5);
+  private static final DurableProgress SEEN = new DurableProgress(new Start(1, 7), HIGH, FIVE);
+
+  private static DurableProgress later(Ballot began, Position end) {
+    return new DurableProgress(
+        new Start(2, 9, began, end), new Ballot(9, OTHER, 9), new Position(9));
+  }
+
+  @Test
+  void whoeverBeganWithLessLacksItHoweverFarItHasComeSince() {
+    assertThat(later(HIGH, FIVE).lack(SEEN)).isFalse();
+    assertThat(later(LOW, FIVE).lack(SEEN)).isTrue();
+    assertThat(later(HIGH, FOUR).lack(SEEN)).isTrue();
+    assertThat(later(Ballot.NONE, Position.ZERO).lack(SEEN)).isTrue();
+    assertThat(later(Ballot.NONE, Position.ZERO).lack(DurableProgress.NONE)).isFalse();
+  }
+
+  @Test
+  void whatWasSeenOfThisStartIsNoMeasureOfHowItBegan() {
+    DurableProgress now = later(LOW, FOUR);
+    assertThat(now.lack(new DurableProgress(now.start(), HIGH, FIVE))).isFalse();
+  }
+
+  @Test
+  void anEarlierStartOrAnotherProcessLacks() {
+    assertThat(new DurableProgress(new Start(1, 8), HIGH, FIVE).lack(SEEN)).isTrue();
+    assertThat(SEEN.lack(later(HIGH, FIVE))).isTrue();
+    assertThat(new DurableProgress(new Start(1, 7), LOW, FIVE).lack(SEEN)).isTrue();
+    assertThat(new DurableProgress(new Start(1, 7), HIGH, FOUR).lack(SEEN)).isTrue();
+    assertThat(SEEN.lack(SEEN)).isFalse();
+  }
+}

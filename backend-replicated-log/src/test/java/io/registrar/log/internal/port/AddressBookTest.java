@@ -1,0 +1,89 @@
+package io.registrar.log.internal.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.paxos.MemberId;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** Whose word counts about an address. */
+class AddressBookTest {
+  private static final MemberId ONE = new MemberId(1);
+  private static final MemberId TWO = new MemberId(2);
+  private static final InetSocketAddress HERE = InetSocketAddress.createUnresolved("here", 1);
+  private static final InetSocketAddress THERE = InetSocketAddress.createUnresolved("there", 1);
+
+  private final AddressBook book = new AddressBook();
+
+  @Test
+  void aMembersWordAboutItselfReplacesWhatWasKnown() {
+    book.put(ONE, HERE);
+    book.learn(ONE, Map.of(ONE, THERE));
+    assertThat(book.find(ONE)).contains(THERE);
+  }
+
+  @Test
+  void aMembersWordAboutOthersOnlyFillsGaps() {
+    book.put(ONE, HERE);
+    book.learn(TWO, Map.of(ONE, THERE, new MemberId(3), THERE));
+    assertThat(book.find(ONE)).contains(HERE);
+    assertThat(book.find(new MemberId(3))).contains(THERE);
+  }
+
+  @Test
+  void aLaterWordCountsWhereverItComesFrom() {
+    book.say(ONE, HERE);
+    AddressBook.Word first = book.said().get(ONE);
+    book.learn(ONE, Map.of(ONE, THERE));
+    assertThat(book.find(ONE)).as("what has no time is older").contains(HERE);
+    book.hear(ONE, new AddressBook.Word(THERE, first.since()));
+    assertThat(book.find(ONE)).as("no later").contains(HERE);
+    book.hear(ONE, new AddressBook.Word(THERE, first.since() + 1));
+    assertThat(book.find(ONE)).contains(THERE);
+    book.say(ONE, HERE);
+    assertThat(book.said().get(ONE).since()).isGreaterThan(first.since() + 1);
+  }
+
+  /** A clock that was ahead does not keep an operator from moving a member. */
+  @Test
+  void whatIsSaidIsLaterThanWhatWasKnown() {
+    long ahead = System.currentTimeMillis() + 1_000_000_000;
+    book.hear(ONE, new AddressBook.Word(HERE, ahead));
+    book.say(ONE, THERE);
+    assertThat(book.said().get(ONE)).isEqualTo(new AddressBook.Word(THERE, ahead + 1));
+  }
+
+  @Test
+  void nobodyIsBelievedThatAMemberIsEverywhere() {
+    InetSocketAddress everywhere = InetSocketAddress.createUnresolved("0.0.0.0", 1);
+    book.put(ONE, HERE);
+    book.learn(ONE, Map.of(ONE, everywhere));
+    book.hear(ONE, new AddressBook.Word(everywhere, 9));
+    assertThat(book.find(ONE)).contains(HERE);
+  }
+
+  @Test
+  void onlyNewsIsToldToThoseWhoWatch() {
+    AtomicInteger told = new AtomicInteger();
+    book.watch(told::incrementAndGet);
+    book.put(ONE, new InetSocketAddress("127.0.0.1", 5));
+    book.put(ONE, new InetSocketAddress("127.0.0.1", 5));
+    book.learn(ONE, Map.of(ONE, InetSocketAddress.createUnresolved("127.0.0.1", 5)));
+    assertThat(told).hasValue(1);
+    book.learn(TWO, Map.of(TWO, HERE));
+    assertThat(told).hasValue(2);
+  }
+
+  @Test
+  void peersCannotFillItWithoutEnd() {
+    Map<MemberId, InetSocketAddress> many = new HashMap<>();
+    for (int i = 1; i <= 1_000; i++) {
+      many.put(new MemberId(i), HERE);
+    }
+    book.learn(ONE, many);
+    assertThat(book.all()).hasSize(AddressBook.MOST_LEARNED);
+  }
+}

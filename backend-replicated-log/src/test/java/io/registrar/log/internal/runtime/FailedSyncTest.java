@@ -1,0 +1,150 @@
+package io.registrar.log.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sync or a write that fails ends the replica for good, and nothing else. */
+@Timeout(120)
+class FailedSyncTest {
+  private static final MemberId SELF = new MemberId(1);
+  private static final long CALL = TestReplicas.CALL;
+
+  @TempDir private Path root;
+
+  private final List<String> acknowledged = new ArrayList<>();
+
+  @Test
+  void afterAFailedSyncNothingIsAcknowledgedAndEveryCallSaysWhy() throws Exception {
+    FailingDisk disk = new FailingDisk();
+    try (RecordStore store = new WatchedStore(open(), disk);
+        ReplicaLoop loop = start(store)) {
+      long epoch = TestReplicas.acquire(loop);
+      append(loop, epoch, 1);
+      disk.failing = Failing.SYNC;
+      mustNotBeAcknowledged(loop, epoch, 2);
+      mustHaveEnded(loop, disk);
+    }
+    mustHoldWhatWasAcknowledged();
+  }
+
+  @Test
+  void afterAFailedWriteNothingIsAcknowledgedAndEveryCallSaysWhy() throws Exception {
+    FailingDisk disk = new FailingDisk();
+    try (RecordStore store = new WatchedStore(open(), disk);
+        ReplicaLoop loop = start(store)) {
+      long epoch = TestReplicas.acquire(loop);
+      append(loop, epoch, 1);
+      disk.failing = Failing.WRITE;
+      mustNotBeAcknowledged(loop, epoch, 2);
+      mustHaveEnded(loop, disk);
+    }
+    mustHoldWhatWasAcknowledged();
+  }
+
+  /** The disk is well again, and nobody may take that for an answer. */
+  private void mustHaveEnded(ReplicaLoop loop, FailingDisk disk) throws Exception {
+    disk.failing = Failing.NOTHING;
+    long touched = disk.touched;
+    ReplicaStatus status = loop.await(ReplicaStatus::hasEnded, CALL);
+    assertThat(status.failure()).isInstanceOf(IOException.class).hasMessage("the disk fails");
+    assertThat(status.votes()).isFalse();
+    Delivery late = loop.await(loop.ask(Input.Read::new), CALL);
+    assertThat(late)
+        .isInstanceOfSatisfying(
+            Delivery.Settled.class,
+            settled ->
+                assertThat(settled.result())
+                    .as("certainly without effect: the replica never knew of it")
+                    .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN)));
+    assertThat(loop.campaign(0)).isEmpty();
+    assertThat(disk.touched).as("the disk is left alone").isEqualTo(touched);
+  }
+
+  private void mustHoldWhatWasAcknowledged() throws Exception {
+    try (RecordStore store = open();
+        ReplicaLoop loop = start(store)) {
+      long epoch = TestReplicas.acquire(loop);
+      long version = loop.status().base().orElseThrow().version();
+      assertThat(acknowledged).containsExactly("1");
+      assertThat(version).as("acknowledged, and at most the one in doubt").isBetween(1L, 2L);
+      append(loop, epoch, version + 1);
+    }
+  }
+
+  private void append(ReplicaLoop loop, long epoch, long version) throws Exception {
+    assertThat(result(loop, epoch, version)).isInstanceOf(RequestResult.Taken.class);
+    acknowledged.add(Long.toString(version));
+  }
+
+  /** The replica may have met the disk by itself, at a tick, before it was asked. */
+  private static void mustNotBeAcknowledged(ReplicaLoop loop, long epoch, long version) {
+    try {
+      assertThat(result(loop, epoch, version))
+          .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
+    } catch (ReplicaEndedException e) {
+      assertThat(e)
+          .hasMessageContaining("the log's store has failed: the disk fails")
+          .hasMessageContaining("close the storage and open it again");
+    }
+  }
+
+  private static RequestResult result(ReplicaLoop loop, long epoch, long version)
+      throws ReplicaEndedException {
+    return TestReplicas.append(loop, epoch, version, Bytes.of(new byte[] {(byte) version}));
+  }
+
+  private RecordStore open() throws IOException {
+    return TestReplicas.store(root, SELF);
+  }
+
+  private static ReplicaLoop start(RecordStore store) throws IOException {
+    return TestReplicas.start(
+        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new IndifferentListener());
+  }
+
+  /** What fails from now on. */
+  private enum Failing {
+    NOTHING,
+    WRITE,
+    SYNC
+  }
+
+  private static final class FailingDisk implements WatchedStore.Watch {
+    private volatile Failing failing = Failing.NOTHING;
+    private volatile long touched;
+
+    @Override
+    public void appending(List<DurableRecord> records) throws IOException {
+      touch(Failing.WRITE);
+    }
+
+    @Override
+    public void syncing() throws IOException {
+      touch(Failing.SYNC);
+    }
+
+    private void touch(Failing what) throws IOException {
+      touched++;
+      if (failing == what) {
+        throw new IOException("the disk fails");
+      }
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.registrar.log.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.transport.NoPeers;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.FileDamage;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What becomes of a replica's store and of its callers around its start. */
+@Timeout(120)
+class ReplicaLoopTest {
+  private static final MemberId SELF = new MemberId(1);
+
+  @TempDir private Path root;
+
+  @Test
+  void aStoreThatCannotBeReadAnyMoreIsNoFaultOfTheProgram() throws Exception {
+    try (ReplicaLoop loop = restore(TestReplicas.store(root, SELF))) {
+      loop.start();
+      TestReplicas.acquire(loop);
+    }
+    try (RecordStore store = TestReplicas.store(root, SELF)) {
+      for (Path file : FileDamage.filesBelow(root.resolve("log-" + SELF).resolve("current"))) {
+        Files.delete(file);
+      }
+      assertThatThrownBy(() -> restore(store)).isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void aRequestThatWasWithdrawnInTimeIsForgotten() throws Exception {
+    try (ReplicaLoop loop = restore(TestReplicas.store(root, SELF))) {
+      WeakReference<PendingRequest> withdrawn = withdrawn(loop);
+      loop.start();
+      Deadline.after(Duration.ofNanos(TestReplicas.CALL))
+          .await(
+              "it is let go",
+              () -> {
+                System.gc();
+                return withdrawn.get() == null;
+              });
+    }
+  }
+
+  private static WeakReference<PendingRequest> withdrawn(ReplicaLoop loop) throws Exception {
+    PendingRequest answer = loop.ask(Input.Read::new);
+    Delivery end = loop.await(answer, 0);
+    assertThat(((Delivery.Settled) end).result())
+        .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
+    return new WeakReference<>(answer);
+  }
+
+  private static ReplicaLoop restore(RecordStore store) throws IOException {
+    return ReplicaLoop.restore(
+        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new IndifferentListener());
+  }
+}

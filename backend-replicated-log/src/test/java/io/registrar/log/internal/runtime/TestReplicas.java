@@ -1,0 +1,70 @@
+package io.registrar.log.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.internal.storage.RecordStore;
+import io.registrar.log.internal.storage.SegmentSizes;
+import io.registrar.log.internal.storage.SegmentedStore;
+import io.registrar.log.internal.transport.PeerNetwork;
+import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Random;
+import java.util.TreeSet;
+
+/** Replicas in this JVM, and what an application asks of them. */
+final class TestReplicas {
+  static final long CALL = Duration.ofSeconds(60).toNanos();
+
+  private TestReplicas() {}
+
+  /** The store of a member, in a directory of its own below this one. */
+  static SegmentedStore store(Path root, MemberId self) throws IOException {
+    return SegmentedStore.open(root.resolve("log-" + self), self, SegmentSizes.DEFAULT);
+  }
+
+  /** What a member is made of that is told of these, itself included. */
+  static ReplicaSetup setup(
+      MemberId self, Collection<MemberId> members, RecordStore store, PeerNetwork network) {
+    return new ReplicaSetup(
+        ReplicaConfig.of(self, new TreeSet<>(members)).withTiming(Pace.DEFAULT.timing()),
+        Pace.DEFAULT.tick(),
+        store,
+        new NoMemory(),
+        network,
+        new Random(self.value())::nextLong);
+  }
+
+  static ReplicaLoop start(ReplicaSetup setup, ReplicaListener listener) throws IOException {
+    ReplicaLoop loop = ReplicaLoop.restore(setup, listener);
+    loop.start();
+    return loop;
+  }
+
+  /** Begins an epoch, as soon as the replica votes. */
+  static long acquire(ReplicaLoop loop) throws Exception {
+    assertThat(loop.await(ReplicaStatus::votes, CALL).votes()).isTrue();
+    Bytes owner = Bytes.of(new byte[] {1});
+    Delivery end = loop.await(loop.ask(request -> new Input.Acquire(request, owner, 0)), CALL);
+    return ((Delivery.Acquired) end).epoch();
+  }
+
+  /** Appends what makes this version, and answers how that ended. */
+  static RequestResult append(ReplicaLoop loop, long epoch, long version, Bytes payload)
+      throws ReplicaEndedException {
+    Content.Append entry = new Content.Append(epoch, version - 1, version, payload);
+    Delivery end = loop.await(loop.ask(request -> new Input.Propose(request, entry)), CALL);
+    return ((Delivery.Settled) end).result();
+  }
+}

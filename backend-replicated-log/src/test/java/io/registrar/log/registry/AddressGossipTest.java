@@ -1,0 +1,85 @@
+package io.registrar.log.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.MemberAddress;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.spi.Candidate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Notes of several sorts go over one way: each reader takes its own, and no other's. */
+class AddressGossipTest {
+  private static final MemberId ONE = new MemberId(1);
+  private static final MemberId TWO = new MemberId(2);
+
+  private final AddressBook there = new AddressBook();
+  private final List<byte[]> sent = new ArrayList<>();
+  private final AddressGossip teller = news(there);
+
+  private AddressGossip news(AddressBook book) {
+    return new AddressGossip(book, () -> List.of(TWO), (to, note) -> sent.add(note));
+  }
+
+  @Test
+  void whatIsToldIsSaidAtOnceAndThenSeldom() {
+    teller.masterIs(ONE, "http://one");
+    there.say(ONE, MemberAddress.read("one:1"));
+    teller.tell();
+    teller.tell();
+    assertThat(sent).hasSize(1);
+    there.say(TWO, MemberAddress.read("two:2"));
+    teller.tell();
+    assertThat(sent).hasSize(2);
+
+    AddressBook here = new AddressBook();
+    AddressGossip reader = news(here);
+    reader.noted(ONE, Bytes.of(sent.get(1)));
+    assertThat(here.said()).isEqualTo(there.said());
+    assertThat(reader.masterOf(ONE)).contains("http://one");
+    assertThat(reader.masterOf(TWO)).isEmpty();
+  }
+
+  @Test
+  void noNoteIsTakenForAnother() throws Exception {
+    there.say(ONE, MemberAddress.read("one:1"));
+    teller.tell();
+    LeadershipTransfer leader =
+        new LeadershipTransfer(ONE, () -> List.of(TWO), (to, note) -> sent.add(note));
+    leader.name(new MemberId(3));
+    LeaderAnnouncer announcer =
+        new LeaderAnnouncer(
+            Duration.ofMillis(50),
+            Duration.ofMinutes(1),
+            () -> List.of(ONE),
+            (to, note) -> sent.add(note));
+    Candidate leads = new Candidate("one", "http://one");
+    assertThat(sent).hasSize(2);
+
+    LeadershipTransfer standby = new LeadershipTransfer(TWO, List::of, (to, note) -> {});
+    assertThat(standby.noted(Bytes.of(sent.get(0)))).isFalse();
+    assertThat(standby.isForAnother()).isFalse();
+    assertThat(standby.noted(Bytes.of(sent.get(1)))).isTrue();
+    assertThat(standby.isForAnother()).isTrue();
+    AddressBook here = new AddressBook();
+    news(here).noted(ONE, Bytes.of(sent.get(1)));
+    assertThat(here.all()).isEmpty();
+
+    announcer.noted(
+        ONE,
+        Bytes.of(
+            new byte[] {
+              1, 0, 3, 'o', 'n', 'e', 0, 10, 'h', 't', 't', 'p', ':', '/', '/', 'o', 'n', 'e'
+            }));
+    assertThat(announcer.leader(Deadline.after(Duration.ofSeconds(1)))).contains(leads);
+    sent.forEach(note -> announcer.noted(ONE, Bytes.of(note)));
+    assertThat(announcer.leader(Deadline.after(Duration.ofSeconds(1))))
+        .as("they say nothing about who leads")
+        .contains(leads);
+  }
+}
