@@ -4,11 +4,11 @@ import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class LogReader {
     Deadline deadline = Deadline.after(timeout);
     try {
       do {
-        Delivery end = loop.await(loop.ask(Input.Read::new), deadline.leftNanos());
+        Delivery end = loop.ask(Input.Read::new).awaitOrCancel(deadline.leftNanos());
         if (end instanceof Delivery.Readable readable) {
           return readable.position().value();
         }

@@ -6,13 +6,13 @@ import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaEndedException;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -111,8 +111,8 @@ public final class LogWriter {
     }
     try {
       Delivery end =
-          loop.await(
-              loop.ask(request -> new Input.Propose(request, content)), deadline.leftNanos());
+          loop.ask(request -> new Input.Propose(request, content))
+              .awaitOrCancel(deadline.leftNanos());
       if (end instanceof Delivery.Settled settled
           && settled.result() instanceof RequestResult.Taken taken) {
         return taken.position().value();

@@ -3,13 +3,13 @@ package io.registrar.log;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.StopReason;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -63,9 +63,8 @@ public final class ReplicatedLog implements AutoCloseable {
     try {
       end =
           node.loop()
-              .await(
-                  node.loop().ask(request -> new Input.Acquire(request, name, 0)),
-                  deadline.leftNanos());
+              .ask(request -> new Input.Acquire(request, name, 0))
+              .awaitOrCancel(deadline.leftNanos());
     } catch (ReplicaEndedException e) {
       throw new LogUnavailableException(String.valueOf(e.getMessage()), e);
     }

@@ -1,8 +1,4 @@
-/**
- * What the log and the registry over it share: opening a replica in a directory, and deadlines.
- *
- * <p>Internal, but for what the signatures of {@link io.registrar.log.ReplicatedLog} name.
- */
+/** What a member is opened with: {@link LogOptions}. */
 @NullMarked
 package io.registrar.log.node;
 

@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * Lengths of time, in ticks. A tick is what the shell makes of it, 100 ms for example; no fact that
- * a caller is told rests on it.
+ * Lengths of time, in ticks. A tick is what the runtime makes of it, 100 ms for example; no fact
+ * that a caller is told rests on it.
  *
  * @param heartbeat between two heartbeats of a coordinator
  * @param lease how long a coordinator counts its lease, from when it sent the heartbeat

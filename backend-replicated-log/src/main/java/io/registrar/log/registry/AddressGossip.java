@@ -65,11 +65,11 @@ final class AddressGossip {
 
   /** Called each second. */
   synchronized void tell() {
-    byte[] news = encode();
-    if (!Arrays.equals(news, last) || ++quiet >= ROUNDS) {
-      last = news;
+    byte[] gossip = encode();
+    if (!Arrays.equals(gossip, last) || ++quiet >= ROUNDS) {
+      last = gossip;
       quiet = 0;
-      others.get().forEach(member -> send.accept(member, news));
+      others.get().forEach(member -> send.accept(member, gossip));
     }
   }
 

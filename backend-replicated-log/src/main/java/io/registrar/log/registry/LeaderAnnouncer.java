@@ -1,9 +1,9 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.Deadline;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.support.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -57,7 +57,7 @@ final class LeaderAnnouncer implements AutoCloseable {
       heard = null;
       changed.signalAll();
       if (speaker == null && !closed) {
-        Thread fresh = new Thread(this::speak, "log-herald");
+        Thread fresh = new Thread(this::speak, "log-leader-announcer");
         fresh.setDaemon(true);
         speaker = fresh;
         fresh.start();

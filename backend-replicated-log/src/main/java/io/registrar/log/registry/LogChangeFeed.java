@@ -1,12 +1,12 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.runtime.PendingRequest;
+import io.registrar.log.internal.port.PendingCall;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** The commits after a version, out of the backlog that every replica keeps. */
 final class LogChangeFeed implements ChangeFeed {
   private final LogStorage storage;
-  private final RecentCommits backlog;
+  private final RecentCommits recentCommits;
   private final CallGate gate;
   private volatile boolean closed;
-  private volatile @Nullable PendingRequest asked;
+  private volatile @Nullable PendingCall asked;
   private boolean caughtUp;
   private long version;
   private Optional<ChangeEvent> last = Optional.empty();
 
-  LogChangeFeed(LogStorage storage, RecentCommits backlog, CallGate gate, long afterVersion) {
+  LogChangeFeed(LogStorage storage, RecentCommits recentCommits, CallGate gate, long afterVersion) {
     this.storage = storage;
-    this.backlog = backlog;
+    this.recentCommits = recentCommits;
     this.gate = gate;
     this.version = afterVersion;
   }
@@ -42,11 +42,11 @@ final class LogChangeFeed implements ChangeFeed {
     }
     try {
       Optional<ChangeEvent> next =
-          backlog.next(version, deadline.leftNanos(), () -> closed || gate.isClosed());
+          recentCommits.next(version, deadline.leftNanos(), () -> closed || gate.isClosed());
       requireOpen();
       if (next.isEmpty()) {
         // Of a replica that takes no part any more nothing will ever come.
-        ReplicaReadiness.requireActive(storage.node().loop().status());
+        ReplicaReadiness.requireActive(storage.log().status());
         return new ChangeEvent.Quiet();
       }
       if (next.get() instanceof ChangeEvent.Committed commit) {
@@ -74,10 +74,10 @@ final class LogChangeFeed implements ChangeFeed {
   }
 
   /** Either this sees that the feed is closed, or {@link #close} sees what was asked. */
-  private void asked(PendingRequest answer) {
+  private void asked(PendingCall answer) {
     asked = answer;
     if (closed) {
-      storage.node().loop().withdraw(answer);
+      answer.cancel();
     }
   }
 
@@ -91,10 +91,10 @@ final class LogChangeFeed implements ChangeFeed {
   @Override
   public void close() {
     closed = true;
-    PendingRequest waitedFor = asked;
+    PendingCall waitedFor = asked;
     if (waitedFor != null) {
-      storage.node().loop().withdraw(waitedFor);
+      waitedFor.cancel();
     }
-    backlog.wake();
+    recentCommits.wake();
   }
 }

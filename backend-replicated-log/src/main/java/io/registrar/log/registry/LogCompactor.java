@@ -1,13 +1,10 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.Input;
-import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.LogBase;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.time.Duration;
@@ -35,19 +32,19 @@ final class LogCompactor implements AutoCloseable {
   private static final int CHUNK_BYTES = 256 << 10;
 
   private static final long LOOK_MILLIS = 200;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The state, and what it stands on, at one moment. */
   private record Moment(LogBase base, AppliedState state) {}
 
-  private final ReplicaLoop loop;
+  private final LogMember log;
   private final RegistryStateMachine stateMachine;
   private final Thread thread;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile long epoch;
 
-  LogCompactor(ReplicaLoop loop, RegistryStateMachine stateMachine) {
-    this.loop = loop;
+  LogCompactor(LogMember log, RegistryStateMachine stateMachine) {
+    this.log = log;
     this.stateMachine = stateMachine;
     this.thread = new Thread(this::run, "log-snapshots");
     thread.setDaemon(true);
@@ -76,12 +73,13 @@ final class LogCompactor implements AutoCloseable {
   private boolean isDue() {
     return stateMachine.epoch() == epoch
         && stateMachine.tailBytes() > Math.max(LEAST_TAIL, stateMachine.bytes())
-        && !loop.status().hasEnded();
+        && !log.status().hasEnded();
   }
 
   private void cut() throws InterruptedException, ReplicaEndedException {
     Optional<Moment> moment =
-        loop.between(this::moment, PATIENCE.toNanos()).flatMap(found -> found);
+        log.captureState(base -> new Moment(base, stateMachine.state()), TIMEOUT.toNanos())
+            .filter(captured -> captured.base().epoch() == epoch);
     if (moment.isEmpty()) {
       return;
     }
@@ -90,40 +88,25 @@ final class LogCompactor implements AutoCloseable {
     List<EntryPayload> chunks = chunks(moment.get().state());
     int written = 0;
     for (EntryPayload chunk : chunks) {
-      Content.Chunk entry =
-          new Content.Chunk(session, base.begin(), written, PayloadCodec.encode(chunk));
-      if (session != epoch || !propose(entry)) {
+
+      if (session != epoch
+          || !succeeds(log.appendChunk(base, written, PayloadCodec.encode(chunk)))) {
         LOG.info("the snapshot at position {} is given up", base.begin().value());
         return;
       }
       written++;
     }
-    if (propose(new Content.Cut(session, base, written))) {
+    if (succeeds(log.truncate(base, written))) {
       LOG.info("the log is cut below position {}", base.begin().value());
     }
   }
 
-  /** On the replica's thread: the state is that of the base only if all was delivered. */
-  private Optional<Moment> moment() {
-    return loop.base()
-        .filter(base -> base.begin().equals(stateMachine.applied().next()))
-        .filter(base -> base.epoch() == epoch)
-        .map(base -> new Moment(base, stateMachine.state()));
-  }
-
-  private boolean propose(Content.OfApplication content)
-      throws InterruptedException, ReplicaEndedException {
-    Deadline deadline = Deadline.after(PATIENCE);
-    if (closed.getCount() == 0) {
+  private boolean succeeds(PendingCall call) throws InterruptedException, ReplicaEndedException {
+    CallResult result = call.await(TIMEOUT.toNanos());
+    if (Thread.interrupted() || closed.getCount() == 0) {
       throw new InterruptedException("the storage is being closed");
     }
-    Delivery end =
-        loop.await(loop.ask(request -> new Input.Propose(request, content)), deadline.leftNanos());
-    if (Thread.interrupted()) {
-      throw new InterruptedException("the storage is being closed");
-    }
-    return end instanceof Delivery.Settled settled
-        && settled.result() instanceof RequestResult.Taken;
+    return result.isDone();
   }
 
   /**

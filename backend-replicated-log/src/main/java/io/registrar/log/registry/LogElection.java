@@ -1,13 +1,9 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.RequestId;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
-import io.registrar.log.internal.runtime.LogNode;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
@@ -16,8 +12,10 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,31 +33,33 @@ final class LogElection implements Election, AutoCloseable {
   /** Members of another log that name this place dial it every two seconds at least. */
   private static final Duration FOUND_WITHIN = Duration.ofSeconds(4);
 
-  private final ReplicaLoop loop;
+  private final LogMember log;
   private final LeaderAnnouncer announcer;
-  private final AddressGossip news;
+  private final AddressGossip gossip;
   private final LeadershipTransfer transfer;
   private final MemberReports memberReports;
   private final Deadline listensUntil;
   private final Semaphore turn = new Semaphore(1, true);
   private volatile boolean closed;
   private volatile @Nullable LogLeadership leadership;
-  private volatile @Nullable RequestId ended;
+  private volatile OptionalLong ended = OptionalLong.empty();
 
   LogElection(
-      LogNode node,
+      LogMember log,
       RegistryStateMachine stateMachine,
       LeaderAnnouncer announcer,
-      AddressGossip news,
+      AddressGossip gossip,
       LeadershipTransfer transfer,
       MemberReports memberReports) {
-    this.loop = node.loop();
-    this.listensUntil = Deadline.after(node.isUnknown() ? FOUND_WITHIN : Duration.ZERO);
+    this.log = log;
+    this.listensUntil =
+        Deadline.after(log.peers().noneKnownAtStart() ? FOUND_WITHIN : Duration.ZERO);
     this.announcer = announcer;
-    this.news = news;
+    this.gossip = gossip;
     this.transfer = transfer;
     this.memberReports = memberReports;
-    stateMachine.addListener(this::told);
+    stateMachine.onElected(this::elected);
+    stateMachine.onLeaseEnded(this::leaseEnded);
     stateMachine.atEnd(this::replicaEnded);
     stateMachine.addNoteReader(announcer::noted);
     stateMachine.addNoteReader((from, note) -> standBackIfTold(note));
@@ -69,7 +69,7 @@ final class LogElection implements Election, AutoCloseable {
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    news.masterIs(loop.status().member().id(), candidate.address());
+    gossip.masterIs(log.status().member().id(), candidate.address());
     boolean won = false;
     boolean mine = false;
     try {
@@ -77,18 +77,18 @@ final class LogElection implements Election, AutoCloseable {
       while (mine && !won) {
         requireOpen();
         requireRunning();
-        ReplicaReadiness.awaitVote(loop, () -> closed, deadline);
+        ReplicaReadiness.awaitVote(log, () -> closed, deadline);
         awaitOthers(deadline);
-        Optional<RequestId> lease =
-            transfer.isForAnother() ? Optional.empty() : loop.campaign(deadline.leftNanos());
+        OptionalLong lease =
+            transfer.isForAnother() ? OptionalLong.empty() : log.campaign(deadline.leftNanos());
         if (lease.isPresent()) {
           won = true;
-          return Optional.of(lead(candidate, lease.get()));
+          return Optional.of(lead(candidate, lease.getAsLong()));
         }
         if (deadline.hasPassed()) {
           break;
         }
-        loop.await(ReplicaStatus::hasEnded, LOOK_AGAIN_NANOS);
+        log.awaitStatus(ReplicaStatus::hasEnded, LOOK_AGAIN_NANOS);
       }
       return Optional.empty();
     } catch (InterruptedException e) {
@@ -116,12 +116,12 @@ final class LogElection implements Election, AutoCloseable {
     return false;
   }
 
-  private LogLeadership lead(Candidate candidate, RequestId lease) {
-    LogLeadership won = new LogLeadership(lease, loop, announcer, candidate, this::over);
+  private LogLeadership lead(Candidate candidate, long lease) {
+    LogLeadership won = new LogLeadership(lease, log, announcer, candidate, this::over);
     // It may be over before it is known here: whoever ends it either finds it, begun, or is found.
     won.begin();
     leadership = won;
-    if (lease.equals(ended) || loop.status().hasEnded()) {
+    if (ended.equals(OptionalLong.of(lease)) || log.status().hasEnded()) {
       won.lost();
     } else if (closed) {
       won.resign();
@@ -135,19 +135,16 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   /** On the replica's thread. */
-  private void told(Delivery delivery) {
-    if (delivery instanceof Delivery.LeaseEnded it) {
-      ended = it.request();
-      LogLeadership holder = leadership;
-      if (holder != null && holder.lease().equals(it.request())) {
-        holder.lost();
-      }
-    } else if (delivery instanceof Delivery.Elected it) {
-      LOG.info(
-          "member {} is elected, under ballot {}",
-          loop.status().member().id().value(),
-          it.ballot().round());
+  private void leaseEnded(long lease) {
+    ended = OptionalLong.of(lease);
+    LogLeadership holder = leadership;
+    if (holder != null && holder.lease() == lease) {
+      holder.lost();
     }
+  }
+
+  private void elected(long ballot) {
+    LOG.info("member {} is elected, under ballot {}", log.status().member().id().value(), ballot);
   }
 
   private void replicaEnded() {
@@ -160,7 +157,7 @@ final class LogElection implements Election, AutoCloseable {
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
     requireOpen();
-    ReplicaReadiness.requireActive(loop.status());
+    ReplicaReadiness.requireActive(log.status());
     try {
       return announcer.leader(Deadline.after(timeout));
     } catch (InterruptedException e) {
@@ -172,7 +169,7 @@ final class LogElection implements Election, AutoCloseable {
   @Override
   public String nameSuccessor(String candidate) throws StorageException {
     requireOpen();
-    ReplicaReadiness.requireActive(loop.status());
+    ReplicaReadiness.requireActive(log.status());
     MemberReport next = memberReports.successor(candidate);
     transfer.name(new MemberId(next.id()));
     return next.master().orElse("");
@@ -181,7 +178,7 @@ final class LogElection implements Election, AutoCloseable {
   /** On the replica's thread. One that stands already gives its candidacy up, and waits. */
   private void standBackIfTold(Bytes note) {
     if (transfer.noted(note) && leadership == null) {
-      loop.resign();
+      log.resign();
     }
   }
 
@@ -198,16 +195,16 @@ final class LogElection implements Election, AutoCloseable {
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
     long nanos = Math.min(listensUntil.leftNanos(), deadline.leftNanos());
     if (nanos > 0) {
-      ReplicaReadiness.requireActive(loop.await(it -> it.hasEnded() || closed, nanos));
+      ReplicaReadiness.requireActive(log.awaitStatus(it -> it.hasEnded() || closed, nanos));
       requireOpen();
     }
   }
 
   /** A candidate whose replica has failed would wait for ever: somebody must open it again. */
   private void requireRunning() throws ClosedException {
-    Throwable failure = loop.status().failure();
+    Throwable failure = log.status().failure();
     if (failure != null) {
-      throw new ClosedException(ReplicaReadiness.describe(loop.status()), failure);
+      throw new ClosedException(ReplicaReadiness.describe(log.status()), failure);
     }
   }
 
@@ -215,12 +212,12 @@ final class LogElection implements Election, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    loop.wake();
+    log.wake();
     LogLeadership holder = leadership;
     if (holder != null) {
       holder.resign();
     } else {
-      loop.resign();
+      log.resign();
     }
     announcer.close();
   }

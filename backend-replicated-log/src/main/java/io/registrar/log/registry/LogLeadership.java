@@ -1,7 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.step.RequestId;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import java.time.Duration;
@@ -16,8 +15,8 @@ final class LogLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LogLeadership.class);
   private static final long RESIGN_SECONDS = 5;
 
-  private final RequestId lease;
-  private final ReplicaLoop loop;
+  private final long lease;
+  private final LogMember log;
   private final LeaderAnnouncer announcer;
   private final Candidate candidate;
   private final Runnable atEnd;
@@ -25,13 +24,9 @@ final class LogLeadership implements Leadership {
   private final CountDownLatch ended = new CountDownLatch(1);
 
   LogLeadership(
-      RequestId lease,
-      ReplicaLoop loop,
-      LeaderAnnouncer announcer,
-      Candidate candidate,
-      Runnable atEnd) {
+      long lease, LogMember log, LeaderAnnouncer announcer, Candidate candidate, Runnable atEnd) {
     this.lease = lease;
-    this.loop = loop;
+    this.log = log;
     this.announcer = announcer;
     this.candidate = candidate;
     this.atEnd = atEnd;
@@ -41,7 +36,7 @@ final class LogLeadership implements Leadership {
     announcer.leads(candidate);
   }
 
-  RequestId lease() {
+  long lease() {
     return lease;
   }
 
@@ -64,9 +59,9 @@ final class LogLeadership implements Leadership {
     if (!leading.get()) {
       return;
     }
-    LOG.info("member {} gives its lease back", loop.status().member().id().value());
-    loop.resign();
-    if (loop.status().hasEnded()) {
+    LOG.info("member {} gives its lease back", log.status().member().id().value());
+    log.resign();
+    if (log.status().hasEnded()) {
       lost();
     }
     boolean interrupted = Thread.interrupted();

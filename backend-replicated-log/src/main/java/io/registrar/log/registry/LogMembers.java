@@ -1,19 +1,18 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.Input;
-import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.internal.port.AddressBook;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
-import io.registrar.log.internal.runtime.LogNode;
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,19 +20,20 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Changes who votes, one at a time, while the log goes on. */
 final class LogMembers {
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private final LogNode node;
+  private final LogMember log;
   private final MemberReports memberReports;
   private final MemberAddresses addresses;
 
-  LogMembers(LogNode node, MemberReports memberReports) {
-    this.node = node;
+  LogMembers(LogMember log, MemberReports memberReports) {
+    this.log = log;
     this.memberReports = memberReports;
-    this.addresses = new MemberAddresses(node);
+    this.addresses = new MemberAddresses(log);
   }
 
   List<MemberReport> list() {
@@ -48,14 +48,14 @@ final class LogMembers {
       throw new UnavailableException(
           "member " + id + " votes already; remove it first, or choose another id");
     }
-    if (node.listening().isEmpty()) {
+    if (log.peers().listening().isEmpty()) {
       throw new UnavailableException(
           "this member listens nowhere, so that no other can join it; start it again with"
               + " --log_listen=HOST:PORT, then add member "
               + id);
     }
     addresses.requireReachableFrom(member, place, now);
-    node.network().addresses().say(member, place);
+    log.peers().addresses().say(member, place);
     return addresses.flags(member, place, now.voters().keySet());
   }
 
@@ -63,9 +63,9 @@ final class LogMembers {
   String move(int id, String address) throws StorageException {
     MemberId member = new MemberId(id);
     InetSocketAddress place = MemberAddresses.requireUsable(member, address);
-    ReplicaStatus status = node.loop().status();
+    ReplicaStatus status = log.status();
     ReplicaReadiness.requireActive(status);
-    AddressBook book = node.network().addresses();
+    AddressBook book = log.peers().addresses();
     Collection<MemberId> voters =
         status.base().map(base -> base.membership().voters().keySet()).orElse(book.all().keySet());
     if (status.base().isPresent()
@@ -80,7 +80,7 @@ final class LogMembers {
   void promote(int id, Deadline deadline, Consumer<String> progress) throws StorageException {
     MemberId member = new MemberId(id);
     change(
-        new Input.Change.Add(member),
+        () -> log.addVoter(member),
         now -> now.at(member).isPresent(),
         () -> waitsForLearner(member),
         deadline,
@@ -94,50 +94,44 @@ final class LogMembers {
           "member " + id + " is the only one that votes; add another first");
     }
     change(
-        new Input.Change.Remove(member),
+        () -> log.removeVoter(member),
         now -> now.at(member).isEmpty(),
         () -> "waiting until enough of the other members have answered of late",
         deadline,
         progress);
   }
 
-  /** Whether a membership is as wished. */
-  private interface Condition {
-    boolean holds(Membership membership);
-  }
-
-  /** What is being waited for. */
-  private interface Waiting {
-    String sentence();
-  }
-
   private void change(
-      Input.Change change,
-      Condition condition,
-      Waiting waiting,
+      Supplier<PendingCall> change,
+      Predicate<Membership> condition,
+      Supplier<String> waiting,
       Deadline deadline,
       Consumer<String> progress)
       throws StorageException {
     String told = "";
-    while (!condition.holds(membership())) {
-      RequestResult end = propose(change, deadline);
+    while (!condition.test(membership())) {
+      CallResult end = propose(change, deadline);
       boolean again =
-          end instanceof RequestResult.Refused refused
-              && switch (refused.reason()) {
-                case NOT_READY, BUSY, NO_EFFECT, WITHDRAWN, NOT_A_VOTER -> true;
-                default -> false;
-              };
-      if (end instanceof RequestResult.Taken) {
+          switch (end.code()) {
+            case NOT_READY, BUSY, NO_EFFECT, WITHDRAWN, NOT_A_VOTER -> true;
+            default -> false;
+          };
+      if (end.isDone()) {
         // The answer comes a moment before the status that shows it.
         await(
-            status -> status.base().filter(it -> condition.holds(it.membership())).isPresent(),
+            status -> status.base().filter(it -> condition.test(it.membership())).isPresent(),
             deadline);
         return;
       }
-      String now = waiting.sentence();
+      String now = waiting.get();
       if (!again || deadline.hasPassed()) {
         throw new UnavailableException(
-            "the change of member was not decided within " + deadline + " (" + end + "); " + now);
+            "the change of member was not decided within "
+                + deadline
+                + " ("
+                + end.code()
+                + "); "
+                + now);
       }
       if (!now.equals(told)) {
         told = now;
@@ -147,15 +141,10 @@ final class LogMembers {
     }
   }
 
-  private RequestResult propose(Input.Change change, Deadline deadline)
+  private CallResult propose(Supplier<PendingCall> change, Deadline deadline)
       throws UnavailableException {
     try {
-      Delivery end =
-          node.loop()
-              .await(
-                  node.loop().ask(request -> new Input.Reconfigure(request, change)),
-                  deadline.leftNanos());
-      return ((Delivery.Settled) end).result();
+      return change.get().await(deadline.leftNanos());
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(String.valueOf(e.getMessage()), e);
     }
@@ -169,7 +158,7 @@ final class LogMembers {
   private void await(Predicate<ReplicaStatus> condition, Deadline deadline)
       throws UnavailableException {
     try {
-      node.loop().await(condition, deadline.leftNanos());
+      log.awaitStatus(condition, deadline.leftNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while a change of member was waited for", e);
@@ -177,7 +166,7 @@ final class LogMembers {
   }
 
   private String waitsForLearner(MemberId member) {
-    Position end = node.loop().status().chosen();
+    Position end = log.status().chosen();
     return memberReports.peers().entrySet().stream()
         .filter(peer -> peer.getKey().id().equals(member))
         .findFirst()
@@ -197,7 +186,7 @@ final class LogMembers {
   }
 
   private Membership membership() throws StorageException {
-    ReplicaStatus status = node.loop().status();
+    ReplicaStatus status = log.status();
     ReplicaReadiness.requireActive(status);
     return status
         .base()

@@ -1,39 +1,55 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.spi.Batch;
-import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.SessionState;
 import java.time.Duration;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
-/** A session: its epoch, the version that it knows, and how it ended. */
+/**
+ * A session: makes each batch one entry of the log, and maps the log's results to the contract's
+ * outcomes (rules 5.1, 5.2). The fence itself (rule 3.2) is in {@code EntryRules}, at every
+ * replica.
+ */
 final class LogSession implements StorageSession {
-  private final LogCommitter committer;
+  private final LogMember log;
+  private final RegistryStateMachine stateMachine;
   private final CallGate gate;
   private final StateSnapshot snapshot;
-  private final ReentrantLock turn = new ReentrantLock();
+  private final SessionState state;
+  private final long epoch;
+  private final long floor;
   private long version;
-  private long floor;
-  private volatile @Nullable Refusal ending;
 
-  LogSession(LogCommitter committer, CallGate gate, StateSnapshot snapshot, long floor) {
-    this.committer = committer;
+  LogSession(
+      LogMember log,
+      RegistryStateMachine stateMachine,
+      CallGate gate,
+      StateSnapshot snapshot,
+      long floor) {
+    this.log = log;
+    this.stateMachine = stateMachine;
     this.gate = gate;
     this.snapshot = snapshot;
+    this.epoch = snapshot.epoch();
+    this.state = new SessionState(epoch, snapshot::isOver);
     this.version = snapshot.version();
     this.floor = floor;
   }
 
   @Override
   public long epoch() {
-    return snapshot.epoch();
+    return epoch;
   }
 
   /** The files are written by the replica's thread alone, which nobody interrupts. */
@@ -48,76 +64,105 @@ final class LogSession implements StorageSession {
   }
 
   @Override
-  public long commit(Batch batch, Duration timeout) throws StorageException {
-    Deadline deadline = Deadline.after(timeout);
-    turn.lock();
+  public synchronized long commit(Batch batch, Duration timeout) throws StorageException {
     try (CallGate.Call call = gate.enter()) {
-      requireActive();
-      LogStorage.LIMITS.check(batch);
-      if (!snapshot.isOver()) {
-        throw new IllegalStateException(
-            "the snapshot at the fence must be exhausted or closed before the first commit");
-      }
-      long next = Math.max(version, floor) + 1;
-      committer.append(epoch(), version, next, batch, deadline);
-      version = next;
-      floor = 0;
-      return next;
-    } catch (FencedException | CommitUnknownException | DamagedException e) {
-      endBy(e);
-      throw e;
-    } finally {
-      turn.unlock();
+      version = state.commit(() -> append(batch, Deadline.after(timeout)));
+      return version;
     }
   }
 
+  private long append(Batch batch, Deadline deadline) throws StorageException {
+    LogStorage.LIMITS.check(batch);
+    requireLatest();
+    long next = Math.max(version, floor) + 1;
+    Bytes payload = PayloadCodec.encode(EntryPayload.of(batch));
+    CallResult result;
+    try {
+      result = log.append(epoch, version, next, payload, deadline.leftNanos());
+    } catch (ReplicaEndedException e) {
+      throw new CommitUnknownException(
+          "the commit of version " + next + " was in flight when the log ended: " + e.getMessage(),
+          e);
+    }
+    if (result.code() == CallResult.Code.UNKNOWN) {
+      throw new CommitUnknownException(
+          "the commit of version "
+              + next
+              + " was proposed, and whether it was chosen could not be found out within "
+              + deadline
+              + "; acquire a new session to find out");
+    }
+    if (!result.isDone()) {
+      throw refused(result.code(), "the commit of version " + next, deadline);
+    }
+    return next;
+  }
+
   @Override
-  public void confirm(Duration timeout) throws StorageException {
-    Deadline deadline = Deadline.after(timeout);
-    turn.lock();
+  public synchronized void confirm(Duration timeout) throws StorageException {
     try (CallGate.Call call = gate.enter()) {
-      requireActive();
-      committer.confirm(epoch(), deadline);
-    } catch (FencedException | DamagedException e) {
-      endBy(e);
-      throw e;
-    } finally {
-      turn.unlock();
+      state.confirm(() -> askQuorum(Deadline.after(timeout)));
+    }
+  }
+
+  private void askQuorum(Deadline deadline) throws StorageException {
+    requireLatest();
+    try {
+      CallResult result = log.confirm(epoch).await(deadline.leftNanos());
+      if (!result.isDone()) {
+        throw refused(result.code(), "a confirmation", deadline);
+      }
+    } catch (ReplicaEndedException e) {
+      throw new UnavailableException("a confirmation was under way when " + e.getMessage(), e);
     }
   }
 
   /** Waits for the call in flight, which ends within its timeout. */
   @Override
-  public void close() {
-    turn.lock();
-    try {
-      end(() -> new ClosedException("the session of epoch " + epoch() + " was closed"));
-    } finally {
-      turn.unlock();
-    }
+  public synchronized void close() {
+    state.close();
     snapshot.close();
   }
 
-  private void endBy(StorageException failure) {
-    if (failure instanceof FencedException) {
-      String message = String.valueOf(failure.getMessage());
-      end(() -> new FencedException(message));
-    } else {
-      end(() -> new ClosedException("the session of epoch " + epoch() + " is over", failure));
+  private void requireLatest() throws StorageException {
+    stateMachine.requireReadable();
+    long latest = stateMachine.epoch();
+    if (latest > epoch) {
+      throw fenced(latest);
     }
   }
 
-  /** The first reason stays. */
-  private void end(Refusal why) {
-    if (ending == null) {
-      ending = why;
+  private StorageException refused(CallResult.Code reason, String what, Deadline deadline) {
+    long latest = stateMachine.epoch();
+    if (reason == CallResult.Code.FENCED || latest > epoch) {
+      return fenced(latest);
     }
+    return switch (reason) {
+      case STALE_VERSION, NO_EFFECT ->
+          new DamagedException(
+              what
+                  + " does not follow version "
+                  + stateMachine.version()
+                  + ", although no later epoch than "
+                  + epoch
+                  + " has begun");
+      case WITHDRAWN, UNKNOWN ->
+          new UnavailableException(
+              what
+                  + " was not proposed within "
+                  + deadline
+                  + "; "
+                  + ReplicaReadiness.describe(log.status()));
+      default ->
+          new UnavailableException(
+              what + " was refused (" + reason + "); " + ReplicaReadiness.describe(log.status()));
+    };
   }
 
-  private void requireActive() throws StorageException {
-    Refusal ended = ending;
-    if (ended != null) {
-      throw ended.exception();
-    }
+  private FencedException fenced(long latest) {
+    return new FencedException(
+        latest > epoch
+            ? "the session of epoch " + epoch + " was fenced by epoch " + latest
+            : "the session of epoch " + epoch + " was fenced by a later one");
   }
 }

@@ -1,18 +1,13 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.consensus.step.Input;
-import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.port.ReplicaEndedException;
-import io.registrar.log.internal.runtime.LogNode;
-import io.registrar.log.internal.runtime.PendingRequest;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.Bytes;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.DamagedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Limits;
@@ -23,6 +18,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -51,36 +48,34 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private static final long REPLICA_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  private final LogNode node;
-  private final ReplicaLoop loop;
+  private final LogMember log;
   private final RegistryStateMachine stateMachine;
   private final Set<Capability> capabilities;
   private final CallGate gate;
-  private final LogCommitter committer;
+
   private final LogElection election;
   private final PeerClocks clocks;
   private final LogMembers members;
   private final LogCompactor snapshots;
-  private final Set<PendingRequest> awaited = ConcurrentHashMap.newKeySet();
+  private final Set<PendingCall> awaited = ConcurrentHashMap.newKeySet();
 
   LogStorage(
-      LogNode node,
+      LogMember log,
       RegistryStateMachine stateMachine,
       Set<Capability> capabilities,
       LogElection election,
       PeerClocks clocks,
       MemberReports memberReports,
       String name) {
-    this.node = node;
-    this.loop = node.loop();
+    this.log = log;
     this.stateMachine = stateMachine;
     this.capabilities = Set.copyOf(capabilities);
     this.gate = new CallGate(name);
-    this.committer = new LogCommitter(loop, stateMachine);
+
     this.election = election;
     this.clocks = clocks;
-    this.members = new LogMembers(node, memberReports);
-    this.snapshots = new LogCompactor(loop, stateMachine);
+    this.members = new LogMembers(log, memberReports);
+    this.snapshots = new LogCompactor(log, stateMachine);
   }
 
   @Override
@@ -111,26 +106,20 @@ final class LogStorage implements Storage, MembershipAdmin {
       throws StorageException {
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     while (true) {
-      ReplicaReadiness.awaitVote(loop, gate::isClosed, deadline);
-      Delivery end =
-          await(
-              "acquire",
-              loop.ask(request -> new Input.Acquire(request, name, floor.epoch())),
-              deadline);
-      requireReadable();
-      if (end instanceof Delivery.Acquired acquired) {
-        AppliedState fence = stateMachine.takeFence(acquired.epoch());
+      ReplicaReadiness.awaitVote(log, gate::isClosed, deadline);
+      CallResult end = await("acquire", log.beginEpoch(name, floor.epoch()), deadline);
+      stateMachine.requireReadable();
+      if (end.isDone()) {
+        AppliedState fence = stateMachine.takeFence(end.epoch());
         LogSession session =
-            new LogSession(committer, gate, new StateSnapshot(fence, gate), floor.version());
-        snapshots.leads(acquired.epoch());
+            new LogSession(
+                log, stateMachine, gate, new StateSnapshot(fence, gate), floor.version());
+        snapshots.leads(end.epoch());
         LOG.info("epoch {} has begun, after version {}", fence.epoch(), fence.version());
         return session;
       }
       boolean overtaken =
-          end instanceof Delivery.Settled settled
-              && settled.result() instanceof RequestResult.Refused refused
-              && (refused.reason() == RequestResult.Reason.FENCED
-                  || refused.reason() == RequestResult.Reason.NOT_A_VOTER);
+          end.code() == CallResult.Code.FENCED || end.code() == CallResult.Code.NOT_A_VOTER;
       if (!overtaken || deadline.hasPassed()) {
         gate.requireOpen();
         throw unavailable("acquire", end, deadline);
@@ -163,41 +152,35 @@ final class LogStorage implements Storage, MembershipAdmin {
   /**
    * Returns when this replica has learned everything chosen before the call.
    *
-   * @param asked is given what is waited for, which another thread may {@link ReplicaLoop#withdraw}
+   * @param asked is given what is waited for, which another thread may {@link PendingCall#cancel}
    */
-  void barrier(String what, Deadline deadline, Consumer<PendingRequest> asked)
+  void barrier(String what, Deadline deadline, Consumer<PendingCall> asked)
       throws StorageException {
-    Delivery end = askToRead(what, deadline, asked);
-    while (isBusy(end) && !deadline.hasPassed()) {
+    CallResult end = askToRead(what, deadline, asked);
+    while (end.code() == CallResult.Code.BUSY && !deadline.hasPassed()) {
       // So many ask that there is no room for more. Those before go together, so it is soon there.
       pause(what, deadline);
       end = askToRead(what, deadline, asked);
     }
-    if (!(end instanceof Delivery.Readable)) {
+    if (!end.isDone()) {
       gate.requireOpen();
       throw unavailable(what, end, deadline);
     }
   }
 
-  private Delivery askToRead(String what, Deadline deadline, Consumer<PendingRequest> asked)
+  private CallResult askToRead(String what, Deadline deadline, Consumer<PendingCall> asked)
       throws StorageException {
-    ReplicaReadiness.requireActive(loop.status());
-    PendingRequest answer = loop.ask(Input.Read::new);
+    ReplicaReadiness.requireActive(log.status());
+    PendingCall answer = log.readBarrier();
     asked.accept(answer);
-    Delivery end = await(what, answer, deadline);
-    requireReadable();
+    CallResult end = await(what, answer, deadline);
+    stateMachine.requireReadable();
     return end;
-  }
-
-  private static boolean isBusy(Delivery end) {
-    return end instanceof Delivery.Settled settled
-        && settled.result() instanceof RequestResult.Refused refused
-        && refused.reason() == RequestResult.Reason.BUSY;
   }
 
   private void pause(String what, Deadline deadline) throws UnavailableException {
     try {
-      loop.await(ReplicaStatus::hasEnded, Math.min(AGAIN_NANOS, deadline.leftNanos()));
+      log.awaitStatus(ReplicaStatus::hasEnded, Math.min(AGAIN_NANOS, deadline.leftNanos()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted: " + what, e);
@@ -205,14 +188,14 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   /** Either this sees that the storage is closed, or {@link #close} sees what is waited for. */
-  private Delivery await(String what, PendingRequest answer, Deadline deadline)
+  private CallResult await(String what, PendingCall answer, Deadline deadline)
       throws UnavailableException {
     awaited.add(answer);
     try {
       if (gate.isClosed()) {
-        loop.withdraw(answer);
+        answer.cancel();
       }
-      return loop.await(answer, deadline.leftNanos());
+      return answer.await(deadline.leftNanos());
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(what + ": " + e.getMessage(), e);
     } finally {
@@ -220,25 +203,15 @@ final class LogStorage implements Storage, MembershipAdmin {
     }
   }
 
-  private UnavailableException unavailable(String what, Delivery end, Deadline deadline) {
+  private UnavailableException unavailable(String what, CallResult end, Deadline deadline) {
     String why = "did not succeed within " + deadline;
     if (Thread.currentThread().isInterrupted()) {
       why = "was interrupted";
-    } else if (end instanceof Delivery.Settled settled
-        && settled.result() instanceof RequestResult.Refused refused
-        && refused.reason() != RequestResult.Reason.WITHDRAWN) {
-      why = "was refused (" + refused.reason() + ")";
+    } else if (end.code() != CallResult.Code.WITHDRAWN && end.code() != CallResult.Code.UNKNOWN) {
+      why = "was refused (" + end.code() + ")";
     }
     return new UnavailableException(
-        what + " " + why + "; " + ReplicaReadiness.describe(loop.status()));
-  }
-
-  private void requireReadable() throws DamagedException {
-    Optional<IllegalArgumentException> damage = stateMachine.damage();
-    if (damage.isPresent()) {
-      throw new DamagedException(
-          "the log does not read as a registry: " + damage.get().getMessage(), damage.get());
-    }
+        what + " " + why + "; " + ReplicaReadiness.describe(log.status()));
   }
 
   @Override
@@ -255,7 +228,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     gate.requireOpen();
-    return new LogChangeFeed(this, stateMachine.backlog(), gate, afterVersion);
+    return new LogChangeFeed(this, stateMachine.recentCommits(), gate, afterVersion);
   }
 
   @Override
@@ -293,7 +266,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public List<String> olderMembers() {
-    return loop.metrics().peers().behind().stream()
+    return log.peers().onOlderProtocol().stream()
         .map(id -> "member " + id.value() + " runs an older release, or was not heard by this one")
         .toList();
   }
@@ -305,19 +278,22 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public Map<String, Long> gauges() {
-    return LogGauges.read(node, stateMachine);
+    Map<String, Long> gauges = new TreeMap<>(log.gauges());
+    gauges.put("log_tail_bytes", stateMachine.tailBytes());
+    gauges.put("log_state_bytes", stateMachine.bytes());
+    return gauges;
   }
 
   @Override
   public Map<String, Instant> certificates() {
-    return node.certificateValidUntil()
+    return log.peers()
+        .certificateValidUntil()
         .map(until -> Map.of(LogFlags.TLS_CERT.name(), until))
         .orElse(Map.of());
   }
 
-  /** The member below, for those who look after it. */
-  LogNode node() {
-    return node;
+  LogMember log() {
+    return log;
   }
 
   RegistryStateMachine stateMachine() {
@@ -329,10 +305,10 @@ final class LogStorage implements Storage, MembershipAdmin {
     Deadline deadline = Deadline.after(CLOSE);
     gate.close();
     election.close();
-    stateMachine.backlog().wake();
-    awaited.forEach(loop::withdraw);
+    stateMachine.recentCommits().wake();
+    awaited.forEach(PendingCall::cancel);
     gate.awaitEmpty(deadline.leftNanos() - REPLICA_CLOSE_NANOS);
     snapshots.close();
-    node.close(deadline.leftNanos());
+    log.close(deadline.leftNanos());
   }
 }

@@ -3,8 +3,8 @@ package io.registrar.log.registry;
 import static java.util.stream.Collectors.joining;
 
 import io.registrar.log.internal.port.AddressBook;
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;
-import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.spi.UnavailableException;
@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * for.
  */
 final class MemberAddresses {
-  private final LogNode node;
+  private final LogMember log;
 
-  MemberAddresses(LogNode node) {
-    this.node = node;
+  MemberAddresses(LogMember log) {
+    this.log = log;
   }
 
   /**
@@ -53,7 +53,7 @@ final class MemberAddresses {
   void requireReachableFrom(MemberId member, InetSocketAddress place, Membership membership)
       throws UnavailableException {
     for (MemberId voter : membership.voters().keySet()) {
-      Optional<InetSocketAddress> known = node.network().addresses().find(voter);
+      Optional<InetSocketAddress> known = log.peers().addresses().find(voter);
       if (isElsewhere(place) && known.filter(MemberAddresses::isLoopback).isPresent()) {
         throw new UnavailableException(
             "member "
@@ -73,7 +73,7 @@ final class MemberAddresses {
   String flags(MemberId member, InetSocketAddress place, Collection<MemberId> voters) {
     Map<MemberId, String> members = new TreeMap<>();
     for (MemberId voter : voters) {
-      members.put(voter, told(voter, node.network().addresses().find(voter)));
+      members.put(voter, told(voter, log.peers().addresses().find(voter)));
     }
     String own = MemberAddress.write(place);
     members.put(member, own);
@@ -93,9 +93,9 @@ final class MemberAddresses {
     if (usable.isPresent()) {
       return MemberAddress.write(usable.get());
     }
-    boolean isSelf = voter.equals(node.loop().status().member().id());
+    boolean isSelf = voter.equals(log.status().member().id());
     return known
-        .or(() -> isSelf ? node.listening() : Optional.empty())
+        .or(() -> isSelf ? log.peers().listening() : Optional.empty())
         .map(it -> "HOST:" + it.getPort())
         .orElse("HOST:PORT");
   }

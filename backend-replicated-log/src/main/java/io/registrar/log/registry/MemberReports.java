@@ -2,8 +2,8 @@ package io.registrar.log.registry;
 
 import static java.util.stream.Collectors.joining;
 
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;
-import io.registrar.log.internal.runtime.LogNode;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
@@ -35,21 +35,21 @@ final class MemberReports {
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final LogNode node;
+  private final LogMember log;
   private final Function<MemberId, Optional<String>> masters;
 
   /**
    * @param masters knows where the master of a member is
    */
-  MemberReports(LogNode node, Function<MemberId, Optional<String>> masters) {
-    this.node = node;
+  MemberReports(LogMember log, Function<MemberId, Optional<String>> masters) {
+    this.log = log;
     this.masters = masters;
   }
 
   /** How far each incarnation has come, as last seen here; those that are gone, too. */
   Map<Member, Position> peers() {
     try {
-      return node.loop().peers(LOOK_NANOS).orElse(Map.of());
+      return log.peers().positions(LOOK_NANOS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Map.of();
@@ -70,7 +70,7 @@ final class MemberReports {
     List<MemberReport> ready =
         all.stream()
             .filter(member -> member.role() != Role.LEARNER && member.master().isPresent())
-            .filter(member -> member.id() != node.loop().status().member().id().value())
+            .filter(member -> member.id() != log.status().member().id().value())
             .filter(it -> it.health().filter(now -> now.state() == State.HEALTHY).isPresent())
             .toList();
     return ready.stream()
@@ -101,8 +101,8 @@ final class MemberReports {
   /** The members and learners; whoever was removed is none. */
   List<MemberReport> list() {
     Map<Member, Position> peers = peers();
-    ReplicaStatus status = node.loop().status();
-    SortedSet<MemberId> ids = new TreeSet<>(node.loop().metrics().peers().lags().keySet());
+    ReplicaStatus status = log.status();
+    SortedSet<MemberId> ids = new TreeSet<>(log.peers().known());
     status.base().ifPresent(base -> ids.addAll(base.membership().voters().keySet()));
     ids.add(status.member().id());
     List<MemberReport> reports = new ArrayList<>();
@@ -117,7 +117,7 @@ final class MemberReports {
           new MemberReport(
               id.value(),
               role(id, status),
-              node.network().addresses().find(id).map(MemberAddress::write),
+              log.peers().addresses().find(id).map(MemberAddress::write),
               position == 0 ? OptionalLong.empty() : OptionalLong.of(position),
               status.base().map(base -> health(id, base, status, peers)),
               masters.apply(id)));
@@ -145,7 +145,7 @@ final class MemberReports {
     Position end =
         voter.map(it -> peers.getOrDefault(it, Position.ZERO)).orElseGet(() -> furthest(id, peers));
     long lag = Math.max(0, status.chosen().value() - end.value());
-    if (heard.isEmpty() || heard.get().compareTo(node.silence()) > 0) {
+    if (heard.isEmpty() || heard.get().compareTo(log.peers().silence()) > 0) {
       return new Health(State.SILENT, heard, lag);
     }
     boolean votes = voter.isPresent() && isThere(voter.get(), base, status);
@@ -168,16 +168,15 @@ final class MemberReports {
     }
     return peers.keySet().stream()
         .filter(peer -> peer.id().equals(id))
-        .flatMap(peer -> node.loop().lastHeard().sinceHeard(base.ensemble(), peer).stream())
+        .flatMap(peer -> log.peers().sinceHeard(base.ensemble(), peer).stream())
         .min(Duration::compareTo);
   }
 
   private boolean isThere(Member voter, LogBase base, ReplicaStatus status) {
     return voter.equals(status.member())
-        || node.loop()
-            .lastHeard()
+        || log.peers()
             .sinceHeard(base.ensemble(), voter)
-            .filter(since -> since.compareTo(node.silence()) <= 0)
+            .filter(since -> since.compareTo(log.peers().silence()) <= 0)
             .isPresent();
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * {@link EntryPayload} as an entry's payload: a format's number, the header, puts, deletes; every
- * length before what it counts. The log checks its bytes, so there is no check sum here.
+ * length before what it counts. The log checks its bytes, so there is no checksum here.
  */
 final class PayloadCodec {
   private static final int FORMAT = 1;

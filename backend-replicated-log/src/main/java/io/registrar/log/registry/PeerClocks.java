@@ -18,7 +18,8 @@ import java.util.function.BiConsumer;
  */
 final class PeerClocks {
   /**
-   * A release that does not know these notes takes them for a broken herald's, and ignores them.
+   * A release that does not know these notes takes them for a malformed leader announcement, and
+   * ignores them.
    */
   private static final int MARK = 0x02ffff00;
 

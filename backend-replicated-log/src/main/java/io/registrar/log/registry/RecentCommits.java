@@ -53,7 +53,7 @@ final class RecentCommits {
     }
   }
 
-  /** Lets everybody who waits look again whether he still should. */
+  /** Lets everybody who waits look again whether to go on waiting. */
   void wake() {
     lock.lock();
     try {

@@ -1,10 +1,9 @@
 package io.registrar.log.registry;
 
+import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.ClientRequest;
-import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.internal.port.MemberAddress;
-import io.registrar.log.internal.transport.SocketLogClient;
-import io.registrar.log.internal.transport.SocketResponse;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
@@ -13,6 +12,7 @@ import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,9 +36,9 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   private static final Duration QUICK = Duration.ofSeconds(10);
 
   private final InetSocketAddress member;
-  private final SocketLogClient client;
+  private final LogClient client;
 
-  private RegistryClient(InetSocketAddress member, SocketLogClient client) {
+  private RegistryClient(InetSocketAddress member, LogClient client) {
     this.member = member;
     this.client = client;
   }
@@ -52,7 +52,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    */
   public static RegistryClient open(InetSocketAddress member, Security security)
       throws IOException {
-    return new RegistryClient(member, SocketLogClient.open(security));
+    return new RegistryClient(member, Logs.openClient(security));
   }
 
   /**
@@ -133,7 +133,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
 
   private <T> T only(ClientRequest request, Reading<T> reading, Duration timeout)
       throws UnavailableException {
-    try (SocketResponse answer = ask(request)) {
+    try (LogClient.Response answer = ask(request)) {
       Optional<Bytes> part = answer.next(timeout);
       return reading.read(part.orElseThrow(() -> new IOException("the answer is empty")));
     } catch (IOException e) {
@@ -144,7 +144,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   private void follow(ClientRequest request, Duration timeout, Consumer<String> progress)
       throws UnavailableException {
     Deadline deadline = Deadline.after(timeout);
-    try (SocketResponse answer = ask(request)) {
+    try (LogClient.Response answer = ask(request)) {
       Optional<Bytes> step = answer.next(timeout);
       while (step.isPresent()) {
         progress.accept(ResponseCodec.readText(step.get()));
@@ -155,7 +155,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
     }
   }
 
-  private SocketResponse ask(ClientRequest request) throws UnavailableException {
+  private LogClient.Response ask(ClientRequest request) throws UnavailableException {
     try {
       return client.ask(member, request);
     } catch (IOException e) {

@@ -1,36 +1,31 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.consensus.model.Content;
-import io.registrar.log.internal.consensus.model.Entry;
-import io.registrar.log.internal.consensus.step.Delivery;
-import io.registrar.log.internal.runtime.ReplicaListener;
+import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.paxos.Bytes;
-import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.log.paxos.Position;
 import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.DamagedException;
 import io.registrar.spi.Header;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the registry's state warm at every replica, by following the log: whoever takes over has it
  * already. Fed by the replica's thread; what is read is immutable.
  */
-final class RegistryStateMachine implements ReplicaListener {
-  private final RecentCommits backlog = new RecentCommits();
+final class RegistryStateMachine implements StateMachine {
+  private final RecentCommits recentCommits = new RecentCommits();
   private final AtomicInteger acquiring = new AtomicInteger();
   private final Map<Long, AppliedState> fences = new ConcurrentHashMap<>();
-  private final List<Consumer<Delivery>> listeners = new CopyOnWriteArrayList<>();
+  private final List<LongConsumer> electionListeners = new CopyOnWriteArrayList<>();
+  private final List<LongConsumer> leaseListeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> endings = new CopyOnWriteArrayList<>();
   private final List<BiConsumer<MemberId, Bytes>> readers = new CopyOnWriteArrayList<>();
 
@@ -44,8 +39,7 @@ final class RegistryStateMachine implements ReplicaListener {
   private volatile long bytes;
   private volatile long tailBytes;
   private volatile @Nullable IllegalArgumentException damage;
-  private @Nullable SnapshotAssembly assembly;
-  private Position applied = Position.ZERO;
+
   private long bytesBeforeSnapshot;
 
   /** The state after the last entry that this replica has learned. */
@@ -68,18 +62,16 @@ final class RegistryStateMachine implements ReplicaListener {
     return bytes;
   }
 
-  RecentCommits backlog() {
-    return backlog;
+  RecentCommits recentCommits() {
+    return recentCommits;
   }
 
-  /** Why the log cannot be read as a registry, if so. */
-  Optional<IllegalArgumentException> damage() {
-    return Optional.ofNullable(damage);
-  }
-
-  /** The last position that has been applied; only on the replica's thread. */
-  Position applied() {
-    return applied;
+  void requireReadable() throws DamagedException {
+    IllegalArgumentException cause = damage;
+    if (cause != null) {
+      throw new DamagedException(
+          "the log does not read as a registry: " + cause.getMessage(), cause);
+    }
   }
 
   /** How many bytes of entries a new snapshot would make superfluous. */
@@ -87,8 +79,12 @@ final class RegistryStateMachine implements ReplicaListener {
     return tailBytes;
   }
 
-  void addListener(Consumer<Delivery> listener) {
-    listeners.add(listener);
+  void onElected(LongConsumer listener) {
+    electionListeners.add(listener);
+  }
+
+  void onLeaseEnded(LongConsumer listener) {
+    leaseListeners.add(listener);
   }
 
   /** Run when the replica takes no part any more. */
@@ -121,58 +117,46 @@ final class RegistryStateMachine implements ReplicaListener {
   }
 
   @Override
-  public synchronized void reset(Footing footing) {
-    applied =
-        footing.base().begin().value() == 0 ? Position.ZERO : footing.base().begin().previous();
+  public void reset(LogBase base) {
     tailBytes = 0;
     bytesBeforeSnapshot = 0;
     damage = null;
-    backlog.reset(footing.base().version());
-    boolean founding = footing.base().begin().isAfter(footing.through());
-    assembly = founding ? null : new SnapshotAssembly(footing);
-    if (founding) {
-      begin(footing.base(), new RecordTable(), Header.EMPTY);
+    recentCommits.reset(base.version());
+  }
+
+  @Override
+  public SnapshotLoader newSnapshot() {
+    return new Loader();
+  }
+
+  private final class Loader implements SnapshotLoader {
+    private final RecordTable loaded = new RecordTable();
+    private Header loadedHeader = Header.EMPTY;
+
+    @Override
+    public void load(Bytes chunk) {
+      EntryPayload payload = PayloadCodec.decode(chunk);
+      loaded.apply(payload);
+      loadedHeader = payload.header();
+    }
+
+    @Override
+    public void install(LogBase base, List<Event> since) {
+      synchronized (RegistryStateMachine.this) {
+        records = loaded;
+        header = loadedHeader;
+        epoch = base.epoch();
+        version = base.version();
+        bytes = records.bytes();
+        since.forEach(RegistryStateMachine.this::apply);
+        tailBytes = 0;
+      }
     }
   }
 
   @Override
-  public synchronized void chosen(Position position, Entry entry, Delivery.Effect effect) {
-    applied = position;
-    if (damage != null) {
-      return;
-    }
-    try {
-      take(position, entry, effect);
-    } catch (IllegalArgumentException e) {
-      damage = e;
-    }
-  }
-
-  private void take(Position position, Entry entry, Delivery.Effect effect) {
-    SnapshotAssembly open = assembly;
-    if (open == null) {
-      if (effect == Delivery.Effect.TAKEN) {
-        apply(entry);
-      }
-    } else if (open.take(position, entry, effect)) {
-      assembly = null;
-      begin(open.base(), open.records(), open.header());
-      new ArrayList<>(open.meanwhile()).forEach(this::apply);
-      tailBytes = 0;
-    }
-  }
-
-  private void begin(LogBase base, RecordTable newRecords, Header newHeader) {
-    records = newRecords;
-    header = newHeader;
-    epoch = base.epoch();
-    version = base.version();
-    bytes = records.bytes();
-  }
-
-  private void apply(Entry entry) {
-    Content content = entry.content();
-    if (content instanceof Content.Append it) {
+  public synchronized void apply(Event event) {
+    if (event instanceof Appended it) {
       EntryPayload changes = PayloadCodec.decode(it.payload());
       records.apply(changes);
       header = changes.header();
@@ -180,22 +164,32 @@ final class RegistryStateMachine implements ReplicaListener {
       version = it.version();
       bytes = records.bytes();
       tailBytes += it.payload().size();
-      backlog.add(new ChangeEvent.Committed(it.version(), it.epoch(), changes.toBatch()));
-    } else if (content instanceof Content.BeginEpoch it) {
-      epoch = it.number();
+      recentCommits.add(new ChangeEvent.Committed(it.version(), it.epoch(), changes.toBatch()));
+    } else if (event instanceof EpochBegun it) {
+      epoch = it.epoch();
       if (acquiring.get() > 0) {
-        fences.put(it.number(), state());
+        fences.put(it.epoch(), state());
       }
-    } else if (content instanceof Content.Chunk it && it.index() == 0) {
+    } else if (event instanceof SnapshotBegun) {
       bytesBeforeSnapshot = tailBytes;
-    } else if (content instanceof Content.Cut) {
+    } else if (event instanceof Truncated) {
       tailBytes -= bytesBeforeSnapshot;
     }
   }
 
   @Override
-  public void told(Delivery delivery) {
-    listeners.forEach(listener -> listener.accept(delivery));
+  public void unreadable(IllegalArgumentException cause) {
+    damage = cause;
+  }
+
+  @Override
+  public void elected(long ballot) {
+    electionListeners.forEach(listener -> listener.accept(ballot));
+  }
+
+  @Override
+  public void leaseEnded(long lease) {
+    leaseListeners.forEach(listener -> listener.accept(lease));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.transport.SocketResponse;
+import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class RemoteFeed implements ChangeFeed {
   /** Asks for what follows a version. */
   interface Asking {
-    SocketResponse after(long version) throws UnavailableException;
+    LogClient.Response after(long version) throws UnavailableException;
   }
 
   private final Asking asking;
   private long version;
   private Optional<ChangeEvent> last = Optional.empty();
   private volatile boolean closed;
-  private volatile @Nullable SocketResponse answer;
+  private volatile LogClient.@Nullable Response answer;
 
   RemoteFeed(Asking asking, long afterVersion) {
     this.asking = asking;
@@ -37,7 +37,7 @@ final class RemoteFeed implements ChangeFeed {
     if (last.isPresent()) {
       return last.get();
     }
-    SocketResponse current = answer;
+    LogClient.Response current = answer;
     if (current == null) {
       current = asking.after(version);
       answer = current;
@@ -78,7 +78,7 @@ final class RemoteFeed implements ChangeFeed {
   @Override
   public void close() {
     closed = true;
-    SocketResponse current = answer;
+    LogClient.Response current = answer;
     if (current != null) {
       current.close();
     }

@@ -1,6 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.transport.SocketResponse;
+import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
@@ -16,20 +16,21 @@ import java.util.Queue;
 
 /** A state that a member sends, part by part, as it is read. */
 final class RemoteSnapshot implements Snapshot {
-  private final SocketResponse answer;
+  private final LogClient.Response answer;
   private final Duration timeout;
   private final ResponseCodec.Head head;
   private final Queue<StoredRecord> ahead = new ArrayDeque<>();
   private volatile boolean closed;
 
-  private RemoteSnapshot(SocketResponse answer, Duration timeout, ResponseCodec.Head head) {
+  private RemoteSnapshot(LogClient.Response answer, Duration timeout, ResponseCodec.Head head) {
     this.answer = answer;
     this.timeout = timeout;
     this.head = head;
   }
 
   /** Waits for the head; the answer is closed with the snapshot, or if this fails. */
-  static RemoteSnapshot of(SocketResponse answer, Duration timeout) throws UnavailableException {
+  static RemoteSnapshot of(LogClient.Response answer, Duration timeout)
+      throws UnavailableException {
     try {
       Bytes first = answer.next(timeout).orElseThrow(() -> new IOException("the answer is empty"));
       return new RemoteSnapshot(answer, timeout, ResponseCodec.readHead(first));

@@ -1,7 +1,6 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.Deadline;
-import io.registrar.log.internal.runtime.ReplicaLoop;
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.paxos.StopReason;
@@ -11,6 +10,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.util.function.BooleanSupplier;
 
 /** Says how a replica stands, and waits until it can do what is asked. */
@@ -20,15 +20,15 @@ final class ReplicaReadiness {
   /**
    * Waits until the replica votes: only then can it take the coordinator's place.
    *
-   * @param closed whether to wait no longer; whoever makes it true calls {@link ReplicaLoop#wake}
+   * @param closed whether to wait no longer; whoever makes it true calls {@link LogMember#wake}
    * @throws ClosedException it is so
    */
-  static void awaitVote(ReplicaLoop loop, BooleanSupplier closed, Deadline deadline)
+  static void awaitVote(LogMember log, BooleanSupplier closed, Deadline deadline)
       throws StorageException {
     ReplicaStatus status;
     try {
       status =
-          loop.await(
+          log.awaitStatus(
               it -> it.votes() || it.hasEnded() || closed.getAsBoolean(), deadline.leftNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,10 +1,9 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.Deadline;
+import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.IncompatibleStoreException;
+import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.StoreInUseException;
-import io.registrar.log.internal.runtime.LogNode;
-import io.registrar.log.internal.runtime.ReplicaLoop;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Capability;
@@ -16,6 +15,7 @@ import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -78,8 +78,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     Set<MemberId> told = new TreeSet<>(options.members().keySet());
     told.add(options.self());
     return storage
-        .node()
-        .loop()
+        .log()
         .status()
         .base()
         .<Collection<MemberId>>map(base -> base.membership().voters().keySet())
@@ -89,14 +88,14 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   static LogStorage open(LogOptions options, Duration timeout) throws StorageException {
     RegistryStateMachine stateMachine = new RegistryStateMachine();
     RegistryClientHandler clientHandler = new RegistryClientHandler();
-    LogNode node = start(options, stateMachine, clientHandler);
-    Runnable undo = node::close;
+    LogMember log = start(options, stateMachine, clientHandler);
+    Runnable undo = log::close;
     boolean opened = false;
     try {
-      LogStorage storage = storage(options, stateMachine, node);
+      LogStorage storage = storage(options, stateMachine, log);
       undo = storage::close;
       if (options.listen().isEmpty()) {
-        ReplicaReadiness.awaitVote(node.loop(), () -> false, Deadline.after(timeout));
+        ReplicaReadiness.awaitVote(log, () -> false, Deadline.after(timeout));
       }
       clientHandler.open(storage);
       opened = true;
@@ -108,11 +107,11 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     }
   }
 
-  private static LogNode start(
+  private static LogMember start(
       LogOptions options, RegistryStateMachine stateMachine, RegistryClientHandler clientHandler)
       throws StorageException {
     try {
-      return LogNode.open(options, stateMachine, clientHandler);
+      return Logs.openMember(options, stateMachine, clientHandler);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {
@@ -124,22 +123,21 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   }
 
   private static LogStorage storage(
-      LogOptions options, RegistryStateMachine stateMachine, LogNode node) {
-    ReplicaLoop loop = node.loop();
+      LogOptions options, RegistryStateMachine stateMachine, LogMember log) {
     LeaderAnnouncer announcer =
         new LeaderAnnouncer(
             options.pace().heartbeat(),
             options.pace().election(),
-            () -> others(options.self(), node),
-            loop::note);
-    PeerClocks clocks = new PeerClocks(Clock.systemUTC(), loop::note);
+            () -> others(options.self(), log),
+            log.peers()::sendNote);
+    PeerClocks clocks = new PeerClocks(Clock.systemUTC(), log.peers()::sendNote);
     stateMachine.addNoteReader(clocks::noted);
-    AddressGossip news =
+    AddressGossip gossip =
         new AddressGossip(
-            node.network().addresses(), () -> others(options.self(), node), loop::note);
-    MemberReports memberReports = new MemberReports(node, news::masterOf);
-    stateMachine.addNoteReader(news::noted);
-    node.eachSecond(news::tell);
+            log.peers().addresses(), () -> others(options.self(), log), log.peers()::sendNote);
+    MemberReports memberReports = new MemberReports(log, gossip::masterOf);
+    stateMachine.addNoteReader(gossip::noted);
+    log.peers().eachSecond(gossip::tell);
     Set<Capability> capabilities = EnumSet.of(Capability.DURABLE, Capability.CHANGES);
     if (options.listen().isPresent()) {
       // Alone and without a port, it is one process's: nobody is there to share or to elect.
@@ -147,27 +145,25 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       capabilities.add(Capability.ELECTION);
     }
     return new LogStorage(
-        node,
+        log,
         stateMachine,
         capabilities,
         new LogElection(
-            node,
+            log,
             stateMachine,
             announcer,
-            news,
-            new LeadershipTransfer(options.self(), () -> others(options.self(), node), loop::note),
+            gossip,
+            new LeadershipTransfer(
+                options.self(), () -> others(options.self(), log), log.peers()::sendNote),
             memberReports),
         clocks,
         memberReports,
         "the log in " + options.directory());
   }
 
-  private static Collection<MemberId> others(MemberId self, LogNode node) {
-    Set<MemberId> others = new TreeSet<>(node.network().addresses().all().keySet());
-    node.loop()
-        .status()
-        .base()
-        .ifPresent(base -> others.addAll(base.membership().voters().keySet()));
+  private static Collection<MemberId> others(MemberId self, LogMember log) {
+    Set<MemberId> others = new TreeSet<>(log.peers().addresses().all().keySet());
+    log.status().base().ifPresent(base -> others.addAll(base.membership().voters().keySet()));
     others.remove(self);
     return others;
   }

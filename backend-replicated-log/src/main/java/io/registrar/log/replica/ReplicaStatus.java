@@ -1,6 +1,5 @@
 package io.registrar.log.replica;
 
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Member;

@@ -33,7 +33,7 @@ class AddedMemberTest {
           .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("which only its own machine reaches")
           .hasMessageContaining("start member 1 again with --log_listen");
-      one.node().network().addresses().put(new MemberId(1), MemberAddress.read("0.0.0.0:5051"));
+      one.log().peers().addresses().put(new MemberId(1), MemberAddress.read("0.0.0.0:5051"));
       assertThat(one.addMember(2, "127.0.0.1:1", CALL))
           .endsWith("--log_members=1@HOST:5051,2@127.0.0.1:1");
     }

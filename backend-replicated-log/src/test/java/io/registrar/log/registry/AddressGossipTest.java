@@ -3,11 +3,11 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.log.internal.port.AddressBook;
-import io.registrar.log.internal.port.Deadline;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.runtime.RunningMember;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.Candidate;
@@ -108,10 +109,10 @@ class CloseTest {
         LogStorage other = alone("other");
         AutoCloseable atLast = () -> diskGoesOn.complete(null)) {
       StorageSession session = EnsembleTest.lead(other);
-      one.node().loop().between(diskGoesOn::join, 0);
-      other.node().loop().between(diskGoesOn::join, 0);
+      ((RunningMember) one.log()).peers().loop().between(diskGoesOn::join, 0);
+      ((RunningMember) other.log()).peers().loop().between(diskGoesOn::join, 0);
       waiting(() -> EnsembleTest.put(session, "a", "1"));
-      FutureTask<Long> replica = new FutureTask<>(() -> nanosOf(one.node()::close));
+      FutureTask<Long> replica = new FutureTask<>(() -> nanosOf(one.log()::close));
       new Thread(replica, "closes").start();
       long storage = nanosOf(other::close);
       assertThat(storage).isLessThan(replica.get(CALL.toSeconds(), TimeUnit.SECONDS) * 3 / 2);

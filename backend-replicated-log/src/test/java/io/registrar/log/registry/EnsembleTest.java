@@ -160,7 +160,7 @@ class EnsembleTest {
       StorageSession session = lead(ensemble.member(1));
       put(session, "a", "1");
       // As dead as it can be in this JVM: its replica ends without a word to anybody.
-      ensemble.member(1).node().close();
+      ensemble.member(1).log().close();
       Candidate two = new Candidate("two", "http://two");
       assertThat(ensemble.member(2).election().campaign(two, CALL)).isPresent();
       StorageSession next = ensemble.member(2).acquire("two", Floor.NONE, CALL);
@@ -182,7 +182,7 @@ class EnsembleTest {
   }
 
   private static void awaitVote(LogStorage member) throws Exception {
-    assertThat(member.node().loop().await(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
+    assertThat(member.log().awaitStatus(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
   }
 
   static StorageSession lead(LogStorage storage) throws Exception {

@@ -2,6 +2,7 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.log.internal.runtime.RunningMember;
 import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
@@ -34,11 +35,12 @@ class ForeignLeaderTest {
       assertThat(stray.election().campaign(foreign, CALL)).isPresent();
       // As if its operator had given it our addresses: it dials us.
       stray
-          .node()
-          .network()
+          .log()
+          .peers()
           .addresses()
-          .put(new MemberId(1), member.node().listening().orElseThrow());
-      SocketPeerNetwork network = (SocketPeerNetwork) member.node().network();
+          .put(new MemberId(1), member.log().peers().listening().orElseThrow());
+      SocketPeerNetwork network =
+          (SocketPeerNetwork) ((RunningMember) member.log()).peers().network();
       Deadline.after(CALL)
           .await(
               "it has said often that it leads",

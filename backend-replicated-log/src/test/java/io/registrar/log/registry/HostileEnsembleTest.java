@@ -54,7 +54,8 @@ class HostileEnsembleTest {
       long before = usedHeap();
       // One that follows is reached as well as the one that leads.
       for (int round = 1; round <= ROUNDS; round++) {
-        InetSocketAddress port = ensemble.member(1 + round % 2).node().listening().orElseThrow();
+        InetSocketAddress port =
+            ensemble.member(1 + round % 2).log().peers().listening().orElseThrow();
         HostileBytes hostile = new HostileBytes(port, SEED + round);
         hostile.sendFrames(frames / ROUNDS);
         for (int n = 0; n < connections / ROUNDS; n++) {

@@ -135,7 +135,7 @@ class MemberReportsTest {
   }
 
   private static Optional<String> address(LogStorage member, int id) {
-    return member.node().network().addresses().find(new MemberId(id)).map(MemberAddress::write);
+    return member.log().peers().addresses().find(new MemberId(id)).map(MemberAddress::write);
   }
 
   private static Health health(LogStorage member, int id) {

@@ -158,7 +158,7 @@ class RegistryClientTest {
   }
 
   private static void awaitVote(LogStorage member) throws Exception {
-    assertThat(member.node().loop().await(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
+    assertThat(member.log().awaitStatus(it -> it.votes(), CALL.toNanos()).votes()).isTrue();
   }
 
   private static ChangeEvent.Committed committed(ChangeFeed feed) throws StorageException {
@@ -192,7 +192,7 @@ class RegistryClientTest {
   }
 
   private InetSocketAddress address(int member) {
-    return members.get(member).node().listening().orElseThrow();
+    return members.get(member).log().peers().listening().orElseThrow();
   }
 
   /** Opens a member by its flags; where the others listen is known as far as they run. */

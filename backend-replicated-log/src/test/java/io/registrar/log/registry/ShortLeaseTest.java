@@ -2,7 +2,6 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.node.Pace;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
@@ -21,10 +20,10 @@ class ShortLeaseTest {
   @TempDir private Path root;
 
   @Test
-  void oneThatIsGivenBackAtOnceIsNotHeralded() throws Exception {
+  void oneThatIsGivenBackAtOnceIsNotAnnounced() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {
       LogStorage one = ensemble.open(1, 1);
-      atElection(one, () -> one.node().loop().resign());
+      atElection(one, () -> one.log().resign());
       Leadership leadership = one.election().campaign(ONE, CALL).orElseThrow();
       assertThat(leadership.awaitEnd(CALL)).isTrue();
       assertThat(one.election().leader(CALL)).isEmpty();
@@ -35,7 +34,7 @@ class ShortLeaseTest {
   void oneWhoseReplicaEndsAtOnceIsOver() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {
       LogStorage one = ensemble.open(1, 1);
-      atElection(one, () -> new Thread(one.node()::close, "ends the replica").start());
+      atElection(one, () -> new Thread(one.log()::close, "ends the replica").start());
       Leadership leadership = one.election().campaign(ONE, CALL).orElseThrow();
       assertThat(leadership.awaitEnd(CALL)).isTrue();
     }
@@ -43,13 +42,6 @@ class ShortLeaseTest {
 
   /** On the replica's thread, just before the candidate is told. */
   private static void atElection(LogStorage member, Runnable action) {
-    member
-        .stateMachine()
-        .addListener(
-            delivery -> {
-              if (delivery instanceof Delivery.Elected) {
-                action.run();
-              }
-            });
+    member.stateMachine().onElected(ballot -> action.run());
   }
 }

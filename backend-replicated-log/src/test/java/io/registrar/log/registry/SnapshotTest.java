@@ -43,7 +43,7 @@ class SnapshotTest {
       before = fingerprints(storage.read(CALL));
     }
     try (LogStorage storage = ReplicatedLogStorageProvider.open(options, CALL)) {
-      assertThat(isCut(storage.node().loop().status())).isTrue();
+      assertThat(isCut(storage.log().status())).isTrue();
       assertThat(fingerprints(storage.read(CALL))).isEqualTo(before);
       assertThat(storage.changes(0).next(CALL)).isInstanceOf(ChangeEvent.StartFromSnapshot.class);
       assertThat(EnsembleTest.put(EnsembleTest.lead(storage), "b", "1")).isGreaterThan(1);

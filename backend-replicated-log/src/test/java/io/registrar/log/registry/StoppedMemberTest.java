@@ -140,22 +140,21 @@ class StoppedMemberTest {
     LogStorage first = elsewhere.open(1, 1, 2, 3);
     for (int id = 2; id <= 3; id++) {
       first
-          .node()
-          .network()
+          .log()
+          .peers()
           .addresses()
-          .put(new MemberId(id), ensemble.member(id).node().listening().orElseThrow());
+          .put(new MemberId(id), ensemble.member(id).log().peers().listening().orElseThrow());
     }
     return first;
   }
 
   private static String lastWords(LogStorage member) throws Exception {
-    ReplicaStatus status =
-        member.node().loop().await(it -> it.stopped().isPresent(), CALL.toNanos());
+    ReplicaStatus status = member.log().awaitStatus(it -> it.stopped().isPresent(), CALL.toNanos());
     return ReplicaReadiness.describe(status);
   }
 
   private static void awaitVote(LogStorage member) throws Exception {
-    assertThat(member.node().loop().await(ReplicaStatus::votes, CALL.toNanos()).votes()).isTrue();
+    assertThat(member.log().awaitStatus(ReplicaStatus::votes, CALL.toNanos()).votes()).isTrue();
   }
 
   /** Answers where it is now. */

@@ -51,7 +51,7 @@ final class TestEnsemble implements AutoCloseable {
                 LogOptions.Beginning.ALLOWED),
             CALL);
     for (LogStorage other : open.values()) {
-      other.node().network().addresses().put(id, address(storage));
+      other.log().peers().addresses().put(id, address(storage));
     }
     open.put(id, storage);
     return storage;
@@ -79,7 +79,7 @@ final class TestEnsemble implements AutoCloseable {
   }
 
   private static InetSocketAddress address(LogStorage storage) {
-    return storage.node().listening().orElseThrow();
+    return storage.log().peers().listening().orElseThrow();
   }
 
   @Override

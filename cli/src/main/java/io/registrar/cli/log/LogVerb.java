@@ -3,15 +3,12 @@ package io.registrar.cli.log;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.VerbGroup;
-import io.registrar.log.internal.storage.DamagedRegion;
-import io.registrar.log.internal.storage.LocatedRecord;
-import io.registrar.log.internal.storage.LogInspector;
-import io.registrar.log.internal.storage.LogStatus;
+import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,26 +36,9 @@ public final class LogVerb extends VerbGroup {
   @Command(name = "status", description = "Sums up what the log holds, damaged or not.")
   int status(@Parameters(paramLabel = "DIR", description = "The log's directory.") Path directory)
       throws CannotRunException {
-    LogStatus status = look(directory, LogInspector::status);
-    line("member", status.member());
-    line("ensemble", status.ensemble());
-    line("starts", status.starts());
-    line("promised", status.promised());
-    line("entries", status.begin() + " to " + status.end() + ", chosen through " + status.chosen());
-    line("cut", status.footing().map(footing -> "below " + footing.base().begin()));
-    line("votes", status.votesAfter().map(after -> "on positions after " + after));
-    line("retired", status.retired());
-    line("records", status.records());
-    for (LogStatus.Segment segment : status.segments()) {
-      line(
-          "segment " + segment.number(),
-          segment.file()
-              + ", "
-              + segment.bytes()
-              + " bytes, from record "
-              + segment.firstSequence());
-    }
-    return damage(status.damaged());
+    OfflineLog.Summary status = summary(directory);
+    status.fields().forEach(this::line);
+    return damage(status.damage());
   }
 
   @Command(
@@ -74,40 +54,32 @@ public final class LogVerb extends VerbGroup {
           long from)
       throws CannotRunException {
     AtomicLong damaged = new AtomicLong();
-    look(
-        directory,
-        inspector -> {
-          inspector.read(
-              stored -> {
-                if (stored.sequence() >= from) {
-                  out().println(describe(stored));
-                }
-              },
+    try {
+      Logs.offline(directory)
+          .dump(
+              from,
+              out()::println,
               place -> {
                 damaged.incrementAndGet();
                 out().println("DAMAGED " + place);
               });
-          return damaged;
-        });
+    } catch (IOException e) {
+      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+    }
     return damaged.get() == 0 ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
   }
 
   @Command(name = "verify", description = "Reads every byte, and names each place that is damaged.")
   int verify(@Parameters(paramLabel = "DIR", description = "The log's directory.") Path directory)
       throws CannotRunException {
-    LogStatus status = look(directory, LogInspector::status);
-    if (status.damaged().isEmpty()) {
-      out()
-          .println(
-              status.records()
-                  + " records in "
-                  + status.segments().size()
-                  + " files, none damaged");
+    OfflineLog.Summary status = summary(directory);
+    if (status.damage().isEmpty()) {
+      out().println(status.records() + " records in " + status.files() + " files, none damaged");
     }
-    return damage(status.damaged());
+    return damage(status.damage());
   }
 
-  private int damage(List<DamagedRegion> places) {
+  private int damage(List<String> places) {
     places.forEach(place -> out().println("DAMAGED " + place));
     if (places.isEmpty()) {
       return ExitStatus.OK.status();
@@ -119,35 +91,15 @@ public final class LogVerb extends VerbGroup {
     return ExitStatus.NOT_KEPT.status();
   }
 
-  private static String describe(LocatedRecord stored) {
-    return stored.sequence()
-        + " (file "
-        + stored.segment()
-        + " at "
-        + stored.offset()
-        + ") "
-        + stored.record();
-  }
-
-  private <T> T look(Path directory, Look<T> look) throws CannotRunException {
-    try (LogInspector inspector = LogInspector.open(directory)) {
-      return look.at(inspector);
+  private static OfflineLog.Summary summary(Path directory) throws CannotRunException {
+    try {
+      return Logs.offline(directory).summary();
     } catch (IOException e) {
       throw new CannotRunException(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private void line(String name, Optional<?> value) {
-    value.ifPresent(known -> line(name, known));
-  }
-
   private void line(String name, Object value) {
     out().printf(Locale.ROOT, "%-12s %s%n", name, value);
-  }
-
-  /** What is read of an open log. */
-  @FunctionalInterface
-  private interface Look<T> {
-    T at(LogInspector inspector) throws IOException;
   }
 }

@@ -2,7 +2,8 @@ package io.registrar.cli.log;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.log.internal.runtime.SurvivingLog;
+import io.registrar.log.internal.Logs;
+import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -50,12 +51,12 @@ public final class RecoverVerb implements Callable<Integer> {
   @Override
   public Integer call() throws CannotRunException {
     try {
-      SurvivingLog log = SurvivingLog.read(directory);
+      OfflineLog.RecoveryPlan log = Logs.offline(directory).planRecovery();
       log.findings().forEach(out()::println);
       if (mode.decided) {
         Path old = log.forceNewEnsemble();
         out().println("The old log is kept in " + old + "; what was done is written in");
-        out().println(directory.resolve(SurvivingLog.NOTE) + ".");
+        out().println(directory.resolve(OfflineLog.RecoveryPlan.NOTE) + ".");
         out()
             .println(
                 "Start this master alone, with its old flags but without --log_members. Never");

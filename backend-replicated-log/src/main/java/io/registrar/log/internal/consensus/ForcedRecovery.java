@@ -156,7 +156,7 @@ public final class ForcedRecovery {
     return records;
   }
 
-  /** One place changes at a time, as the ledger asks. */
+  /** One place changes at a time, as the entry rules require. */
   private List<Membership> steps(Member self) {
     List<Membership> steps = new ArrayList<>();
     Membership now = rules.membership();

@@ -39,7 +39,7 @@ import java.util.SortedMap;
  *   replica.step(new Input.Persisted(first.sequence()));   // now messages come out
  * </pre>
  *
- * <p>A delivery of {@link Delivery.StartAnew} asks the shell to set the store aside (nothing is
+ * <p>A delivery of {@link Delivery.StartAnew} asks the runtime to set the store aside (nothing is
  * deleted) and to restore from no records, as {@link Damage#lost}. After it, and after {@link
  * Delivery.Stopped}, every input is ignored.
  *

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the records of a store come to. Two passes: the first finds how far is chosen and what the
- * log stands on, the second reads the entries in between through the ledger. No more than two
+ * log stands on, the second reads the entries in between through the entry rules. No more than two
  * entries are held at once.
  */
 final class RestoredState {
@@ -152,8 +152,8 @@ final class RestoredState {
   }
 
   /**
-   * Reads the entries of a restored store through the ledger, in order; of several at one position
-   * the last one counts.
+   * Reads the entries of a restored store through the entry rules, in order; of several at one
+   * position the last one counts.
    */
   private static final class EntryReader {
     private record Candidate(Position position, Entry entry) {}

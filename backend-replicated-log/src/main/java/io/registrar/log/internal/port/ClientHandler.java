@@ -1,6 +1,5 @@
 package io.registrar.log.internal.port;
 
-import io.registrar.log.internal.transport.NetworkLimits;
 import io.registrar.log.paxos.Bytes;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,7 +19,7 @@ public interface ClientHandler {
      * Sends one part; blocks while the client is slow, so that an answer of any length needs the
      * memory of a few parts.
      *
-     * @param part at most {@link NetworkLimits#frameBytes} long
+     * @param part at most as long as a frame of the transport
      * @throws IOException the client has left, or has taken nothing for 30 s
      * @throws InterruptedException the client has left, or the network is closed
      */

@@ -2,8 +2,10 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.step.RandomSource;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.port.Peers;
 import io.registrar.log.internal.port.RequestRefusedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
@@ -15,8 +17,11 @@ import io.registrar.log.internal.transport.PeerNetwork;
 import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -25,28 +30,34 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** One member of a log: its store, its network, and the replica that runs between them. */
-public final class LogNode implements AutoCloseable {
+public final class LogNode implements Peers, AutoCloseable {
   private final ReplicaLoop loop;
   private final PeerNetwork network;
   private final PeriodicTasks rounds;
   private final Pace pace;
-  private final boolean isUnknown;
+  private final boolean noneKnownAtStart;
 
   private LogNode(
-      ReplicaLoop loop, PeerNetwork network, PeriodicTasks rounds, Pace pace, boolean isUnknown) {
+      ReplicaLoop loop,
+      PeerNetwork network,
+      PeriodicTasks rounds,
+      Pace pace,
+      boolean noneKnownAtStart) {
     this.loop = loop;
     this.network = network;
     this.rounds = rounds;
     this.pace = pace;
-    this.isUnknown = isUnknown;
+    this.noneKnownAtStart = noneKnownAtStart;
   }
 
   /**
@@ -109,8 +120,8 @@ public final class LogNode implements AutoCloseable {
         rounds.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST));
         rounds.start();
       }
-      boolean isUnknown = memory.ensemble().isEmpty() && members.size() == 1;
-      return new LogNode(loop, network, rounds, options.pace(), isUnknown);
+      boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
+      return new LogNode(loop, network, rounds, options.pace(), noneKnownAtStart);
     } finally {
       if (!started) {
         network.close();
@@ -145,20 +156,16 @@ public final class LogNode implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Where it listens, if it has a network. */
+  @Override
   public Optional<InetSocketAddress> listening() {
     return listening(network);
   }
 
-  /**
-   * Whether nothing here knew of any log or any other member when it was opened: a new one, or one
-   * that has lost everything, and that others may still name.
-   */
-  public boolean isUnknown() {
-    return isUnknown;
+  @Override
+  public boolean noneKnownAtStart() {
+    return noneKnownAtStart;
   }
 
-  /** The replica. */
   public ReplicaLoop loop() {
     return loop;
   }
@@ -168,17 +175,48 @@ public final class LogNode implements AutoCloseable {
     return network;
   }
 
-  /** After which a member that is not heard may be gone: one that lives speaks twice a second. */
+  /** A live member speaks twice a second. */
+  @Override
   public Duration silence() {
     return Duration.ofSeconds(3).plus(pace.election());
   }
 
-  /** Has something done each second, where there are others, for as long as the replica runs. */
+  @Override
   public void eachSecond(Runnable task) {
     rounds.add(task);
   }
 
-  /** Until when its certificate is valid, if it has one. */
+  @Override
+  public AddressBook addresses() {
+    return network.addresses();
+  }
+
+  @Override
+  public Set<MemberId> known() {
+    return loop.metrics().peers().lags().keySet();
+  }
+
+  @Override
+  public Set<MemberId> onOlderProtocol() {
+    return loop.metrics().peers().behind();
+  }
+
+  @Override
+  public Map<Member, Position> positions(long nanos) throws InterruptedException {
+    return loop.peers(nanos).orElse(Map.of());
+  }
+
+  @Override
+  public Optional<Duration> sinceHeard(EnsembleId ensemble, Member member) {
+    return loop.lastHeard().sinceHeard(ensemble, member);
+  }
+
+  @Override
+  public void sendNote(MemberId to, byte[] note) {
+    loop.note(to, note);
+  }
+
+  @Override
   public Optional<Instant> certificateValidUntil() {
     return network instanceof SocketPeerNetwork sockets
         ? sockets.certificateValidUntil()
@@ -195,10 +233,5 @@ public final class LogNode implements AutoCloseable {
   @Override
   public void close() {
     loop.close();
-  }
-
-  /** The same, but waits for at most so long; see {@link ReplicaLoop#close(long)}. */
-  public void close(long nanos) {
-    loop.close(nanos);
   }
 }

@@ -1,11 +1,12 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.step.RequestId;
-import io.registrar.log.internal.port.ReplicaEndedException;
+import io.registrar.log.replica.ReplicaEndedException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that wait for an answer. Thread-safe. */
@@ -15,8 +16,9 @@ final class PendingRequests {
   private volatile @Nullable ReplicaEndedException ended;
 
   /** A new one; after the end it is failed at once. */
-  PendingRequest begin() {
-    PendingRequest answer = new PendingRequest(new RequestId(numbered.incrementAndGet()));
+  PendingRequest begin(Consumer<PendingRequest> canceller) {
+    PendingRequest answer =
+        new PendingRequest(new RequestId(numbered.incrementAndGet()), canceller);
     open.put(answer.request(), answer);
     ReplicaEndedException over = ended;
     if (over != null) {

@@ -6,13 +6,13 @@ import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Patience;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public final class ReplicaLoop implements AutoCloseable {
 
   /** Asks the replica something; the input carries the request that it is given. */
   public PendingRequest ask(Function<RequestId, Input> asking) {
-    PendingRequest answer = requests.begin();
+    PendingRequest answer = requests.begin(this::withdraw);
     mailbox.put(
         () -> {
           if (answer.give()) {
@@ -106,35 +106,10 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /**
-   * Waits for the answer. When the time has run out, or the thread is interrupted, the request is
-   * given up, and the answer says what that means: {@link RequestResult.Reason#WITHDRAWN} is
-   * certain, {@link RequestResult.Unknown} is not. The interrupt's flag stays set.
-   *
-   * @throws ReplicaEndedException the replica has ended, and the request's outcome is unknown
-   */
-  public Delivery await(PendingRequest answer, long nanos) throws ReplicaEndedException {
-    boolean interrupted = false;
-    try {
-      try {
-        return answer.await(nanos);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      } catch (TimeoutException e) {
-        LOG.debug("request {} is given up", answer.request());
-      }
-      return giveUp(answer);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  /**
    * Proposes an entry and waits for its end, whatever interrupts this thread meanwhile; the
    * interrupt's flag stays set. Where answers come quickly, this thread stays awake for one. When
-   * the time has run out, the answer says what that means, as in {@link #await(PendingRequest,
-   * long)}.
+   * the time has run out, the answer says what that means, as in {@link
+   * PendingRequest#awaitOrCancel}.
    *
    * @throws ReplicaEndedException the replica has ended, and the entry's outcome is unknown
    */
@@ -154,7 +129,7 @@ public final class ReplicaLoop implements AutoCloseable {
         } catch (InterruptedException e) {
           interrupted = true;
         } catch (TimeoutException e) {
-          return giveUp(answer);
+          return answer.giveUp();
         }
       }
     } finally {
@@ -164,8 +139,7 @@ public final class ReplicaLoop implements AutoCloseable {
     }
   }
 
-  /** Gives a request up: whoever awaits its answer is told so soon. */
-  public void withdraw(PendingRequest answer) {
+  private void withdraw(PendingRequest answer) {
     if (answer.withdraw()) {
       requests.forget(answer);
     } else {
@@ -175,19 +149,6 @@ public final class ReplicaLoop implements AutoCloseable {
             answer.settle(new RequestResult.Unknown());
             requests.forget(answer);
           });
-    }
-  }
-
-  private Delivery giveUp(PendingRequest answer) throws ReplicaEndedException {
-    withdraw(answer);
-    // The replica's thread may hang in the disk: this wait is short, and bounds the caller's call.
-    try {
-      return answer.await(TimeUnit.MILLISECONDS.toNanos(200));
-    } catch (TimeoutException e) {
-      return new Delivery.Settled(answer.request(), new RequestResult.Unknown());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new Delivery.Settled(answer.request(), new RequestResult.Unknown());
     }
   }
 
@@ -262,14 +223,14 @@ public final class ReplicaLoop implements AutoCloseable {
     return published.now();
   }
 
-  /** Waits until it stands as wished, or the time has run out; answers how it stands then. */
+  /** Waits until the condition holds, or the time has run out; answers how it stands then. */
   public ReplicaStatus await(Predicate<ReplicaStatus> condition, long nanos)
       throws InterruptedException {
     return published.await(condition, nanos);
   }
 
   /**
-   * Has everybody who is in {@link #await(Predicate, long)} look at his wish again: for one that
+   * Has everybody who is in {@link #await(Predicate, long)} test the condition again: for one that
    * rests on more than the status.
    */
   public void wake() {

@@ -33,7 +33,7 @@ final class StatusPublisher {
     }
   }
 
-  /** Lets everybody who waits look again whether he still should. */
+  /** Lets everybody who waits look again whether to go on waiting. */
   void wake() {
     lock.lock();
     try {
@@ -43,7 +43,7 @@ final class StatusPublisher {
     }
   }
 
-  /** Waits until the status is as wished, or the time has run out, and answers the last one. */
+  /** Waits until the condition holds, or the time has run out, and answers the last one. */
   ReplicaStatus await(Predicate<ReplicaStatus> condition, long nanos) throws InterruptedException {
     long left = nanos;
     lock.lockInterruptibly();

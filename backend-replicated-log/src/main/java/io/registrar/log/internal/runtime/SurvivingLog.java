@@ -4,6 +4,7 @@ import io.registrar.disk.DurableNames;
 import io.registrar.log.internal.consensus.ForcedRecovery;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.RandomSource;
+import io.registrar.log.internal.port.OfflineLog;
 import io.registrar.log.internal.storage.DamagedRegion;
 import io.registrar.log.internal.storage.LogInspector;
 import io.registrar.log.internal.storage.SegmentSizes;
@@ -27,9 +28,7 @@ import java.util.List;
  * The log of a member whose master does not run, for a person who has decided that the other
  * members are lost for good. Holds all of it in memory. Driven by one thread.
  */
-public final class SurvivingLog {
-  /** The record of what was done, in the log's directory. */
-  public static final String NOTE = "recovered.txt";
+public final class SurvivingLog implements OfflineLog.RecoveryPlan {
 
   /** Records that are written at once. */
   private static final int BATCH = 256;
@@ -72,7 +71,7 @@ public final class SurvivingLog {
     return salvage.base();
   }
 
-  /** Whose log it is, and what it holds, a line each. */
+  @Override
   public List<String> findings() {
     LogBase base = base();
     return List.of(
@@ -86,14 +85,7 @@ public final class SurvivingLog {
         "version      " + base.version());
   }
 
-  /**
-   * Lets this member go on alone, in a new ensemble: writes a new log beside the old one, and puts
-   * it in its place. The old one is renamed, never deleted. Durable on return.
-   *
-   * @return where the old log is
-   * @throws IOException if that cannot be written; the old log is still in its place, or the
-   *     message says where it is
-   */
+  @Override
   public Path forceNewEnsemble() throws IOException {
     RandomSource entropy = new SecureRandom()::nextLong;
     EnsembleId ensemble = new EnsembleId(entropy.nextLong(), entropy.nextLong());

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * How a record lies in a segment, big-endian: length of the payload (4), sequence (8), the last
- * sequence that was synced when this was written (8), blocks of zeros (4), check sum of the header
- * (4), tag (4); the payload; its check sum (4), end mark (1).
+ * sequence that was synced when this was written (8), blocks of zeros (4), checksum of the header
+ * (4), tag (4); the payload; its checksum (4), end mark (1).
  *
  * <ol>
  *   <li>A frame begins at a multiple of 8 bytes, and its header lies within one block, which the

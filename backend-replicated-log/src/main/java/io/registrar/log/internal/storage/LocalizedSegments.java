@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds a log again that version 0.1 has hidden from itself. It named segments in the digits of the
  * machine's language; so when that had changed, it did not see them, or took them for damaged and
- * set them aside. If this was the only member, it then wrote an obituary: a log that says nothing
+ * set them aside. If this was the only member, it then wrote a tombstone: a log that says nothing
  * but that the one before it is gone.
  *
  * <p>Whatever step is the last before a crash, the next start goes on from there.
@@ -56,7 +56,7 @@ final class LocalizedSegments {
     if (hidden.isEmpty()) {
       return;
     }
-    if (stoppedAsLost(current).isPresent()) {
+    if (tombstone(current).isPresent()) {
       current.delete(SegmentName.of(1));
     }
     if (!goesOnWith(header(hidden.firstEntry().getValue()).orElseThrow())) {
@@ -99,35 +99,35 @@ final class LocalizedSegments {
             && next.firstSequence() == named.get(0).firstSequence() + before.records();
   }
 
-  /** Exchanges an obituary for the log that it is about, if that is whole. */
+  /** Exchanges a tombstone for the log that it is about, if that is whole. */
   private void bringBack(Path setAside) throws IOException {
-    Path stoppedAsLost = setAside.resolveSibling("obituary");
+    Path tombstone = setAside.resolveSibling("obituary");
     if (Files.isDirectory(path)) {
-      Optional<LogStatus> found = stoppedAsLost(current);
+      Optional<LogStatus> found = tombstone(current);
       if (found.isEmpty() || !isAbout(found.get(), new NioDirectory(setAside))) {
         return;
       }
-      Files.move(path, stoppedAsLost, StandardCopyOption.ATOMIC_MOVE);
-    } else if (Files.notExists(stoppedAsLost)) {
+      Files.move(path, tombstone, StandardCopyOption.ATOMIC_MOVE);
+    } else if (Files.notExists(tombstone)) {
       return;
     }
     Files.move(setAside, path, StandardCopyOption.ATOMIC_MOVE);
     DurableNames.sync(setAside.resolveSibling("."));
-    for (Path file : files(stoppedAsLost)) {
+    for (Path file : files(tombstone)) {
       Files.delete(file);
     }
-    Files.delete(stoppedAsLost);
+    Files.delete(tombstone);
     LOG.info("{} is whole, and in use again as {}", setAside, path);
   }
 
-  private static boolean isAbout(LogStatus stoppedAsLost, Directory setAside) throws IOException {
+  private static boolean isAbout(LogStatus tombstone, Directory setAside) throws IOException {
     LogStatus log = status(setAside);
     return log.damaged().isEmpty()
         && log.votesAfter().isPresent()
-        && log.ensemble().equals(stoppedAsLost.ensemble());
+        && log.ensemble().equals(tombstone.ensemble());
   }
 
-  private static Optional<LogStatus> stoppedAsLost(Directory directory) throws IOException {
+  private static Optional<LogStatus> tombstone(Directory directory) throws IOException {
     if (!SegmentName.in(directory).keySet().equals(Set.of(1L))) {
       return Optional.empty(); // it is short, and a log need not be read to its end
     }

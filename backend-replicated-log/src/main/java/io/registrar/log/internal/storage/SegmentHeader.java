@@ -8,10 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The head of a segment, 48 bytes, big-endian: magic (8), format (4), check sum of these (4),
- * member (4), number (8), first sequence (8), salt (8), check sum of all (4). The first 16 bytes
- * are so in every format to come, so that an older program can tell a newer file from a damaged
- * one.
+ * The head of a segment, 48 bytes, big-endian: magic (8), format (4), checksum of these (4), member
+ * (4), number (8), first sequence (8), salt (8), checksum of all (4). The first 16 bytes are so in
+ * every format to come, so that an older program can tell a newer file from a damaged one.
  *
  * @param format of the segment; a log may have segments of several
  * @param member the place whose log this is

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a directory of segment files, written ahead with zeros, each record with its check sum
+ * Records in a directory of segment files, written ahead with zeros, each record with its checksum
  * and sequence. {@code docs/replicated-log-disk.md} gives the form of the files, and the argument
  * why a torn end is told from damage.
  *

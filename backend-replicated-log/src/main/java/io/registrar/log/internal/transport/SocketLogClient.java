@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.net.Security;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * }
  * }</pre>
  */
-public final class SocketLogClient implements AutoCloseable {
+public final class SocketLogClient implements LogClient {
   private final ConnectionThreads threads = new ConnectionThreads("log-client");
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new ConnectionThreads.Factory("log-client-timer"));
@@ -47,13 +48,7 @@ public final class SocketLogClient implements AutoCloseable {
     return new SocketLogClient(Transport.of(security, Optional.empty()));
   }
 
-  /**
-   * Asks a member; it is being connected when this returns. Close the answer. Looking up the host's
-   * name may block.
-   *
-   * @throws IOException there is no such host, it may not be dialed, or this client is closed; says
-   *     which
-   */
+  @Override
   public SocketResponse ask(InetSocketAddress member, ClientRequest request) throws IOException {
     int attempt = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
     InetSocketAddress address = connector.resolve(member, attempt);

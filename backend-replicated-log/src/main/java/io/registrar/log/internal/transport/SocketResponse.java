@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
+import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.internal.port.RequestRefusedException;
 import io.registrar.log.paxos.Bytes;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of an answer, as they come. At most four are held. Read by one thread at a time; closed
  * by any.
  */
-public final class SocketResponse implements AutoCloseable {
+public final class SocketResponse implements LogClient.Response {
   private static final int AHEAD = 4;
   private static final int UNBOUNDED = 1 << 30;
 
@@ -120,13 +121,7 @@ public final class SocketResponse implements AutoCloseable {
             "no answer from " + member + ": " + ConnectionFailures.describe(cause), cause));
   }
 
-  /**
-   * The next part; empty at the end of the answer.
-   *
-   * @throws SocketTimeoutException nothing came within this time; asking again is allowed
-   * @throws RequestRefusedException the member does not do it; says why
-   * @throws IOException the member was not reached, or the connection was lost; says how
-   */
+  @Override
   public Optional<Bytes> next(Duration within) throws IOException {
     Event event = last;
     try {

@@ -6,11 +6,11 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.transport.NoPeers;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class FailedSyncTest {
     ReplicaStatus status = loop.await(ReplicaStatus::hasEnded, CALL);
     assertThat(status.failure()).isInstanceOf(IOException.class).hasMessage("the disk fails");
     assertThat(status.votes()).isFalse();
-    Delivery late = loop.await(loop.ask(Input.Read::new), CALL);
+    Delivery late = loop.ask(Input.Read::new).awaitOrCancel(CALL);
     assertThat(late)
         .isInstanceOfSatisfying(
             Delivery.Settled.class,

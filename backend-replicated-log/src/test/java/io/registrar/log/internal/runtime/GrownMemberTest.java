@@ -63,7 +63,7 @@ class GrownMemberTest {
     Delivery end;
     do {
       assertThat(System.nanoTime() - began).as("time until a learner is let vote").isLessThan(CALL);
-      end = loop.await(loop.ask(request -> new Input.Reconfigure(request, change)), CALL);
+      end = loop.ask(request -> new Input.Reconfigure(request, change)).awaitOrCancel(CALL);
     } while (!(((Delivery.Settled) end).result() instanceof RequestResult.Taken));
   }
 

@@ -59,7 +59,7 @@ class ReplicaLoopTest {
 
   private static WeakReference<PendingRequest> withdrawn(ReplicaLoop loop) throws Exception {
     PendingRequest answer = loop.ask(Input.Read::new);
-    Delivery end = loop.await(answer, 0);
+    Delivery end = answer.awaitOrCancel(0);
     assertThat(((Delivery.Settled) end).result())
         .isEqualTo(new RequestResult.Refused(RequestResult.Reason.WITHDRAWN));
     return new WeakReference<>(answer);

@@ -7,7 +7,6 @@ import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.port.ReplicaEndedException;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.internal.storage.SegmentedStore;
@@ -15,6 +14,7 @@ import io.registrar.log.internal.transport.PeerNetwork;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class TestReplicas {
   static long acquire(ReplicaLoop loop) throws Exception {
     assertThat(loop.await(ReplicaStatus::votes, CALL).votes()).isTrue();
     Bytes owner = Bytes.of(new byte[] {1});
-    Delivery end = loop.await(loop.ask(request -> new Input.Acquire(request, owner, 0)), CALL);
+    Delivery end = loop.ask(request -> new Input.Acquire(request, owner, 0)).awaitOrCancel(CALL);
     return ((Delivery.Acquired) end).epoch();
   }
 
@@ -64,7 +64,7 @@ final class TestReplicas {
   static RequestResult append(ReplicaLoop loop, long epoch, long version, Bytes payload)
       throws ReplicaEndedException {
     Content.Append entry = new Content.Append(epoch, version - 1, version, payload);
-    Delivery end = loop.await(loop.ask(request -> new Input.Propose(request, entry)), CALL);
+    Delivery end = loop.ask(request -> new Input.Propose(request, entry)).awaitOrCancel(CALL);
     return ((Delivery.Settled) end).result();
   }
 }

@@ -173,7 +173,9 @@ public final class AcceptPhase extends CoordinatorPhase {
     coordinator.observe();
   }
 
-  /** Proposes what was in flight here under an earlier ballot, or the first wish that may be. */
+  /**
+   * Proposes what was in flight here under an earlier ballot, or the first proposal that may be.
+   */
   private void proposeNext() {
     proposals.inFlightAt(position).ifPresent(entry -> launch(entry, Origin.OWN));
     Optional<PendingProposal> proposal = proposals.next();

@@ -24,7 +24,7 @@ public final class MembershipProposal extends PendingProposal {
   private final BooleanSupplier tooEarly;
 
   /**
-   * A wish to change one voter.
+   * A proposal to change one voter.
    *
    * @param request who asks; empty if the coordinator itself does
    * @param step what it comes to

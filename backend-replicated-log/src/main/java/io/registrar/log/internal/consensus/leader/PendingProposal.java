@@ -33,15 +33,13 @@ public abstract class PendingProposal {
   /** Who asked, if it was the application. */
   abstract Optional<RequestId> request();
 
-  /** What to propose at {@code position}, which is free, after all that the ledger has applied. */
+  /** What to propose at {@code position}, which is free, after all that has been applied. */
   abstract Decision decide(ChosenLog log, Position position, Barrier barrier);
 
   /** It was chosen. */
   abstract void chosen(Delivery.Chosen chosen, ReplicaContext context);
 
-  /**
-   * Whether it is certain, at this ledger, that it can have no effect; asked when not in flight.
-   */
+  /** Whether it is certain, in this state, that it can have no effect; asked when not in flight. */
   abstract Optional<RequestResult.Reason> obsolete(EntryRules rules);
 
   final void markInFlight(Position position, Entry entry) {
@@ -66,7 +64,7 @@ public abstract class PendingProposal {
     return flight.filter(at -> at.position().equals(position)).map(Flight::entry);
   }
 
-  /** What has been chosen at a position: says whether this wish is fulfilled by it. */
+  /** What has been chosen at a position: says whether this proposal is fulfilled by it. */
   final boolean observe(Delivery.Chosen chosen) {
     Optional<Flight> here = flight.filter(at -> at.position().equals(chosen.position()));
     if (here.isEmpty()) {
@@ -97,7 +95,7 @@ public abstract class PendingProposal {
     PASSED
   }
 
-  /** What a wish comes to at the position that is free now. */
+  /** What a proposal comes to at the position that is free now. */
   sealed interface Decision {
     /** This is to be proposed. */
     record Propose(Content content) implements Decision {}
@@ -105,7 +103,9 @@ public abstract class PendingProposal {
     /** An entry of the coordinator's own ballot must be chosen first. */
     record BarrierFirst() implements Decision {}
 
-    /** Nothing yet: what it needs may still be heard. It is asked again, before any later wish. */
+    /**
+     * Nothing yet: what it needs may still be heard. It is asked again, before any later proposal.
+     */
     record Later() implements Decision {}
 
     /** It can have no effect any more. */

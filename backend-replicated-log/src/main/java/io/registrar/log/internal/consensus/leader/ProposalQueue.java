@@ -90,7 +90,7 @@ public final class ProposalQueue {
     return campaign.map(waiting -> Message.Haste.AFTER_LEASE);
   }
 
-  /** The first wish that is in flight nowhere. */
+  /** The first proposal that is in flight nowhere. */
   Optional<PendingProposal> next() {
     for (PendingProposal proposal : queue) {
       if (!proposal.isInFlight()) {

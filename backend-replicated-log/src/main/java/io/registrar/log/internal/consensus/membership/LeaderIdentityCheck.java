@@ -17,13 +17,13 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>No replica hears what is said under its own number, so a coordinator cannot refuse a
- *       newcomer of its own place, as {@link MemberReplacement} refuses those of the others. The
- *       voters that have promised it their votes do.
+ *       joining replica of its own place, as {@link MemberReplacement} refuses those of the others.
+ *       The voters that have promised it their votes do.
  *   <li>They ask it first whether it is there. Only an answer to a question that was put after the
- *       newcomer was met says so; and each refusal takes a new answer.
+ *       joining replica was met says so; and each refusal takes a new answer.
  *   <li>Two processes have one number, and what is sent to it goes to the one that was heard last.
  *       So the question is put when the coordinator has been heard, and the refusal is sent when
- *       the newcomer has.
+ *       the joining replica has.
  * </ol>
  */
 public final class LeaderIdentityCheck {

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 /**
  * How a replica finds its place, and loses it: joining as a learner, beginning to vote once it is
  * admitted, noticing that it was replaced (Viewstamped Replication Revisited, section 4.3, is the
- * model; unlike there, the newcomer is a new incarnation).
+ * model; unlike there, the joining replica is a new incarnation).
  *
  * <ol>
  *   <li>A learner votes only after an entry names its incarnation, and it has learned every

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
  * the old one.
  *
  * <ol>
- *   <li>An incarnation that still answers is not replaced: the newcomer is refused. Only an answer
- *       to a heartbeat sent after the newcomer was met says so; a late message does not. It is told
- *       when it has just been heard: two processes have one number, and what is sent to it goes to
- *       the one that was heard last.
+ *   <li>An incarnation that still answers is not replaced: the joining replica is refused. Only an
+ *       answer to a heartbeat sent after the joining replica was met says so; a late message does
+ *       not. It is told when it has just been heard: two processes have one number, and what is
+ *       sent to it goes to the one that was heard last.
  *   <li>One is replaced only when it has been silent for {@link Timing#silence} under this
- *       coordinator, and the newcomer has nearly caught up, or keeps pace; and only while a
- *       majority of the other voters answers, whose promises the newcomer needs before its first
- *       vote.
+ *       coordinator, and the joining replica has nearly caught up, or keeps pace; and only while a
+ *       majority of the other voters answers, whose promises the joining replica needs before its
+ *       first vote.
  *   <li>Of two incarnations of a new place that were both heard of late, one may be gone, and none
  *       is added: a member that is gone may be the one that the new quorum lacks.
  *   <li>Nobody is given a place who was heard at one moment alone: a status may be very late, and
@@ -99,7 +99,7 @@ public final class MemberReplacement {
 
   /**
    * Whose place is claimed is asked whether it is there, when it has just been heard: otherwise the
-   * question may go to the newcomer, each time.
+   * question may go to the joining replica, each time.
    */
   public void heard(Envelope e) {
     boolean claimed =

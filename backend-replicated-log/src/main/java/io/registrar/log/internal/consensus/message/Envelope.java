@@ -24,7 +24,7 @@ public record Envelope(
     DurableProgress progress,
     List<Observation> observations,
     Message message) {
-  /** More sightings than this are not passed on in one message. */
+  /** More observations than this are not passed on in one message. */
   public static final int MOST_OBSERVATIONS = 32;
 
   /** Copies the list. */

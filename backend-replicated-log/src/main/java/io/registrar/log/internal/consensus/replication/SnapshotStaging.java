@@ -15,7 +15,7 @@ import java.util.Optional;
  * <ol>
  *   <li>Entries come in order, from the footing's begin through its cut.
  *   <li>It is whole only if the last entry is the very cut that the footing names, in effect by the
- *       ledger's rules; a founding record is whole at once.
+ *       entry rules; a founding record is whole at once.
  * </ol>
  */
 public final class SnapshotStaging {

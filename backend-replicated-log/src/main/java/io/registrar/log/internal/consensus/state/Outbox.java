@@ -20,7 +20,7 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>A message leaves only when every record written before it was made is synced.
- *   <li>It shows the vitals of the synced state, so that a crash never makes a replica look set
+ *   <li>It shows the progress of the synced state, so that a crash never makes a replica look set
  *       back.
  *   <li>A peer is written to in the highest version that both have shown to speak.
  * </ol>

@@ -81,7 +81,7 @@ public sealed interface Delivery {
     IMPOSTOR,
     /** A member shows less than has been seen of it. */
     SET_BACK,
-    /** A newcomer asks for a place whose incarnation still answers. */
+    /** A joining replica asks for a place whose incarnation still answers. */
     TWIN
   }
 }

@@ -48,7 +48,7 @@ public record Output(
   public record Outgoing(MemberId to, Bytes frame) {}
 
   /**
-   * Asks the shell to read chosen entries from its store, for a peer that catches up. Answered by
+   * Asks the runtime to read chosen entries from its store, for a peer that catches up. Answered by
    * {@link Input.Loaded} or {@link Input.Damaged}; at most one is open a peer.
    *
    * @param to whom they are for

@@ -1,4 +1,4 @@
-package io.registrar.log.internal.port;
+package io.registrar.log.replica;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,19 +1,37 @@
-package io.registrar.example.master;
+package io.registrar.release;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.List;
+import java.util.Set;
 
-/** Which room may use which; {@code docs/architecture.md} says why. */
-@AnalyzeClasses(packages = "io.registrar", importOptions = ImportOption.DoNotIncludeTests.class)
+/** Which package may use which, over all modules; {@code docs/architecture.md} says why. */
+@AnalyzeClasses(
+    packages = "io.registrar",
+    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ArchitectureTest {
+  static final class NoTestJars implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("-tests.jar");
+    }
+  }
+
   private static final String[] BACKENDS = {
     "io.registrar.leveldb..",
     "io.registrar.jdbc..",
@@ -63,6 +81,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(BACKENDS)
+          .and()
+          .resideOutsideOfPackage("io.registrar.cli.log")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(BACKENDS)
@@ -113,4 +133,81 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noCycles =
       slices().matching("io.registrar.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule theLibraryKnowsNoKitAndNoProgram =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.registrar.tck..", "io.registrar.cli..", "io.registrar.example..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.registrar.tck..", "io.registrar.cli..", "io.registrar.example..");
+
+  @ArchTest
+  static final ArchRule theLogIsUsedThroughItsPort =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.registrar.log", "io.registrar.log.internal..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "..log.internal.consensus..",
+              "..log.internal.runtime..",
+              "..log.internal.storage..",
+              "..log.internal.transport..");
+
+  /** {@code Patience} is a spin-wait whose package is promised. */
+  @ArchTest
+  static final ArchRule theInsideOfTheLogKnowsNoRegistry =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.log.internal..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.registrar.log", "io.registrar.log.registry", "io.registrar.spi")
+                  .and(not(simpleName("Patience"))));
+
+  @ArchTest
+  static final ArchRule theLogsStorageAndTransportAreIndependent =
+      slices()
+          .matching("io.registrar.log.internal.(storage|transport)..")
+          .should()
+          .notDependOnEachOther();
+
+  @ArchTest
+  static final ArchRule noCyclesInTheLog =
+      slices().matching("io.registrar.log.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static void everyModuleIsSeen(JavaClasses classes) {
+    assertThat(
+            List.of(
+                "spi",
+                "tck",
+                "tck.fault",
+                "cli",
+                "jdbc",
+                "leveldb",
+                "zookeeper",
+                "log",
+                "example.master",
+                "example.fleet",
+                "example.scheduler",
+                "example.flags",
+                "example.mvstore"))
+        .allMatch(name -> classes.containPackage("io.registrar." + name));
+  }
+
+  /** Both {@code Deadline} classes are promised; the kit's is built on the other. */
+  @ArchTest
+  static void aNameMeansOneThing(JavaClasses classes) {
+    assertThat(
+            classes.stream()
+                .filter(JavaClass::isTopLevelClass)
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !Set.of("package-info", "Main", "Deadline").contains(name)))
+        .doesNotHaveDuplicates();
+  }
 }

@@ -1,0 +1,10 @@
+/**
+ * The inside of the log, which knows nothing of registries. The registry backend and the command
+ * use only {@link Logs} and the interfaces in {@code port}.
+ *
+ * <p>Internal: any release may change it.
+ */
+@NullMarked
+package io.registrar.log.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.registrar.log.internal.port;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The log of a member that is not running, for an operator's tools. Each method throws an {@link
+ * IOException} if a process has the log open, or the directory holds none.
+ */
+public interface OfflineLog {
+  /**
+   * What a log holds, as far as it can be read.
+   *
+   * @param fields names and values for a person, in the order to show them
+   * @param damage each place where something is lost; empty for a sound log
+   */
+  record Summary(Map<String, String> fields, long records, int files, List<String> damage) {}
+
+  /** The way out of a majority that is lost for good. Used by one thread. */
+  interface RecoveryPlan {
+    /** The file in the new log's directory that records what was done. */
+    String NOTE = "recovered.txt";
+
+    /** Whose log it is and what it holds, a line each. */
+    List<String> findings();
+
+    /**
+     * Replaces the log by that of a new ensemble with this member alone. The old one is renamed,
+     * never deleted. Durable on return.
+     *
+     * @return where the old log is
+     * @throws IOException the old log is still in place, or the message says where it is
+     */
+    Path forceNewEnsemble() throws IOException;
+  }
+
+  /** Reads every byte, and writes nothing. */
+  Summary summary() throws IOException;
+
+  /** Describes each record from number {@code from} on, and each damaged place, in file order. */
+  void dump(long from, Consumer<String> records, Consumer<String> damage) throws IOException;
+
+  /** Reads the log into memory, and writes nothing; refuses one that is damaged. */
+  RecoveryPlan planRecovery() throws IOException;
+}

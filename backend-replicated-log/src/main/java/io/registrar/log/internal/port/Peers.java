@@ -1,0 +1,53 @@
+package io.registrar.log.internal.port;
+
+import io.registrar.log.paxos.EnsembleId;
+import io.registrar.log.paxos.Member;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one member knows of the others, outside the protocol. No safety rests on it. Thread-safe.
+ */
+public interface Peers {
+  /** The address of each member. */
+  AddressBook addresses();
+
+  /** Where this member listens; empty if it has no network. */
+  Optional<InetSocketAddress> listening();
+
+  /** The other voters and learners. */
+  Set<MemberId> known();
+
+  /** Those of {@link #known} that have not shown the newest protocol version. */
+  Set<MemberId> onOlderProtocol();
+
+  /** The last position seen of each incarnation, this one included; empty if the time ran out. */
+  Map<Member, Position> positions(long nanos) throws InterruptedException;
+
+  /** How long ago this incarnation was heard; empty if not since the start. */
+  Optional<Duration> sinceHeard(EnsembleId ensemble, Member member);
+
+  /** The time after which a silent member may be gone. */
+  Duration silence();
+
+  /**
+   * Whether this member knew of no log and no peer when it was opened: it is new, or it has lost
+   * everything and others may still name it.
+   */
+  boolean noneKnownAtStart();
+
+  /** Sends bytes to another member's {@link StateMachine#noted}. They may be lost. */
+  void sendNote(MemberId to, byte[] note);
+
+  /** Runs a task each second while the replica runs, if it has a network. */
+  void eachSecond(Runnable task);
+
+  /** When this member's certificate expires, if it has one. */
+  Optional<Instant> certificateValidUntil();
+}

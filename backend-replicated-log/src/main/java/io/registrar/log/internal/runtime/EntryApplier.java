@@ -1,0 +1,98 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.model.Entry;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Feeds a {@link StateMachine} with the entries that took effect. Runs on the replica's thread. */
+final class EntryApplier implements ReplicaListener {
+  private final StateMachine stateMachine;
+  private @Nullable SnapshotAssembly assembly;
+  private Position next = Position.ZERO;
+  private boolean unreadable;
+
+  EntryApplier(StateMachine stateMachine) {
+    this.stateMachine = stateMachine;
+  }
+
+  /** Whether the state machine holds exactly the entries that this base stands for. */
+  boolean hasReached(LogBase base) {
+    return !unreadable && assembly == null && base.begin().equals(next);
+  }
+
+  @Override
+  public void reset(Footing footing) {
+    LogBase base = footing.base();
+    next = base.begin();
+    unreadable = false;
+    stateMachine.reset(base);
+    boolean neverTruncated = base.begin().isAfter(footing.through());
+    assembly = neverTruncated ? null : new SnapshotAssembly(footing, stateMachine);
+    if (neverTruncated) {
+      stateMachine.newSnapshot().install(base, List.of());
+    }
+  }
+
+  @Override
+  public void chosen(Position position, Entry entry, Delivery.Effect effect) {
+    next = position.next();
+    if (unreadable) {
+      return;
+    }
+    Optional<StateMachine.Event> event =
+        effect == Delivery.Effect.TAKEN ? event(entry.content()) : Optional.empty();
+    try {
+      if (assembly == null) {
+        event.ifPresent(stateMachine::apply);
+      } else if (assembly.take(position, entry.content(), event)) {
+        assembly = null;
+      }
+    } catch (IllegalArgumentException e) {
+      unreadable = true;
+      stateMachine.unreadable(e);
+    }
+  }
+
+  private static Optional<StateMachine.Event> event(Content content) {
+    if (content instanceof Content.Append it) {
+      return Optional.of(new StateMachine.Appended(it.epoch(), it.version(), it.payload()));
+    }
+    if (content instanceof Content.BeginEpoch it) {
+      return Optional.of(new StateMachine.EpochBegun(it.number()));
+    }
+    if (content instanceof Content.Chunk it && it.index() == 0) {
+      return Optional.of(new StateMachine.SnapshotBegun());
+    }
+    return content instanceof Content.Cut
+        ? Optional.of(new StateMachine.Truncated())
+        : Optional.empty();
+  }
+
+  @Override
+  public void told(Delivery delivery) {
+    if (delivery instanceof Delivery.Elected it) {
+      stateMachine.elected(it.ballot().round());
+    } else if (delivery instanceof Delivery.LeaseEnded it) {
+      stateMachine.leaseEnded(it.request().number());
+    }
+  }
+
+  @Override
+  public void noted(MemberId from, Bytes note) {
+    stateMachine.noted(from, note);
+  }
+
+  @Override
+  public void ended() {
+    stateMachine.ended();
+  }
+}

@@ -1,0 +1,183 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.RequestId;
+import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.ClientHandler;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
+import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.node.LogOptions;
+import io.registrar.log.paxos.Bytes;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.replica.ReplicaEndedException;
+import io.registrar.log.replica.ReplicaStatus;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * {@link LogMember} over a {@link LogNode}: turns calls into the core's inputs, and its deliveries
+ * into results.
+ */
+public final class RunningMember implements LogMember {
+  private final LogNode node;
+  private final ReplicaLoop loop;
+  private final EntryApplier applier;
+
+  private RunningMember(LogNode node, EntryApplier applier) {
+    this.node = node;
+    this.loop = node.loop();
+    this.applier = applier;
+  }
+
+  /** Opens a member, and fails as {@link LogNode#open} does. */
+  public static RunningMember open(
+      LogOptions options, StateMachine stateMachine, ClientHandler clients) throws IOException {
+    EntryApplier applier = new EntryApplier(stateMachine);
+    return new RunningMember(LogNode.open(options, applier, clients), applier);
+  }
+
+  @Override
+  public PendingCall beginEpoch(Bytes owner, long floor) {
+    return call(id -> new Input.Acquire(id, owner, floor));
+  }
+
+  @Override
+  public CallResult append(long epoch, long follows, long version, Bytes payload, long nanos)
+      throws ReplicaEndedException {
+    return result(loop.propose(new Content.Append(epoch, follows, version, payload), nanos));
+  }
+
+  @Override
+  public PendingCall confirm(long epoch) {
+    return call(id -> new Input.Confirm(id, epoch));
+  }
+
+  @Override
+  public PendingCall readBarrier() {
+    return call(Input.Read::new);
+  }
+
+  @Override
+  public <T> Optional<T> captureState(Function<LogBase, T> capture, long nanos)
+      throws InterruptedException {
+    return loop.between(() -> loop.base().filter(applier::hasReached).map(capture), nanos)
+        .flatMap(captured -> captured);
+  }
+
+  @Override
+  public PendingCall appendChunk(LogBase base, int index, Bytes payload) {
+    return call(
+        id -> new Input.Propose(id, new Content.Chunk(base.epoch(), base.begin(), index, payload)));
+  }
+
+  @Override
+  public PendingCall truncate(LogBase base, int chunks) {
+    return call(id -> new Input.Propose(id, new Content.Cut(base.epoch(), base, chunks)));
+  }
+
+  @Override
+  public PendingCall addVoter(MemberId member) {
+    return call(id -> new Input.Reconfigure(id, new Input.Change.Add(member)));
+  }
+
+  @Override
+  public PendingCall removeVoter(MemberId member) {
+    return call(id -> new Input.Reconfigure(id, new Input.Change.Remove(member)));
+  }
+
+  @Override
+  public OptionalLong campaign(long nanos) throws InterruptedException, ReplicaEndedException {
+    return loop.campaign(nanos).stream().mapToLong(RequestId::number).findFirst();
+  }
+
+  @Override
+  public void resign() {
+    loop.resign();
+  }
+
+  @Override
+  public ReplicaStatus status() {
+    return loop.status();
+  }
+
+  @Override
+  public ReplicaStatus awaitStatus(Predicate<ReplicaStatus> condition, long nanos)
+      throws InterruptedException {
+    return loop.await(condition, nanos);
+  }
+
+  @Override
+  public void wake() {
+    loop.wake();
+  }
+
+  @Override
+  public LogNode peers() {
+    return node;
+  }
+
+  @Override
+  public Map<String, Long> gauges() {
+    return LogGauges.read(node);
+  }
+
+  @Override
+  public void close(long nanos) {
+    loop.close(nanos);
+  }
+
+  @Override
+  public void close() {
+    loop.close();
+  }
+
+  private PendingCall call(Function<RequestId, Input> input) {
+    PendingRequest request = loop.ask(input);
+    return new PendingCall() {
+      @Override
+      public CallResult await(long nanos) throws ReplicaEndedException {
+        return result(request.awaitOrCancel(nanos));
+      }
+
+      @Override
+      public void cancel() {
+        request.cancel();
+      }
+    };
+  }
+
+  private static CallResult result(Delivery delivery) {
+    if (delivery instanceof Delivery.Settled settled) {
+      return new CallResult(code(settled.result()), 0);
+    }
+    return new CallResult(
+        CallResult.Code.DONE,
+        delivery instanceof Delivery.Acquired acquired ? acquired.epoch() : 0);
+  }
+
+  private static CallResult.Code code(RequestResult result) {
+    if (!(result instanceof RequestResult.Refused refused)) {
+      return result instanceof RequestResult.Taken ? CallResult.Code.DONE : CallResult.Code.UNKNOWN;
+    }
+    return switch (refused.reason()) {
+      case FENCED -> CallResult.Code.FENCED;
+      case STALE_VERSION -> CallResult.Code.STALE_VERSION;
+      case BUSY -> CallResult.Code.BUSY;
+      case TOO_LARGE -> CallResult.Code.TOO_LARGE;
+      case NOT_A_VOTER -> CallResult.Code.NOT_A_VOTER;
+      case WITHDRAWN -> CallResult.Code.WITHDRAWN;
+      case NOT_READY -> CallResult.Code.NOT_READY;
+      case STOPPED -> CallResult.Code.STOPPED;
+      case NO_EFFECT -> CallResult.Code.NO_EFFECT;
+    };
+  }
+}

@@ -1,0 +1,67 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.internal.consensus.model.Content;
+import io.registrar.log.internal.port.StateMachine;
+import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Position;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Loads the snapshot that a truncated log begins with. Its chunks lie between ordinary entries,
+ * which are held back until the last chunk is there. It picks the same chunks as {@code EntryRules}
+ * did when they were new.
+ */
+final class SnapshotAssembly {
+  private final StateMachine stateMachine;
+  private final LogBase base;
+  private final Position last;
+  private final List<StateMachine.Event> heldBack = new ArrayList<>();
+  private StateMachine.SnapshotLoader loader;
+  private long epoch;
+  private int chunks;
+
+  SnapshotAssembly(Footing footing, StateMachine stateMachine) {
+    this.stateMachine = stateMachine;
+    this.base = footing.base();
+    this.last = footing.through();
+    this.epoch = base.epoch();
+    this.loader = stateMachine.newSnapshot();
+  }
+
+  /** Takes the next entry; true if it was the last one needed, and the snapshot is installed. */
+  boolean take(Position position, Content content, Optional<StateMachine.Event> event) {
+    if (content instanceof Content.Chunk it) {
+      chunk(it);
+    } else if (event.isPresent()) {
+      if (content instanceof Content.BeginEpoch it) {
+        epoch = it.number();
+        chunks = 0;
+      }
+      heldBack.add(event.get());
+    }
+    if (!position.equals(last)) {
+      return false;
+    }
+    if (!(content instanceof Content.Cut cut) || cut.chunks() != chunks) {
+      throw new IllegalArgumentException(
+          "the snapshot before " + last + " has " + chunks + " chunks, and no cut that says so");
+    }
+    loader.install(base, heldBack);
+    return true;
+  }
+
+  private void chunk(Content.Chunk it) {
+    boolean ours = it.begin().equals(base.begin()) && it.epoch() == epoch;
+    if (ours && it.index() == 0) {
+      loader = stateMachine.newSnapshot();
+      chunks = 0;
+    }
+    if (ours && it.index() == chunks) {
+      loader.load(it.payload());
+      chunks++;
+    }
+  }
+}
