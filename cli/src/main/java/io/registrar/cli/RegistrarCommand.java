@@ -17,6 +17,8 @@ import io.registrar.cli.snapshot.SnapshotVerb;
 import io.registrar.cli.tck.CompatibilityVerb;
 import io.registrar.cli.tck.TckVerb;
 import io.registrar.spi.StorageCatalog;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,13 +34,6 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "VERB",
     commandListHeading = "%nVerbs, each with its own --help:%n",
     exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {
-      "0:done, and all is as it must be",
-      "1:a fault in this program; report it",
-      "2:the command line is wrong",
-      "3:a storage or file was refused or not reached; nothing was found out",
-      "4:what was checked is not as it must be"
-    },
     footerHeading = "%nEnvironment:%n",
     footer = {
       "  REGISTRAR_CREDENTIAL  'NAME SECRET', to log in to a master without a file",
@@ -59,6 +54,7 @@ final class RegistrarCommand implements Callable<Integer> {
   /** The command with its verbs, which know the storages of this catalog. */
   static CommandLine with(StorageCatalog catalog) {
     CommandLine line = new CommandLine(new RegistrarCommand());
+    line.getCommandSpec().usageMessage().exitCodeList(exitStatuses());
     line.addSubcommand(new TckVerb(new StorageFlags(catalog)).spec());
     line.addSubcommand(new CompatibilityVerb());
     line.addSubcommand(new GetVerb(catalog).spec());
@@ -76,6 +72,14 @@ final class RegistrarCommand implements Callable<Integer> {
     line.addSubcommand(new LogVerb());
     line.addSubcommand(new LoggingVerb());
     return line;
+  }
+
+  private static Map<String, String> exitStatuses() {
+    Map<String, String> meanings = new LinkedHashMap<>();
+    for (ExitStatus status : ExitStatus.values()) {
+      meanings.put(Integer.toString(status.status()), status.meaning());
+    }
+    return meanings;
   }
 
   @Override

@@ -2,41 +2,64 @@ package io.registrar.example.master;
 
 import io.registrar.leader.LeaderEnd;
 
-/** How the process ends, for whoever started it and decides whether to start it again. */
+/** The master's exit statuses. {@code --help} prints this list. */
 public enum ExitCode {
-  /** It was asked to stop, or only for help. */
-  OK(0, ""),
-  /** A fault in the program, which should be reported. */
-  FAULT(1, "report it, and start this master again"),
-  /** A flag is unknown or malformed; starting again will not help. */
-  USAGE(2, "correct the flags"),
-  /** The work directory, the port, the storage or the registry was refused or not reached. */
-  CANNOT_START(3, "start this master again once that is set right"),
-  /** Another master has taken over, or the lease was lost: start again, to stand by. */
+  /** A normal exit. */
+  OK(0, "stopped by SIGTERM or SIGINT, or printed the help", ""),
+  /** A bug, which should be reported. */
+  FAULT(1, "internal error", "report it, and start this master again"),
+  /** Restarting with the same flags will not help. */
+  USAGE(2, "unknown, malformed, missing or conflicting flags", "correct the flags"),
+  /** The master has released any lease, so another can lead. */
+  CANNOT_START(
+      3,
+      "cannot start leading: work directory, port, storage, election or registry"
+          + " refused or unreachable",
+      "start this master again once that is set right"),
+  /** After a restart the master stands by. */
   LOST_LEADERSHIP(
-      4, "start this master again: it stands by, and its vote counts, where it has one"),
-  /** It is not known whether the last commit took effect; the next start finds out. */
-  OUTCOME_UNKNOWN(5, "start this master again to find out"),
-  /** The storage refused to go on while the master led. */
-  STORAGE_FAILED(6, "set the storage right, and start this master again"),
-  /** More agents than may be given up did not come back after the recovery. */
+      4,
+      "another master took over, or the lease was lost",
+      "start this master again: it stands by, and its vote counts, where it has one"),
+  /** A commit threw {@code CommitUnknownException}, or hung past its timeout. */
+  OUTCOME_UNKNOWN(
+      5,
+      "the outcome of a commit is unknown; restart to find out",
+      "start this master again to find out"),
+  /** The storage needs attention before a restart. */
+  STORAGE_FAILED(
+      6,
+      "the storage failed while the master was leading",
+      "set the storage right, and start this master again"),
+  /** No agent was marked unreachable. */
   TOO_MANY_MISSING(
       7,
+      "more agents failed to re-register than --recovery_agent_removal_limit allows",
       "find out why they stay away, or raise --recovery_agent_removal_limit; then start it again"),
-  /** The registry has moved to another place, which the last line names. */
-  MOVED(8, "start this master with the flags of the new place");
+  /** The result of a migration. */
+  MOVED(
+      8,
+      "the registry moved to another storage; the last log line gives the new flags",
+      "start this master with the flags of the new place");
 
   private final int status;
+  private final String meaning;
   private final String advice;
 
-  ExitCode(int status, String advice) {
+  ExitCode(int status, String meaning, String advice) {
     this.status = status;
+    this.meaning = meaning;
     this.advice = advice;
   }
 
   /** The exit status of the process. */
   public int status() {
     return status;
+  }
+
+  /** The description shown by {@code --help}. */
+  public String meaning() {
+    return meaning;
   }
 
   /** What is to be done next, for a person or a process supervisor. */

@@ -85,11 +85,15 @@ public final class Main {
     }
   }
 
-  /** On SIGTERM and SIGINT: a virtual machine that is signalled would not end with 0 by itself. */
+  /**
+   * The shutdown hook. Once registered it ends every run, after {@code System.exit} as well as
+   * after SIGTERM or SIGINT, with the first code recorded in {@link #END}. It halts because a
+   * signalled JVM would otherwise exit with 128 plus the signal number.
+   */
   private static void stop(Master master) {
     END.complete(ExitCode.OK);
-    // A start may wait long for an engine that does not answer. It has promised nothing to anybody
-    // yet, and what it has taken is given back by the end of the process.
+    // Startup may be blocked on an unreachable storage, so do not wait for it. Nothing has been
+    // acknowledged yet, and exiting releases its resources.
     if (master.hasStarted()) {
       master.close();
     }

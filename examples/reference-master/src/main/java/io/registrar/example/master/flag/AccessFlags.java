@@ -21,44 +21,43 @@ final class AccessFlags {
   static final StorageOption<Path> CREDENTIALS =
       StorageOption.path(
           "credentials",
-          "A file with those who can log in, which 'registrar credential' writes; read again when"
-              + " it changes.");
+          "Credentials file written by 'registrar credential'; reloaded when it changes.");
   static final StorageOption<Boolean> AGENTS =
-      flag("authenticate_agents", "Only agents that log in may register, each under its own name.");
+      flag(
+          "authenticate_agents",
+          "Require agents to log in, each under its own id, to register or leave.");
   static final StorageOption<Boolean> READONLY =
-      flag("authenticate_http_readonly", "Only those who log in may read.");
+      flag("authenticate_http_readonly", "Require a login for reads.");
   static final StorageOption<Boolean> READWRITE =
       flag(
           "authenticate_http_readwrite",
-          "Only those who log in may change anything, registering agents aside.");
+          "Require a login for all changes except agent registration.");
   static final StorageOption<Boolean> LOCAL =
       flag(
           "local_administration",
-          "Those who have not logged in may change members, and finish upgrades, from the leader's"
-              + " own machine alone.");
+          "Without a login, accept administrative requests, such as membership changes"
+              + " and upgrades, only from the master's own machine.");
   static final StorageOption<Set<String>> HOSTS =
       StorageOption.of(
           "http_hosts",
           "NAME,...",
-          "Names that this master goes by, such as a proxy's. If any is given, nobody is answered"
-              + " who asks at a loopback address by another name: a web page may have made it up.",
+          "Host names of this master or its proxy. If set, requests to a loopback address"
+              + " under any other name are refused, to prevent DNS rebinding.",
           AccessFlags::readHosts);
   static final StorageOption<Path> TLS_CERT =
-      StorageOption.path(
-          "tls_cert",
-          "PEM file with this master's certificate for HTTP; read again when it changes.");
+      StorageOption.path("tls_cert", "PEM certificate for HTTPS; reloaded when it changes.");
   static final StorageOption<Path> TLS_KEY =
-      StorageOption.path("tls_key", "PEM file with its private key.");
+      StorageOption.path("tls_key", "PEM private key for --tls_cert.");
   static final StorageOption<Path> TLS_CA =
       StorageOption.path(
           "tls_ca",
-          "PEM file with the authority whose certificates agents log in with. Not the one of"
-              + " --log_tls_ca, whose certificates open the log.");
+          "PEM certificate of the CA for client certificates. Do not reuse --log_tls_ca,"
+              + " whose certificates give access to the log.");
   static final StorageOption<Boolean> SUPPORT_DOWNGRADE =
       flag(
           "tls_support_downgrade",
-          "With --tls_cert, take requests without TLS too, and count them: for as long as a"
-              + " cluster gets TLS master by master.");
+          "With --tls_cert, also accept and count plain HTTP requests, while TLS is being"
+              + " rolled out.");
 
   static final List<StorageOption<?>> OPTIONS =
       List.of(

@@ -28,26 +28,24 @@ public record ElectionFlags(
       StorageOption.of(
           "advertise_ip",
           "ADDRESS",
-          "The address that the others are told when this master leads; without it, --ip.",
+          "Address that clients are redirected to when this master leads, if not --ip.",
           MasterFlags::readAddress);
   static final StorageOption<Integer> ADVERTISE_PORT =
       StorageOption.integer(
           "advertise_port",
-          "The port that goes with it; without it, the one that it listens on.",
+          "Port that clients are redirected to, if not the listening port.",
           1,
           65_535);
   static final StorageOption<Duration> COPY_AGE =
       StorageOption.duration(
-              "standby_copy_age",
-              "How old the records may be that a standby shows; older ones are read anew when"
-                  + " somebody asks.")
+              "standby_copy_age", "Age at which a read refreshes a standby's copy of the records.")
           .orElse("5secs");
 
   static final StorageOption<AfterLostLead> AFTER_LOST_LEAD =
       StorageOption.choice(
               "after_lost_lead",
-              "What a master does that has lost the lead, or could not take it: end, for a"
-                  + " supervisor to start it again, or stand by again.",
+              "Whether to exit or return to standby after losing, or failing to take,"
+                  + " leadership.",
               AfterLostLead.class)
           .orElse("exit");
 

@@ -13,37 +13,35 @@ import java.util.Locale;
 final class FailoverFlags {
   static final StorageOption<Duration> REREGISTER_TIMEOUT =
       StorageOption.duration(
-              "agent_reregister_timeout",
-              "How long an agent has to come back after this master has begun to lead.")
+              "agent_reregister_timeout", "How long agents have to re-register with a new leader.")
           .orElse("10mins");
   static final StorageOption<RemovalShare> REMOVAL_LIMIT =
       StorageOption.of(
               "recovery_agent_removal_limit",
               "PERCENT",
-              "If more of the agents do not come back, none is marked unreachable and the master"
-                  + " stops with status 7.",
+              "If a larger share of agents fails to re-register, mark none unreachable and"
+                  + " exit with status 7.",
               RemovalShare::parse)
           .orElse("100%");
   static final StorageOption<RateLimit> REMOVAL_RATE =
       StorageOption.of(
           "agent_removal_rate_limit",
           "N/DURATION",
-          "How fast agents that did not come back are marked unreachable, such as 1/10mins; without"
-              + " it, all at once.",
+          "Rate at which missing agents are marked unreachable, such as 1/10mins;"
+              + " unlimited if unset.",
           RateLimit::parse);
   static final StorageOption<Duration> GC_INTERVAL =
       StorageOption.duration(
-              "registry_gc_interval",
-              "How often records of agents long unreachable or gone are pruned.")
+              "registry_gc_interval", "How often unreachable and gone agents are pruned.")
           .orElse("15mins");
   static final StorageOption<Duration> MAX_AGE =
       StorageOption.duration(
-              "registry_max_agent_age", "How long an agent unreachable or gone is remembered.")
+              "registry_max_agent_age", "How long unreachable and gone agents are kept.")
           .orElse("2weeks");
   static final StorageOption<Integer> MAX_COUNT =
       StorageOption.integer(
               "registry_max_agent_count",
-              "The most agents remembered as unreachable, and the most as gone.",
+              "Maximum number of unreachable agents kept, and likewise of gone agents.",
               0,
               Integer.MAX_VALUE)
           .orElse("102400");
@@ -51,8 +49,8 @@ final class FailoverFlags {
       StorageOption.of(
               "registry_strict",
               "true|false",
-              "Whether an agent that the registry does not know is refused; a person admits it by"
-                  + " POST /agents/{id}/admit.",
+              "Refuse unknown agents until an operator admits them with POST"
+                  + " /agents/{id}/admit.",
               FailoverFlags::readStrict)
           .orElse("false");
 

@@ -32,7 +32,7 @@ public final class FlagReader {
   private static final int MOST_SUGGESTIONS = 3;
 
   /** Names that Mesos gave to flags, and ours; taken where a storage has such an option. */
-  private static final Map<String, String> ANCESTORS_NAMES = Map.of("quorum", "log_quorum");
+  private static final Map<String, String> MESOS_ALIASES = Map.of("quorum", "log_quorum");
 
   /** What Kubernetes puts into {@code REGISTRAR_PORT} of every pod beside a service registrar. */
   private static final Pattern OF_A_SERVICE = Pattern.compile("(tcp|udp|sctp)://.*:[0-9]+");
@@ -47,7 +47,7 @@ public final class FlagReader {
     for (StorageProvider provider : catalog.providers()) {
       provider.options().forEach(option -> known.put(option.name(), option));
     }
-    ANCESTORS_NAMES.forEach(
+    MESOS_ALIASES.forEach(
         (theirs, ours) -> known.computeIfAbsent(theirs, absent -> known.get(ours)));
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.example.master.flag;
 
+import io.registrar.example.master.ExitCode;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
@@ -18,14 +19,13 @@ final class HelpText {
     help.paragraph(
         "",
         "Usage: reference-master [--registry=NAME] [--work_dir=PATH] [FLAG=VALUE]...\n\n"
-            + "A small real master: agents register over HTTP, and their records survive its"
-            + " death.\n");
+            + "A small cluster master: agents register over HTTP, and their records survive"
+            + " crashes.\n");
     help.paragraph(
         "",
-        "Each flag can also be given by the environment (--work_dir as REGISTRAR_WORK_DIR) and in"
-            + " a flags file; the command line counts first, then the environment, then the file."
-            + " Words are joined by _ or -. Durations are written as 500ms, 20secs, 10mins or"
-            + " 2weeks.\n");
+        "Flags are read from the command line, the environment (--work_dir as"
+            + " REGISTRAR_WORK_DIR) and a flags file, in that order of precedence. Names may"
+            + " use _ or -. Durations are written as 500ms, 20secs, 10mins or 2weeks.\n");
     MasterFlags.OPTIONS.forEach(help::option);
     help.paragraph("  ", "--help");
     help.paragraph(INDENT, "Show this text.");
@@ -36,14 +36,10 @@ final class HelpText {
       help.paragraph(INDENT, provider.description());
       provider.options().forEach(help::option);
     }
-    help.text.append('\n');
-    help.paragraph(
-        "",
-        "Exit status: 0 stopped when asked; 1 a fault in the program; 2 flags that cannot be used;"
-            + " 3 cannot begin to lead (work directory, port, storage or registry refused or not reached);"
-            + " 4 another master has taken over, or the lease was lost; 5 the outcome of a commit is unknown (start"
-            + " again to find out); 6 the storage failed; 7 more agents than"
-            + " --recovery_agent_removal_limit allows did not come back.");
+    help.text.append("\nExit status:\n");
+    for (ExitCode code : ExitCode.values()) {
+      help.text.append("  ").append(code.status()).append("  ").append(code.meaning()).append('\n');
+    }
     return help.text.toString();
   }
 

@@ -53,25 +53,29 @@ public record MasterFlags(
     AccessRules door) {
 
   static final StorageOption<String> REGISTRY =
-      StorageOption.text("registry", "NAME", "The storage that keeps the registry; see below.")
+      StorageOption.text("registry", "NAME", "The storage that holds the registry.")
           .orElse("replicated_log");
   static final StorageOption<Path> WORK_DIR =
       StorageOption.path(
           "work_dir",
-          "Where the master keeps its files; created if it is missing. Needed unless the storage"
-              + " forgets.");
+          "Directory for the master's files, created if missing. Required for a durable"
+              + " storage.");
   static final StorageOption<RegistryName> REGISTRY_NAME =
-      StorageOption.of("registry_name", "NAME", "Which registry in the storage.", RegistryName::new)
+      StorageOption.of(
+              "registry_name",
+              "NAME",
+              "Name of the registry within the storage.",
+              RegistryName::new)
           .orElse(RegistryName.DEFAULT.text());
   static final StorageOption<InetAddress> IP =
-      StorageOption.of("ip", "ADDRESS", "The address to listen on.", MasterFlags::readAddress)
+      StorageOption.of("ip", "ADDRESS", "Address to listen on.", MasterFlags::readAddress)
           .orElse("127.0.0.1");
   static final StorageOption<Integer> PORT =
-      StorageOption.integer("port", "The port to listen on; 0 for any that is free.", 0, 65_535)
+      StorageOption.integer("port", "Port to listen on; 0 picks a free one.", 0, 65_535)
           .orElse("5050");
   static final StorageOption<Duration> FETCH_TIMEOUT =
       StorageOption.duration(
-              "registry_fetch_timeout", "How long the recovery may take without progress.")
+              "registry_fetch_timeout", "How long recovery may run without progress.")
           .orElse("1mins");
   static final StorageOption<Duration> STORE_TIMEOUT =
       StorageOption.duration("registry_store_timeout", "How long one commit may take.")
@@ -79,7 +83,7 @@ public record MasterFlags(
   static final StorageOption<Integer> QUEUE_CAPACITY =
       StorageOption.integer(
               "registry_queue_capacity",
-              "The most operations that wait for a commit; more are answered with 503.",
+              "Maximum number of queued operations; further requests get 503.",
               1,
               10_000_000)
           .orElse("10000");
@@ -87,13 +91,13 @@ public record MasterFlags(
       StorageOption.of(
           "registry_set_aside",
           "KIND/ID,...",
-          "Records to lead without if this master cannot read them; they are kept.",
+          "Records to set aside, not delete, if this master cannot read them.",
           RecordNames::read);
   static final StorageOption<LogLevel> LOG_LEVEL =
-      StorageOption.choice("log_level", "How much to log on standard error.", LogLevel.class)
+      StorageOption.choice("log_level", "Level of the log on standard error.", LogLevel.class)
           .orElse("info");
   static final StorageOption<Path> FLAGS_FILE =
-      StorageOption.path("flags_file", "A file with a flag a line, as name=value; # comments.");
+      StorageOption.path("flags_file", "File with one name=value per line; # starts a comment.");
 
   static final List<StorageOption<?>> OPTIONS =
       Stream.of(

@@ -18,24 +18,20 @@ public record RetentionFlags(
     Optional<BackupOptions> backups, Duration decisionsKept, Optional<Path> auditFile) {
   static final StorageOption<Path> BACKUP_DIR =
       StorageOption.path(
-          "backup_dir",
-          "Where the leading master saves the registry from time to time; without it, nowhere.");
+          "backup_dir", "Directory for the leader's scheduled backups; none are made if unset.");
   static final StorageOption<Duration> BACKUP_INTERVAL =
-      StorageOption.duration("backup_interval", "How long after one backup the next is made.")
-          .orElse("1hrs");
+      StorageOption.duration("backup_interval", "Time between backups.").orElse("1hrs");
   static final StorageOption<Integer> BACKUP_KEEP =
-      StorageOption.integer("backup_keep", "How many backups are kept.", 1, 1_000_000).orElse("24");
+      StorageOption.integer("backup_keep", "Number of backups kept.", 1, 1_000_000).orElse("24");
   static final StorageOption<Duration> AUDIT_RETENTION =
       StorageOption.duration(
               "audit_retention",
-              "How long the history keeps what a person or a policy has decided; longer while what"
-                  + " it was about is there.")
+              "Minimum time for which the history keeps operator and policy decisions.")
           .orElse("90days");
   static final StorageOption<Path> AUDIT_FILE =
       StorageOption.path(
           "audit_file",
-          "A file to which the leading master adds the history as it comes, an object of JSON a"
-              + " line.");
+          "File to which the leader appends history entries, one JSON object per line.");
 
   static final List<StorageOption<?>> OPTIONS =
       List.of(BACKUP_DIR, BACKUP_INTERVAL, BACKUP_KEEP, AUDIT_RETENTION, AUDIT_FILE);
