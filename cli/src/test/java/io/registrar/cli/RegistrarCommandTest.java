@@ -6,6 +6,7 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.tck.report.TckReport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,21 @@ class RegistrarCommandTest {
     for (ExitStatus status : ExitStatus.values()) {
       assertThat(out.toString()).containsPattern("(?m)^ *" + status.status() + " ");
     }
+  }
+
+  @Test
+  void theManualListsTheExitStatusesOfTheHelp() throws Exception {
+    run("--help");
+    List<String> rows =
+        out.toString()
+            .lines()
+            .filter(line -> line.matches(" +\\d+ .*"))
+            .map(line -> line.replaceFirst(" +(\\d+) +(.*)", "| $1 | $2 |"))
+            .toList();
+    assertThat(Files.readAllLines(Path.of("../docs/registrar-command.md")))
+        .filteredOn(line -> line.matches("\\| \\d+ \\|.*"))
+        .hasSameSizeAs(ExitStatus.values())
+        .containsExactlyElementsOf(rows);
   }
 
   @Test

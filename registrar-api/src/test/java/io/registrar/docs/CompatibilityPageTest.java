@@ -25,7 +25,7 @@ class CompatibilityPageTest {
       Pattern.compile(
           "@(?:\\w*Test|Rule)\\b(?:(?!\\n\\s*\\n).)*?\\bvoid\\s+(\\w+)\\s*\\(", Pattern.DOTALL);
 
-  private static List<String[]> rows; // the ancestor's, ours
+  private static List<String[]> rows; // Apache Mesos, Registrar
 
   @BeforeAll
   static void read() throws IOException {
@@ -49,7 +49,7 @@ class CompatibilityPageTest {
   }
 
   @Test
-  void everyTestOfTheAncestorIsAnsweredAndCounted() throws IOException {
+  void everyTestOfApacheMesosIsAnsweredAndCounted() throws IOException {
     int held = 0;
     int withoutMeaning = 0;
     int toCome = 0;
@@ -71,13 +71,13 @@ class CompatibilityPageTest {
       }
     }
     System.out.printf(
-        "of %d tests of the ancestor %d are without meaning here%n",
+        "of %d tests of Apache Mesos %d do not apply here%n",
         held + withoutMeaning + toCome, withoutMeaning);
-    assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("The ancestor's")))
+    assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("Of ")))
         .containsExactly(
             String.format(
                 Locale.ROOT,
-                "The ancestor's %d tests: %d have a counterpart here, %d are without meaning, %d are to come.",
+                "Of %d Apache Mesos tests, %d have a counterpart, %d do not apply and %d are to come.",
                 held + withoutMeaning + toCome,
                 held,
                 withoutMeaning,

@@ -116,7 +116,7 @@ class ReadEndpointsTest {
   }
 
   @Test
-  void theMetricsHaveTheAncestorsNamesAndThoseItLacked() {
+  void theMetricsIncludeTheNamesOfApacheMesos() {
     JsonNode metrics = master.get("/metrics/snapshot").json();
     assertThat(names(metrics))
         .contains(

@@ -33,7 +33,7 @@ class FlagReaderTest {
   @TempDir private Path directory;
 
   @Test
-  void theDefaultsAreTheAncestors() throws UsageException {
+  void theDefaultsAreThoseOfApacheMesos() throws UsageException {
     MasterFlags flags = read("--registry=in_memory");
     assertThat(flags.ip().getHostAddress()).isEqualTo("127.0.0.1");
     assertThat(flags.port()).isEqualTo(5050);
@@ -75,7 +75,7 @@ class FlagReaderTest {
   }
 
   @Test
-  void theAncestorsNameOfAFlagIsTakenWhereAStorageHasTheFlag() throws Exception {
+  void theMesosNameOfAFlagIsTakenWhereAStorageHasTheFlag() throws Exception {
     StorageOption<Integer> quorum = StorageOption.integer("log_quorum", "How many.", 1, 9);
     FlagReader ofLog =
         new FlagReader(
