@@ -28,6 +28,7 @@
     <module>backend-leveldb</module>
     <module>cli</module>
     <module>examples</module>
+    <module>benchmarks</module>
     <module>releases</module>
     <module>package</module>
   </modules>
@@ -606,6 +607,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Adds etcd and SOFAJRaft to bin/benchmark. No other build downloads their libraries. -->
+      <id>peers</id>
+      <modules>
+        <module>benchmarks/peers</module>
+      </modules>
     </profile>
     <profile>
       <id>full</id>

@@ -1,0 +1,2 @@
+/** Internal. The scenarios for etcd and SOFAJRaft. */
+package io.registrar.benchmark.peer;

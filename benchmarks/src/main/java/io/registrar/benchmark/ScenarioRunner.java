@@ -1,0 +1,150 @@
+package io.registrar.benchmark;
+
+import io.registrar.benchmark.harness.BenchmarkOptions;
+import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.Samples;
+import io.registrar.benchmark.harness.Subprocess;
+import io.registrar.benchmark.harness.Trial;
+import io.registrar.benchmark.scenario.Scenarios;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/** Runs each scenario in a process of its own, and collects figures and failures. */
+final class ScenarioRunner {
+  private static final String PEERS_MAIN = "io.registrar.benchmark.peer.PeerScenarios";
+
+  private final BenchmarkOptions options;
+  private final List<String> arguments;
+  private final Map<String, Double> figures = new ConcurrentHashMap<>();
+  private final Map<String, String> failures = new ConcurrentSkipListMap<>();
+  private final Lock running = new ReentrantLock();
+  private volatile boolean stopped;
+
+  ScenarioRunner(BenchmarkOptions options, List<String> arguments) {
+    this.options = options;
+    this.arguments = arguments;
+    figures.put(ResultTable.OPTIONS + ".records", (double) options.records);
+    figures.put(ResultTable.OPTIONS + ".large", options.records * 10.0);
+    figures.put(ResultTable.OPTIONS + ".burst", (double) (options.records / 10));
+    figures.put(ResultTable.OPTIONS + ".disk", options.diskSeconds);
+  }
+
+  static boolean isPeer(String scenario) {
+    return !Scenarios.BY_NAME.containsKey(scenario);
+  }
+
+  Map<String, Double> figures() {
+    return figures;
+  }
+
+  /** The reason for each scenario that did not finish. */
+  Map<String, String> failures() {
+    return failures;
+  }
+
+  /** Ends the current scenario, waits until its data is deleted, and lets no other begin. */
+  void stop() {
+    stopped = true;
+    Subprocess.stopAll();
+    running.lock();
+    running.unlock();
+  }
+
+  void run(String scenario) throws InterruptedException {
+    if (stopped) {
+      return;
+    }
+    running.lock();
+    long start = System.nanoTime();
+    try {
+      System.err.println(scenario + ", at a load of " + ProcFiles.load());
+      measure(scenario);
+    } catch (IOException e) {
+      failures.put(scenario, String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+    } finally {
+      running.unlock();
+    }
+    System.err.printf(
+        Locale.ROOT,
+        "  %s (%.0f s)%n",
+        failures.getOrDefault(scenario, "done"),
+        Samples.secondsSince(start));
+  }
+
+  private void measure(String scenario) throws IOException, InterruptedException {
+    List<String> command = Subprocess.javaCommand(classPath(scenario));
+    Path directory = Files.createTempDirectory(options.directory.toAbsolutePath(), "benchmark-");
+    // PostgreSQL may run as another user, who must reach its data.
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    Path figuresFile = Files.createFile(directory.resolve(Trial.FIGURES));
+    Collections.addAll(
+        command,
+        "-Dbenchmark.checkout=" + Trial.checkout(),
+        isPeer(scenario) ? PEERS_MAIN : Scenarios.class.getName(),
+        scenario,
+        directory.toString());
+    command.addAll(arguments);
+    String log = "benchmarks/target/" + scenario + ".log";
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(Trial.checkout().resolve(log).toFile())
+              .start();
+      long limit = options.timeoutSeconds + (long) options.diskSeconds;
+      if (!process.waitFor(limit, TimeUnit.SECONDS)) {
+        throw new IOException("not finished after " + limit + " s; see " + log);
+      }
+      if (process.exitValue() != 0) {
+        Path failure = directory.resolve(Trial.FAILURE);
+        String reason =
+            Files.exists(failure)
+                ? Files.readString(failure)
+                : "exit status " + process.exitValue();
+        throw new IOException(reason + "; see " + log);
+      }
+    } finally {
+      Subprocess.stopAll();
+      for (String line : Files.readAllLines(figuresFile)) {
+        String[] words = line.split(" ");
+        figures.put(scenario + "." + words[0], Double.valueOf(words[1]));
+        System.err.println("  " + line);
+      }
+      delete(directory);
+    }
+  }
+
+  /** The peers' libraries stay off Registrar's class path, where they would slow its start. */
+  private static String classPath(String scenario) throws IOException {
+    if (!isPeer(scenario)) {
+      return System.getProperty("java.class.path");
+    }
+    Path jar = Trial.checkout().resolve("benchmarks/peers/target/benchmark-peers.jar");
+    if (!Files.exists(jar)) {
+      throw new IOException("the peers are not built; run mvn -Ppeers -DskipTests package");
+    }
+    return jar + File.pathSeparator + Files.readString(jar.resolveSibling("classpath")).strip();
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> tree = Files.walk(directory)) {
+      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
+}

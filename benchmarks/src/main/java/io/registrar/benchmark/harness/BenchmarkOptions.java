@@ -1,0 +1,53 @@
+package io.registrar.benchmark.harness;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line, which is passed on to the process of each scenario. */
+@Command(
+    name = "benchmark",
+    showDefaultValues = true,
+    sortOptions = false,
+    description = "Measures Registrar, bare engines and peers, and prints a Markdown table.")
+public final class BenchmarkOptions {
+  @Parameters(
+      paramLabel = "NAME",
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
+      description = "Rows or single scenarios; all if none is named.")
+  public List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--records",
+      description = "Agents in the registry; the large one has ten times as many.")
+  public int records = 100_000;
+
+  @Option(names = "--seconds", description = "Duration of one measurement.")
+  public double seconds = 4;
+
+  @Option(
+      names = "--warm_up_seconds",
+      description = "Warm-up; doubled where three members share the machine.")
+  public double warmUpSeconds = 8;
+
+  @Option(names = "--disk_seconds", description = "Duration of the disk row.")
+  public double diskSeconds = 45;
+
+  @Option(names = "--starts", description = "Process starts of which the median is taken.")
+  public int starts = 3;
+
+  @Option(
+      names = "--timeout_seconds",
+      description = "Limit for one scenario, on top of --disk_seconds.")
+  public int timeoutSeconds = 150;
+
+  @Option(names = "--directory", description = "A directory on the disk to measure.")
+  public Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+
+  @Option(names = "--help", usageHelp = true, description = "Prints this text.")
+  public boolean help;
+}

@@ -1,0 +1,117 @@
+package io.registrar.benchmark.harness;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/** Callers that each have one write outstanding. A failed write fails the measurement. */
+public final class WriteLoad {
+  private final WriteTarget target;
+  private final AtomicLong next;
+
+  /** Begins with the write numbered {@code first}. */
+  public WriteLoad(WriteTarget target, long first) {
+    this.target = target;
+    this.next = new AtomicLong(first);
+  }
+
+  /** The number of the next write. */
+  public long position() {
+    return next.get();
+  }
+
+  public void writeOne() throws Exception {
+    target.writeAndWait(next.getAndIncrement());
+  }
+
+  /** Writes until every agent exists. */
+  public void fill(SampleAgents agents) throws Exception {
+    submit(1000, () -> position() < agents.count());
+  }
+
+  /** Exercises the paths of many callers and of one, which differ. */
+  public void warmUp(double seconds) throws Exception {
+    rate(64, seconds * 0.6);
+    rate(1, seconds * 0.4);
+  }
+
+  /** Reports the rate of each number of callers, after a short run that is not counted. */
+  public void reportRates(Trial trial, int... callers) throws Exception {
+    for (int count : callers) {
+      rate(count, trial.options().seconds / 4);
+      trial.report("rate" + count, rate(count, trial.options().seconds));
+    }
+  }
+
+  /** Writes a second, when one thread submits for all callers. */
+  public double rate(int callers, double seconds) throws Exception {
+    long first = position();
+    long start = System.nanoTime();
+    BooleanSupplier running = () -> Samples.secondsSince(start) < seconds;
+    if (callers == 1) {
+      while (running.getAsBoolean()) {
+        writeOne();
+      }
+    } else {
+      submit(callers, running);
+    }
+    return (position() - first) / Samples.secondsSince(start);
+  }
+
+  /** Writes a second, when each caller writes again on the thread that answered it. */
+  public double chainedRate(int callers, double seconds) throws Exception {
+    long first = position();
+    long start = System.nanoTime();
+    CompletableFuture<?>[] ends = new CompletableFuture<?>[callers];
+    for (int i = 0; i < callers; i++) {
+      ends[i] = new CompletableFuture<>();
+      chain(() -> Samples.secondsSince(start) < seconds, ends[i]);
+    }
+    CompletableFuture.allOf(ends).get();
+    return (position() - first) / Samples.secondsSince(start);
+  }
+
+  /** Submits writes while the condition holds, and waits for the last of them. */
+  public void submit(int callers, BooleanSupplier running) throws Exception {
+    Semaphore idle = new Semaphore(callers);
+    AtomicReference<Throwable> failure = new AtomicReference<>();
+    while (failure.get() == null && running.getAsBoolean()) {
+      idle.acquire();
+      target
+          .write(next.getAndIncrement())
+          .whenComplete(
+              (result, e) -> {
+                if (e != null) {
+                  failure.set(e);
+                }
+                idle.release();
+              });
+    }
+    idle.acquire(callers);
+    if (failure.get() != null) {
+      throw new ExecutionException(failure.get());
+    }
+  }
+
+  private void chain(BooleanSupplier running, CompletableFuture<?> end) {
+    try {
+      target
+          .write(next.getAndIncrement())
+          .whenComplete(
+              (result, e) -> {
+                if (e != null) {
+                  end.completeExceptionally(e);
+                } else if (running.getAsBoolean()) {
+                  chain(running, end);
+                } else {
+                  end.complete(null);
+                }
+              });
+    } catch (Exception e) {
+      end.completeExceptionally(e);
+    }
+  }
+}

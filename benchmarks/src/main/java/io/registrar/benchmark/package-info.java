@@ -1,0 +1,2 @@
+/** Internal. The command {@code bin/benchmark}: runs scenarios and prints their results. */
+package io.registrar.benchmark;

@@ -1,0 +1,112 @@
+package io.registrar.benchmark.scenario;
+
+import io.registrar.benchmark.harness.HttpLoad;
+import io.registrar.benchmark.harness.Loopback;
+import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.SampleAgents;
+import io.registrar.benchmark.harness.Samples;
+import io.registrar.benchmark.harness.Subprocess;
+import io.registrar.benchmark.harness.Trial;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Three reference masters, started by {@code bin/reference-master}, and their agents. */
+final class HttpScenario {
+  private final Trial trial;
+  private final SampleAgents agents;
+  private final AtomicLong next = new AtomicLong();
+
+  HttpScenario(Trial trial) {
+    this.trial = trial;
+    this.agents = new SampleAgents(trial.options().records);
+  }
+
+  static void run(Trial trial) throws Exception {
+    List<Integer> ports = Loopback.freePorts(6);
+    Map<Integer, Process> masters = new HashMap<>();
+    for (StoreLocation member : StoreLocation.members(trial, ports.subList(3, 6))) {
+      int port = ports.get(masters.size());
+      List<String> command =
+          new ArrayList<>(
+              List.of(
+                  Trial.checkout().resolve("bin/reference-master").toString(),
+                  "--ip=" + Loopback.HOST,
+                  "--port=" + port,
+                  "--work_dir=" + member.directory()));
+      member.options().forEach((name, value) -> command.add("--" + name + "=" + value));
+      masters.put(port, Subprocess.server(command));
+    }
+    int port = awaitLeader(masters.keySet());
+    Process leader = Objects.requireNonNull(masters.remove(port));
+    HttpScenario scenario = new HttpScenario(trial);
+    scenario.registerAll(port);
+    scenario.reportRates(port, leader, 2 * trial.options().warmUpSeconds);
+    scenario.connectAtOnce(port);
+    scenario.failOver(leader, masters.keySet());
+  }
+
+  /** Has every agent register once. */
+  void registerAll(int port) throws IOException {
+    try (HttpLoad load = new HttpLoad(port, Math.min(1000, agents.count()), agents, next)) {
+      load.send(agents.count());
+    }
+  }
+
+  /** Reports requests a second, and the server's processor time for each in microseconds. */
+  void reportRates(int port, Process server, double warmUpSeconds) throws IOException {
+    double seconds = trial.options().seconds;
+    for (int connections : List.of(64, 1000, 1)) {
+      try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
+        load.sendFor(connections == 64 ? warmUpSeconds : seconds / 4);
+        double before = processorMicros(server);
+        long start = System.nanoTime();
+        long requests = load.sendFor(seconds);
+        trial.report("rate" + connections, requests / Samples.secondsSince(start));
+        trial.report("cpu" + connections, (processorMicros(server) - before) / requests);
+      }
+    }
+  }
+
+  private void connectAtOnce(int port) throws IOException {
+    int connections = agents.count() / 10;
+    long overflows = ProcFiles.listenOverflows();
+    long start = System.nanoTime();
+    try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
+      load.send(connections);
+      trial.report("burst", Samples.secondsSince(start));
+    }
+    trial.report("overflows", (double) (ProcFiles.listenOverflows() - overflows));
+  }
+
+  private void failOver(Process leader, Set<Integer> standbys) throws Exception {
+    // Each agent repeats its last registration, as after a real failover.
+    next.addAndGet(-agents.count());
+    long start = System.nanoTime();
+    leader.destroyForcibly();
+    int port = awaitLeader(standbys);
+    trial.report("elected", Samples.secondsSince(start));
+    registerAll(port);
+    trial.report("back", Samples.secondsSince(start));
+  }
+
+  private static int awaitLeader(Set<Integer> ports) throws Exception {
+    return Loopback.awaitAny(
+        List.copyOf(ports),
+        port ->
+            URI.create("http://" + Loopback.HOST + ":" + port + "/health/ready")
+                .toURL()
+                .openStream()
+                .close());
+  }
+
+  private static double processorMicros(Process process) {
+    return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e3;
+  }
+}

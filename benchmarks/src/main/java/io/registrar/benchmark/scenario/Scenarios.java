@@ -1,0 +1,41 @@
+package io.registrar.benchmark.scenario;
+
+import io.registrar.benchmark.harness.Scenario;
+import io.registrar.benchmark.harness.Trial;
+import java.io.IOException;
+import java.util.Map;
+
+/** The entry point of a scenario's process. The names are those used in {@code table.md}. */
+public final class Scenarios {
+  public static final Map<String, Scenario> BY_NAME =
+      Map.ofEntries(
+          Map.entry(
+              "start-leveldb",
+              trial -> StartScenario.run(trial, StoreLocation.levelDb(trial.directory()))),
+          Map.entry(
+              "start-log", trial -> StartScenario.run(trial, StoreLocation.log(trial.directory()))),
+          Map.entry("start-jdbc", trial -> StartScenario.run(trial, StoreLocation.jdbc(trial))),
+          Map.entry(
+              "start-zookeeper", trial -> StartScenario.run(trial, StoreLocation.zooKeeper(trial))),
+          Map.entry("bare-leveldb", BareLevelDb::run),
+          Map.entry("bare-postgres", BarePostgres::run),
+          Map.entry("bare-zookeeper", BareZooKeeper::run),
+          Map.entry("bare-quorum", BareQuorum::run),
+          Map.entry("bare-http", BareHttp::run),
+          Map.entry("large-leveldb", trial -> SizeScenario.run(trial, StoreLocation::levelDb)),
+          Map.entry("large-log", trial -> SizeScenario.run(trial, StoreLocation::log)),
+          Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),
+          Map.entry("log3", trial -> LogScenarios.callers(trial, 3)),
+          Map.entry("written-small", trial -> LogScenarios.bytesWritten(trial, 2000)),
+          Map.entry(
+              "written-full", trial -> LogScenarios.bytesWritten(trial, trial.options().records)),
+          Map.entry("disk", LogScenarios::diskUse),
+          Map.entry("socket", SocketScenario::run),
+          Map.entry("masters", HttpScenario::run));
+
+  private Scenarios() {}
+
+  public static void main(String[] arguments) throws IOException {
+    Trial.runAndExit(BY_NAME, arguments);
+  }
+}

@@ -1,0 +1,89 @@
+package io.registrar.benchmark.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.registrar.Registrar;
+import io.registrar.benchmark.harness.SampleAgents;
+import io.registrar.benchmark.harness.Samples;
+import io.registrar.benchmark.harness.Subprocess;
+import io.registrar.benchmark.harness.Trial;
+import io.registrar.benchmark.harness.WriteLoad;
+import io.registrar.record.Agent;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A large registry against one of 1,000 records. Each has a process of its own, so the small one
+ * does not pay for the other's heap, and they take turns.
+ */
+final class SizeScenario {
+  private static final int TURNS = 4;
+  private static final String HEAP = "heap";
+  private static final SampleAgents FEW = new SampleAgents(1000);
+
+  private SizeScenario() {}
+
+  static void run(Trial trial, Function<Path, StoreLocation> storage) throws Exception {
+    SampleAgents many = new SampleAgents(10 * trial.options().records);
+    StoreLocation largeStore = storage.apply(trial.directory().resolve("large"));
+    StoreLocation smallStore = storage.apply(trial.directory().resolve("small"));
+    RegistrarTarget.create(largeStore, many);
+    RegistrarTarget.create(smallStore, FEW);
+
+    long start = System.nanoTime();
+    Subprocess large = Subprocess.java(SizeScenario.class, largeStore.arguments());
+    large.readLine();
+    double recovery = Samples.secondsSince(start);
+    StartScenario.requireCount(large, many.count());
+    trial.report("start", recovery);
+    Subprocess small = Subprocess.java(SizeScenario.class, smallStore.arguments());
+    small.readLine();
+    StartScenario.requireCount(small, FEW.count());
+
+    for (int callers : List.of(64, 1)) {
+      String warmUp = callers + " " + trial.options().warmUpSeconds / 2;
+      ask(large, warmUp);
+      ask(small, warmUp);
+      String turn = callers + " " + trial.options().seconds / TURNS;
+      double largeRate = 0;
+      double smallRate = 0;
+      for (int i = 0; i < TURNS; i++) {
+        largeRate += ask(large, turn) / TURNS;
+        smallRate += ask(small, turn) / TURNS;
+      }
+      trial.report("large" + callers, largeRate);
+      trial.report("small" + callers, smallRate);
+    }
+    // Last, because a full collection shrinks the heap and would slow the writes after it.
+    trial.report(HEAP, ask(large, HEAP) / many.count());
+  }
+
+  private static double ask(Subprocess registry, String request) throws IOException {
+    registry.writeLine(request);
+    return registry.readNumber();
+  }
+
+  /** Answers "CALLERS SECONDS" with a rate, and "heap" with the bytes in use. */
+  public static void main(String[] arguments) throws Exception {
+    Registrar registrar = RegistrarTarget.recover(StoreLocation.parse(arguments));
+    System.out.println("ready");
+    int count = (int) registrar.registry().all(Agent.TYPE).count();
+    System.out.println(count);
+    WriteLoad load = new WriteLoad(new RegistrarTarget(registrar, new SampleAgents(count)), count);
+    BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+      if (line.equals(HEAP)) {
+        System.gc();
+        System.out.println(Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+      } else {
+        String[] words = line.split(" ");
+        System.out.println(load.rate(Integer.parseInt(words[0]), Double.parseDouble(words[1])));
+      }
+    }
+    System.exit(0);
+  }
+}
