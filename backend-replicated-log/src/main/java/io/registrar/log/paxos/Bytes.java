@@ -13,9 +13,17 @@ public final class Bytes {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] content;
+  private final int offset;
+  private final int size;
 
   private Bytes(byte[] content) {
+    this(content, 0, content.length);
+  }
+
+  private Bytes(byte[] content, int offset, int size) {
     this.content = content;
+    this.offset = offset;
+    this.size = size;
   }
 
   /** A copy of the given array. */
@@ -29,24 +37,34 @@ public final class Bytes {
     return new Bytes(Arrays.copyOfRange(source, offset, offset + length));
   }
 
-  /** The {@code length} bytes from {@code offset} on. */
-  public Bytes slice(int offset, int length) {
-    return copyOf(content, offset, length);
+  /** The {@code length} bytes from index {@code from} on. */
+  public Bytes slice(int from, int length) {
+    Objects.checkFromIndexSize(from, length, size);
+    // A small slice is copied, so that it does not keep a large array alive.
+    return length > content.length / 2
+        ? new Bytes(content, offset + from, length)
+        : copyOf(content, offset + from, length);
   }
 
   /** The number of bytes. */
   public int size() {
-    return content.length;
+    return size;
   }
 
   /** The byte at an index from 0. */
   public byte at(int index) {
-    return content[index];
+    return content[offset + Objects.checkIndex(index, size)];
   }
 
   /** A copy, which is the caller's own. */
   public byte[] toArray() {
-    return content.clone();
+    return toArray(0, size);
+  }
+
+  /** A copy of {@code length} bytes from index {@code from} on. */
+  public byte[] toArray(int from, int length) {
+    Objects.checkFromIndexSize(from, length, size);
+    return Arrays.copyOfRange(content, offset + from, offset + from + length);
   }
 
   /**
@@ -55,24 +73,26 @@ public final class Bytes {
    * @throws IndexOutOfBoundsException there is no room for it from there on
    */
   public void copyTo(byte[] target, int at) {
-    System.arraycopy(content, 0, target, at, content.length);
+    System.arraycopy(content, offset, target, at, size);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Bytes that && Arrays.equals(content, that.content);
+    return other instanceof Bytes that
+        && Arrays.equals(
+            content, offset, offset + size, that.content, that.offset, that.offset + that.size);
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(content);
+    return Arrays.hashCode(toArray());
   }
 
   /** At most the first sixteen bytes, in hexadecimal, and the size. */
   @Override
   public String toString() {
-    int shown = Math.min(16, content.length);
-    String hex = HexFormat.of().formatHex(content, 0, shown);
-    return shown == content.length ? hex : hex + "...(" + content.length + " bytes)";
+    int shown = Math.min(16, size);
+    String hex = HexFormat.of().formatHex(content, offset, offset + shown);
+    return shown == size ? hex : hex + "...(" + size + " bytes)";
   }
 }

@@ -3,14 +3,11 @@ package io.registrar.log.registry;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
+import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.replica.ReplicaEndedException;
-import io.registrar.spi.RecordKey;
-import io.registrar.spi.StoredRecord;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +24,6 @@ final class LogCompactor implements AutoCloseable {
 
   /** A tail that is never worth a snapshot. */
   private static final long LEAST_TAIL = 2L << 20;
-
-  /** Small, for a commit may have to wait for one. */
-  private static final int CHUNK_BYTES = 256 << 10;
 
   private static final long LOOK_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -85,12 +79,11 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = moment.get().base();
     long session = base.epoch();
-    List<EntryPayload> chunks = chunks(moment.get().state());
+    Iterator<Bytes> chunks = moment.get().state().chunks();
     int written = 0;
-    for (EntryPayload chunk : chunks) {
+    while (chunks.hasNext()) {
 
-      if (session != epoch
-          || !succeeds(log.appendChunk(base, written, PayloadCodec.encode(chunk)))) {
+      if (session != epoch || !succeeds(log.appendChunk(base, written, chunks.next()))) {
         LOG.info("the snapshot at position {} is given up", base.begin().value());
         return;
       }
@@ -107,27 +100,6 @@ final class LogCompactor implements AutoCloseable {
       throw new InterruptedException("the storage is being closed");
     }
     return result.isDone();
-  }
-
-  /**
-   * The records in pieces; one at least, which carries the header also where there is no record.
-   */
-  static List<EntryPayload> chunks(AppliedState state) {
-    List<EntryPayload> chunks = new ArrayList<>();
-    List<StoredRecord> records = new ArrayList<>();
-    long bytes = 0;
-    for (Map.Entry<RecordKey, byte[]> entry : state.records()) {
-      StoredRecord next = new StoredRecord(entry.getKey(), entry.getValue());
-      if (!records.isEmpty() && bytes + next.countedBytes() > CHUNK_BYTES) {
-        chunks.add(new EntryPayload(state.header(), records, List.of()));
-        records = new ArrayList<>();
-        bytes = 0;
-      }
-      records.add(next);
-      bytes += next.countedBytes();
-    }
-    chunks.add(new EntryPayload(state.header(), records, List.of()));
-    return chunks;
   }
 
   @Override

@@ -4,108 +4,145 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 
 /**
- * {@link EntryPayload} as an entry's payload: a format's number, the header, puts, deletes; every
- * length before what it counts. The log checks its bytes, so there is no checksum here.
+ * An entry's payload: the format number, the header, the puts and the deletes as {@link Rows}; each
+ * length or count comes first. The log checksums its entries, so there is no checksum here.
  */
 final class PayloadCodec {
   private static final int FORMAT = 1;
+  private static final int FIXED_BYTES = 1 + Short.BYTES + 2 * Integer.BYTES;
+
+  /** A payload cut into its {@link Rows}, which are not decoded. */
+  record Split(Header header, List<byte[]> puts, List<byte[]> deletes) {}
 
   private PayloadCodec() {}
 
   static Bytes encode(EntryPayload contents) {
-    byte[] header = contents.header().bytes();
-    ByteBuffer out = ByteBuffer.allocate(most(contents, header));
-    out.put((byte) FORMAT).putShort((short) header.length).put(header);
-    out.putInt(contents.puts().size());
-    for (StoredRecord put : contents.puts()) {
-      write(out, put.key());
-      out.putInt(put.value().length).put(put.value());
-    }
-    out.putInt(contents.deletes().size());
-    contents.deletes().forEach(key -> write(out, key));
-    return Bytes.of(Arrays.copyOf(out.array(), out.position()));
-  }
-
-  /** What the lengths of a key and its value take, at most: less than rule 2.4 counts for them. */
-  private static int most(EntryPayload contents, byte[] header) {
-    long most = 1L + Short.BYTES + header.length + 2 * Integer.BYTES;
+    // A row is shorter than what rule 2.4 counts for it.
+    long most = 0;
     for (StoredRecord put : contents.puts()) {
       most += put.countedBytes();
     }
     for (RecordKey key : contents.deletes()) {
       most += StoredRecord.countedBytes(key);
     }
-    return Math.toIntExact(most);
-  }
-
-  private static void write(ByteBuffer out, RecordKey key) {
-    byte[] id = key.id().getBytes(StandardCharsets.UTF_8);
-    out.put((byte) key.kind().length()).put(key.kind().getBytes(StandardCharsets.US_ASCII));
-    out.putShort((short) id.length).put(id);
+    ByteBuffer out = begin(contents.header(), most).putInt(contents.puts().size());
+    contents.puts().forEach(put -> Rows.write(put, out));
+    out.putInt(contents.deletes().size());
+    contents.deletes().forEach(key -> Rows.write(key, out));
+    return Bytes.copyOf(out.array(), 0, out.position());
   }
 
   /**
-   * @throws IllegalArgumentException if it was not made by {@link #encode}, or by a later program
+   * A payload that puts the next rows: as many as count for {@code bytes}, or all that are left,
+   * which may be none.
+   */
+  static Bytes encodeChunk(Header header, Iterator<byte[]> rows, int bytes) {
+    List<byte[]> taken = new ArrayList<>();
+    long counted = 0;
+    while (counted < bytes && rows.hasNext()) {
+      byte[] row = rows.next();
+      taken.add(row);
+      counted += Rows.countedBytes(row);
+    }
+    ByteBuffer out = begin(header, counted).putInt(taken.size());
+    taken.forEach(out::put);
+    out.putInt(0);
+    return Bytes.copyOf(out.array(), 0, out.position());
+  }
+
+  private static ByteBuffer begin(Header header, long rowBytes) {
+    byte[] bytes = header.bytes();
+    return ByteBuffer.allocate(Math.toIntExact(FIXED_BYTES + bytes.length + rowBytes))
+        .put((byte) FORMAT)
+        .putShort((short) bytes.length)
+        .put(bytes);
+  }
+
+  /**
+   * @throws IllegalArgumentException if it is malformed, or of a later format
    */
   static EntryPayload decode(Bytes payload) {
-    ByteBuffer in = ByteBuffer.wrap(payload.toArray());
-    try {
-      int format = Byte.toUnsignedInt(in.get());
-      if (format != FORMAT) {
-        throw new IllegalArgumentException("an entry of format " + format);
-      }
-      Header header = Header.of(bytes(in, Short.toUnsignedInt(in.getShort())));
-      int count = checked(in, in.getInt()); // each takes a byte at least
-      List<StoredRecord> puts = new ArrayList<>(count);
-      for (int i = 0; i < count; i++) {
-        RecordKey key = key(in);
-        puts.add(new StoredRecord(key, bytes(in, in.getInt())));
-      }
-      int gone = checked(in, in.getInt());
-      List<RecordKey> deletes = new ArrayList<>(gone);
-      for (int i = 0; i < gone; i++) {
-        deletes.add(key(in));
-      }
-      if (in.hasRemaining()) {
-        throw new IllegalArgumentException("an entry with " + in.remaining() + " bytes too many");
-      }
-      return new EntryPayload(header, puts, deletes);
-    } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException("an entry that ends too early", e);
+    Split split = split(payload);
+    return new EntryPayload(
+        split.header(),
+        split.puts().stream().map(Rows::record).toList(),
+        split.deletes().stream().map(Rows::key).toList());
+  }
+
+  /**
+   * @throws IllegalArgumentException if its lengths do not add up, or it is of a later format
+   */
+  static Split split(Bytes payload) {
+    Cursor in = new Cursor(payload);
+    long format = in.unsigned(1);
+    if (format != FORMAT) {
+      throw new IllegalArgumentException("an entry of format " + format);
     }
-  }
-
-  private static RecordKey key(ByteBuffer in) {
-    String kind = text(in, Byte.toUnsignedInt(in.get()), StandardCharsets.US_ASCII);
-    return new RecordKey(
-        kind, text(in, Short.toUnsignedInt(in.getShort()), StandardCharsets.UTF_8));
-  }
-
-  private static String text(ByteBuffer in, int length, Charset charset) {
-    int at = in.position();
-    in.position(at + checked(in, length));
-    return new String(in.array(), at, length, charset);
-  }
-
-  private static byte[] bytes(ByteBuffer in, int length) {
-    byte[] bytes = new byte[checked(in, length)];
-    in.get(bytes);
-    return bytes;
-  }
-
-  private static int checked(ByteBuffer in, int length) {
-    if (length < 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("an entry that says " + length + " and has less");
+    Header header = Header.of(in.since(in.skipField(Short.BYTES) + Short.BYTES));
+    List<byte[]> puts = new ArrayList<>();
+    for (long left = in.unsigned(Integer.BYTES); left > 0; left--) {
+      int start = in.skipKey();
+      in.skipField(Integer.BYTES);
+      puts.add(in.since(start));
     }
-    return length;
+    List<byte[]> deletes = new ArrayList<>();
+    for (long left = in.unsigned(Integer.BYTES); left > 0; left--) {
+      deletes.add(in.since(in.skipKey()));
+    }
+    if (in.remaining() > 0) {
+      throw new IllegalArgumentException("an entry with " + in.remaining() + " bytes too many");
+    }
+    return new Split(header, puts, deletes);
+  }
+
+  /** Each {@code skip} returns where the skipped part began. */
+  private static final class Cursor {
+    private final Bytes payload;
+    private int at;
+
+    Cursor(Bytes payload) {
+      this.payload = payload;
+    }
+
+    int remaining() {
+      return payload.size() - at;
+    }
+
+    long unsigned(int bytes) {
+      long value = 0;
+      for (int i = skip(bytes); i < at; i++) {
+        value = value << 8 | payload.at(i) & 0xff;
+      }
+      return value;
+    }
+
+    int skipKey() {
+      int start = skipField(1);
+      skipField(Short.BYTES);
+      return start;
+    }
+
+    int skipField(int lengthBytes) {
+      return skip(unsigned(lengthBytes)) - lengthBytes;
+    }
+
+    private int skip(long bytes) {
+      if (bytes > remaining()) {
+        throw new IllegalArgumentException("an entry that ends too early");
+      }
+      int start = at;
+      at += (int) bytes;
+      return start;
+    }
+
+    byte[] since(int start) {
+      return payload.toArray(start, at - start);
+    }
   }
 }

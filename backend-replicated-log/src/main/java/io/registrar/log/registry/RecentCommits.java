@@ -1,6 +1,8 @@
 package io.registrar.log.registry;
 
+import io.registrar.log.internal.port.StateMachine;
 import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.DamagedException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +19,7 @@ final class RecentCommits {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
-  private final TreeMap<Long, ChangeEvent.Committed> kept = new TreeMap<>();
+  private final TreeMap<Long, StateMachine.Appended> kept = new TreeMap<>();
   private long after;
   private long latest;
   private long bytes;
@@ -36,15 +38,15 @@ final class RecentCommits {
     }
   }
 
-  void add(ChangeEvent.Committed commit) {
+  void add(StateMachine.Appended commit) {
     lock.lock();
     try {
       kept.put(commit.version(), commit);
       latest = commit.version();
-      bytes += commit.batch().countedBytes();
+      bytes += commit.payload().size();
       while (kept.size() > MOST || bytes > MOST_BYTES && kept.size() > 1) {
-        ChangeEvent.Committed oldest = kept.pollFirstEntry().getValue();
-        bytes -= oldest.batch().countedBytes();
+        StateMachine.Appended oldest = kept.pollFirstEntry().getValue();
+        bytes -= oldest.payload().size();
         after = oldest.version();
       }
       added.signalAll();
@@ -69,7 +71,8 @@ final class RecentCommits {
    * @param ended whether to wait no longer; whoever makes it true calls {@link #wake} then
    */
   Optional<ChangeEvent> next(long version, long nanos, BooleanSupplier ended)
-      throws InterruptedException {
+      throws InterruptedException, DamagedException {
+    Map.Entry<Long, StateMachine.Appended> next;
     long left = nanos;
     lock.lockInterruptibly();
     try {
@@ -79,9 +82,20 @@ final class RecentCommits {
       if (version < after || version > latest) {
         return Optional.of(new ChangeEvent.StartFromSnapshot(after));
       }
-      return Optional.ofNullable(kept.higherEntry(version)).map(Map.Entry::getValue);
+      next = kept.higherEntry(version);
     } finally {
       lock.unlock();
+    }
+    return next == null ? Optional.empty() : Optional.of(decode(next.getValue()));
+  }
+
+  /** On the reader's thread: the replica's has the next entry to accept. */
+  private static ChangeEvent decode(StateMachine.Appended commit) throws DamagedException {
+    try {
+      return new ChangeEvent.Committed(
+          commit.version(), commit.epoch(), PayloadCodec.decode(commit.payload()).toBatch());
+    } catch (IllegalArgumentException e) {
+      throw RegistryStateMachine.damaged(e);
     }
   }
 }

@@ -4,12 +4,14 @@ import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.internal.port.RequestRefusedException;
+import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +76,8 @@ final class RegistryClientHandler implements ClientHandler {
       throws IOException, InterruptedException, StorageException {
     AppliedState state = here.currentState(READ);
     answer.send(ResponseCodec.head(state));
-    for (EntryPayload chunk : LogCompactor.chunks(state)) {
-      answer.send(PayloadCodec.encode(chunk));
+    for (Iterator<Bytes> chunks = state.chunks(); chunks.hasNext(); ) {
+      answer.send(chunks.next());
     }
   }
 

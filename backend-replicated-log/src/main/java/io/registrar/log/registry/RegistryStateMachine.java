@@ -4,7 +4,6 @@ import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
-import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Header;
 import java.util.List;
@@ -69,9 +68,13 @@ final class RegistryStateMachine implements StateMachine {
   void requireReadable() throws DamagedException {
     IllegalArgumentException cause = damage;
     if (cause != null) {
-      throw new DamagedException(
-          "the log does not read as a registry: " + cause.getMessage(), cause);
+      throw damaged(cause);
     }
+  }
+
+  static DamagedException damaged(IllegalArgumentException cause) {
+    return new DamagedException(
+        "the log does not read as a registry: " + cause.getMessage(), cause);
   }
 
   /** How many bytes of entries a new snapshot would make superfluous. */
@@ -135,7 +138,7 @@ final class RegistryStateMachine implements StateMachine {
 
     @Override
     public void load(Bytes chunk) {
-      EntryPayload payload = PayloadCodec.decode(chunk);
+      PayloadCodec.Split payload = PayloadCodec.split(chunk);
       loaded.apply(payload);
       loadedHeader = payload.header();
     }
@@ -157,14 +160,14 @@ final class RegistryStateMachine implements StateMachine {
   @Override
   public synchronized void apply(Event event) {
     if (event instanceof Appended it) {
-      EntryPayload changes = PayloadCodec.decode(it.payload());
+      PayloadCodec.Split changes = PayloadCodec.split(it.payload());
       records.apply(changes);
       header = changes.header();
       epoch = it.epoch();
       version = it.version();
       bytes = records.bytes();
       tailBytes += it.payload().size();
-      recentCommits.add(new ChangeEvent.Committed(it.version(), it.epoch(), changes.toBatch()));
+      recentCommits.add(it);
     } else if (event instanceof EpochBegun it) {
       epoch = it.epoch();
       if (acquiring.get() > 0) {

@@ -2,13 +2,11 @@ package io.registrar.log.registry;
 
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
-import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,7 +19,7 @@ final class StateSnapshot implements Snapshot {
   private final long epoch;
   private final Header header;
   private final CallGate gate;
-  private volatile Iterator<Map.Entry<RecordKey, byte[]>> records;
+  private volatile Iterator<byte[]> records;
   private volatile boolean closed;
 
   StateSnapshot(AppliedState state, CallGate gate) {
@@ -52,7 +50,7 @@ final class StateSnapshot implements Snapshot {
     gate.requireOpen();
     // Before it is looked whether this is closed: what a close leaves is not the end of the
     // records.
-    Iterator<Map.Entry<RecordKey, byte[]>> left = records;
+    Iterator<byte[]> left = records;
     if (closed) {
       throw new ClosedException("the snapshot of version " + version() + " was closed");
     }
@@ -60,8 +58,11 @@ final class StateSnapshot implements Snapshot {
       records = Collections.emptyIterator();
       return Optional.empty();
     }
-    Map.Entry<RecordKey, byte[]> next = left.next();
-    return Optional.of(new StoredRecord(next.getKey(), next.getValue().clone()));
+    try {
+      return Optional.of(Rows.record(left.next()));
+    } catch (IllegalArgumentException e) {
+      throw RegistryStateMachine.damaged(e);
+    }
   }
 
   boolean isOver() {

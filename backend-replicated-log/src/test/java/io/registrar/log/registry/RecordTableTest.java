@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RecordTableTest {
   private static final int KEYS = 5_000;
 
-  private record Seen(Iterable<Map.Entry<RecordKey, byte[]>> view, Map<RecordKey, byte[]> then) {}
+  private record Seen(Iterable<byte[]> view, Map<RecordKey, byte[]> then) {}
 
   @Test
   void aViewStaysAsItWasWhateverComesAfterIt() {
@@ -24,7 +24,7 @@ class RecordTableTest {
     Map<RecordKey, byte[]> model = new HashMap<>();
     List<Seen> seen = new ArrayList<>();
     for (int batch = 0; batch < 400; batch++) {
-      table.apply(changes(random, model));
+      table.apply(PayloadCodec.split(PayloadCodec.encode(changes(random, model))));
       if (random.nextInt(10) == 0) {
         seen.add(new Seen(table.view(), Map.copyOf(model)));
       }
@@ -36,9 +36,10 @@ class RecordTableTest {
 
   private static void assertSame(Seen seen) {
     List<RecordKey> keys = new ArrayList<>();
-    for (Map.Entry<RecordKey, byte[]> entry : seen.view()) {
-      keys.add(entry.getKey());
-      assertThat(entry.getValue()).isSameAs(seen.then().get(entry.getKey()));
+    for (byte[] row : seen.view()) {
+      StoredRecord entry = Rows.record(row);
+      keys.add(entry.key());
+      assertThat(entry.value()).isEqualTo(seen.then().get(entry.key()));
     }
     assertThat(keys).containsExactlyInAnyOrderElementsOf(seen.then().keySet());
   }
@@ -46,7 +47,9 @@ class RecordTableTest {
   private static EntryPayload changes(Random random, Map<RecordKey, byte[]> model) {
     Map<RecordKey, byte[]> puts = new HashMap<>();
     for (int i = random.nextInt(50); i >= 0; i--) {
-      puts.put(key(random), new byte[random.nextInt(20)]);
+      byte[] value = new byte[random.nextInt(20)];
+      random.nextBytes(value);
+      puts.put(key(random), value);
     }
     RecordKey gone = key(random);
     puts.remove(gone);
@@ -58,7 +61,8 @@ class RecordTableTest {
   }
 
   private static RecordKey key(Random random) {
-    return new RecordKey("agent", "a" + random.nextInt(KEYS));
+    // "Aa" and "BB" have the same hash.
+    return new RecordKey("agent", (random.nextBoolean() ? "Aa" : "BB") + random.nextInt(KEYS / 2));
   }
 
   private static long bytes(Map<RecordKey, byte[]> model) {

@@ -10,7 +10,6 @@ import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.internal.consensus.step.RequestResult;
-import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import java.util.Optional;
@@ -49,10 +48,9 @@ final class InputDispatcher {
     if (input instanceof Input.Acquire it) {
       proposal(it.request(), new EpochProposal(it), it.owner().size(), Content.LONGEST_OWNER);
     } else if (input instanceof Input.Propose it) {
-      WireWriter size = new WireWriter();
-      it.content().write(size);
+
       int limit = context.config.bounds().entryBytes();
-      proposal(it.request(), new EntryProposal(it), size.finish().size(), limit);
+      proposal(it.request(), new EntryProposal(it), it.content().encodedSize(), limit);
     } else if (input instanceof Input.Reconfigure it) {
       roles.proposals.add(
           new MembershipProposal(

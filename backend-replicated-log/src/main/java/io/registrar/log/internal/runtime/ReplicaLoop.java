@@ -303,6 +303,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private void turn() throws IOException {
     TickClock ticks = new TickClock(setup.tick(), System.nanoTime());
     driver.step(new Input.Start());
+    remember(driver.status());
     while (!closing) {
       if (!driver.hasToSync()) {
         mailbox.await(ticks.nanosLeft(System.nanoTime()));
@@ -319,8 +320,12 @@ public final class ReplicaLoop implements AutoCloseable {
         driver.sync();
       }
       publish();
+      if (due > 0) {
+        remember(published.now()); // addresses change outside of the status
+      }
       driver.tidy();
     }
+    remember(published.now());
   }
 
   private void takeWhatWaits() throws IOException {
@@ -339,11 +344,20 @@ public final class ReplicaLoop implements AutoCloseable {
 
   private void publish() throws IOException {
     ReplicaStatus status = driver.status();
+    if (!status
+        .base()
+        .map(LogBase::membership)
+        .equals(published.now().base().map(LogBase::membership))) {
+      remember(status);
+    }
+    published.publish(status);
+  }
+
+  private void remember(ReplicaStatus status) throws IOException {
     if (status.base().isPresent()) {
       LogBase base = status.base().get();
       setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());
     }
-    published.publish(status);
   }
 
   private void end(ReplicaEndedException why) {

@@ -4,7 +4,6 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.RecordCodec;
 import io.registrar.log.internal.consensus.wire.MalformedException;
-import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -40,7 +39,7 @@ final class EntryLoader implements AutoCloseable {
       }
       SegmentReader.Result.Whole whole = whole(found.get(), position);
       entries.add(entry(whole, position, found.get()));
-      bytes += whole.payload().length;
+      bytes += whole.payload().size();
       position = position.next();
     }
     return entries;
@@ -70,7 +69,7 @@ final class EntryLoader implements AutoCloseable {
       throws IOException {
     DurableRecord durable;
     try {
-      durable = RecordCodec.decode(Bytes.of(whole.payload()));
+      durable = RecordCodec.decode(whole.payload());
     } catch (MalformedException e) {
       throw damaged(location, "it cannot be read: " + e.getMessage());
     }

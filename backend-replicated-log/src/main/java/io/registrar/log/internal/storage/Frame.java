@@ -1,5 +1,6 @@
 package io.registrar.log.internal.storage;
 
+import io.registrar.log.paxos.Bytes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -62,11 +63,13 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
   }
 
   static byte[] encode(
-      Kind kind, long sequence, long synced, byte[] payload, long salt, long place) {
-    ByteBuffer out = ByteBuffer.allocate(HEADER + payload.length + TRAILER);
-    out.position(HEADER).put(payload);
-    out.putInt(SegmentChecksum.of(salt, sequence, payload, 0, payload.length)).put(END_MARK);
-    out.rewind().putInt(payload.length).putLong(sequence).putLong(synced);
+      Kind kind, long sequence, long synced, Bytes payload, long salt, long place) {
+    ByteBuffer out = ByteBuffer.allocate(HEADER + payload.size() + TRAILER);
+    payload.copyTo(out.array(), HEADER);
+    out.position(HEADER + payload.size());
+    out.putInt(SegmentChecksum.of(salt, sequence, out.array(), HEADER, payload.size()))
+        .put(END_MARK);
+    out.rewind().putInt(payload.size()).putLong(sequence).putLong(synced);
     out.putInt(zeroBlocks(out.array(), place));
     out.putInt(headerSum(out.array(), salt, place, kind)).putInt(kind.tag);
     return out.array();
@@ -98,10 +101,10 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
     return header[HEADER - 1] == 0;
   }
 
-  /** Whether the payload is what was written. */
-  boolean isWhole(byte[] bytes, long salt) {
-    ByteBuffer trailer = ByteBuffer.wrap(bytes, HEADER + length, TRAILER);
-    return trailer.getInt() == SegmentChecksum.of(salt, sequence, bytes, HEADER, length)
+  /** Whether the payload of the frame at this index is what was written. */
+  boolean isWhole(byte[] bytes, int at, long salt) {
+    ByteBuffer trailer = ByteBuffer.wrap(bytes, at + HEADER + length, TRAILER);
+    return trailer.getInt() == SegmentChecksum.of(salt, sequence, bytes, at + HEADER, length)
         && trailer.get() == END_MARK;
   }
 

@@ -3,7 +3,6 @@ package io.registrar.log.internal.storage;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.RecordCodec;
 import io.registrar.log.internal.consensus.wire.MalformedException;
-import io.registrar.log.paxos.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -79,7 +78,7 @@ final class IntactRecords implements Iterable<DurableRecord> {
         from.close();
       }
       try {
-        return RecordCodec.decode(Bytes.of(whole.payload()));
+        return RecordCodec.decode(whole.payload());
       } catch (MalformedException e) {
         throw new IOException("record " + (sequence - 1) + " can no longer be read", e);
       }

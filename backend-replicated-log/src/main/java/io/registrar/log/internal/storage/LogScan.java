@@ -3,7 +3,6 @@ package io.registrar.log.internal.storage;
 import io.registrar.log.internal.consensus.model.RecordCodec;
 import io.registrar.log.internal.consensus.wire.MalformedException;
 import io.registrar.log.internal.port.IncompatibleStoreException;
-import io.registrar.log.paxos.Bytes;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -160,8 +159,7 @@ final class LogScan {
   private void found(long number, SegmentReader.Result.Whole whole) throws IOException {
     try {
       visitor.found(
-          new LocatedRecord(
-              number, whole.place(), expected, RecordCodec.decode(Bytes.of(whole.payload()))));
+          new LocatedRecord(number, whole.place(), expected, RecordCodec.decode(whole.payload())));
     } catch (MalformedException e) {
       throw new IncompatibleStoreException(
           directory.path(SegmentName.of(number))

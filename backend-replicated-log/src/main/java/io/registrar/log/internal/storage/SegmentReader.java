@@ -1,9 +1,11 @@
 package io.registrar.log.internal.storage;
 
 import io.registrar.log.internal.port.IncompatibleStoreException;
+import io.registrar.log.paxos.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** Reads the frames of one segment, each by its place. Driven by one thread. */
@@ -91,13 +93,17 @@ final class SegmentReader implements Closeable {
   }
 
   private Result payload(Frame frame, long place) throws IOException {
-    byte[] bytes = window.bytes(place, frame.size());
-    if (frame.isWhole(bytes, header.salt())) {
-      byte[] payload = new byte[frame.length()];
-      System.arraycopy(bytes, Frame.HEADER, payload, 0, payload.length);
-      return new Result.Whole(frame, place, payload);
+    ByteBuffer bytes = window.view(place, frame.size());
+    if (bytes.remaining() < frame.size()) {
+      return new Result.Damaged(place, "the file was cut off while it was read");
     }
-    return frame.isTorn(bytes, place)
+    if (frame.isWhole(bytes.array(), bytes.position(), header.salt())) {
+      return new Result.Whole(
+          frame,
+          place,
+          Bytes.copyOf(bytes.array(), bytes.position() + Frame.HEADER, frame.length()));
+    }
+    return frame.isTorn(window.bytes(place, frame.size()), place)
         ? new Result.Missing(place)
         : new Result.Damaged(place, "record " + frame.sequence() + " has changed");
   }
@@ -170,14 +176,19 @@ final class SegmentReader implements Closeable {
 
     /** The bytes at an offset: fewer than asked for where the file ends. */
     byte[] bytes(long at, int length) throws IOException {
+      ByteBuffer view = view(at, length);
+      return Arrays.copyOfRange(view.array(), view.position(), view.limit());
+    }
+
+    /** The same without a copy; valid until the next call. */
+    ByteBuffer view(long at, int length) throws IOException {
       int there = (int) Math.max(0, Math.min(length, size - at));
       if (at < start || at + there > start + buffer.limit()) {
         load(at, there);
       }
       int from = (int) (at - start);
-      byte[] bytes = new byte[Math.max(0, Math.min(there, buffer.limit() - from))];
-      buffer.get(from, bytes);
-      return bytes;
+      return ByteBuffer.wrap(
+          buffer.array(), from, Math.max(0, Math.min(there, buffer.limit() - from)));
     }
 
     private void load(long at, int length) throws IOException {
@@ -192,8 +203,8 @@ final class SegmentReader implements Closeable {
 
   /** What is found where a frame could be. */
   sealed interface Result {
-    /** A frame as it was written; {@code payload} belongs to whoever reads it. */
-    record Whole(Frame frame, long place, byte[] payload) implements Result {
+    /** A frame as it was written. */
+    record Whole(Frame frame, long place, Bytes payload) implements Result {
       /** Where the frame ends. */
       long end() {
         return place + frame.size();

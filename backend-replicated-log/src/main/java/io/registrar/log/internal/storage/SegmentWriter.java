@@ -1,5 +1,6 @@
 package io.registrar.log.internal.storage;
 
+import io.registrar.log.paxos.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -66,7 +67,7 @@ final class SegmentWriter implements Closeable {
   }
 
   /** Adds a frame to the batch at hand, and says where it will stand. */
-  long add(Frame.Kind kind, long sequence, long synced, byte[] payload) {
+  long add(Frame.Kind kind, long sequence, long synced, Bytes payload) {
     long place = Frame.place(end());
     byte[] frame = Frame.encode(kind, sequence, synced, payload, header.salt(), place);
     int gap = (int) (place - end());
@@ -131,7 +132,7 @@ final class SegmentWriter implements Closeable {
 
   /** Says, durably, that nothing follows in this segment and that there is a next one. */
   void end(long nextSequence) throws IOException {
-    add(Frame.Kind.END, nextSequence, nextSequence - 1, new byte[0]);
+    add(Frame.Kind.END, nextSequence, nextSequence - 1, Bytes.EMPTY);
     flush();
     sync();
   }

@@ -3,6 +3,7 @@ package io.registrar.log.internal.storage;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.model.RecordCodec;
+import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class Segments implements AutoCloseable {
   private void write(SegmentWriter writer, List<DurableRecord> records) throws IOException {
     long[] places = new long[records.size()];
     for (int i = 0; i < places.length; i++) {
-      byte[] payload = RecordCodec.encode(records.get(i)).toArray();
+      Bytes payload = RecordCodec.encode(records.get(i));
       places[i] = writer.add(Frame.Kind.RECORD, nextSequence + i, syncedThrough, payload);
     }
     writer.flush();

@@ -104,6 +104,19 @@ public sealed interface Content {
     }
   }
 
+  /**
+   * How many bytes {@link #write} produces. A batch, which every commit has, is not copied for
+   * that.
+   */
+  default int encodedSize() {
+    if (this instanceof Append append) {
+      return 1 + 3 * Long.BYTES + Integer.BYTES + append.payload.size();
+    }
+    WireWriter out = new WireWriter();
+    write(out);
+    return out.finish().size();
+  }
+
   /** Reads what {@link #write} wrote. */
   static Content read(WireReader in) throws MalformedException {
     int kind = in.u8();

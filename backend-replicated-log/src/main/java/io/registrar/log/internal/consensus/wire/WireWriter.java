@@ -9,6 +9,9 @@ import java.util.function.BiConsumer;
 
 /** Writes the binary form: big-endian numbers, counts before collections, lengths before bytes. */
 public final class WireWriter {
+  /** Room for the fields after a large payload, which would otherwise double the buffer. */
+  private static final int TAIL_BYTES = 128;
+
   private byte[] buffer = new byte[512];
   private int size;
 
@@ -62,7 +65,7 @@ public final class WireWriter {
 
   private void room(int more) {
     if (size + more > buffer.length) {
-      buffer = Arrays.copyOf(buffer, Math.max(size + more, buffer.length * 2));
+      buffer = Arrays.copyOf(buffer, Math.max(size + more + TAIL_BYTES, buffer.length * 2));
     }
   }
 }

@@ -209,4 +209,12 @@ class CodecTest {
     assertThatThrownBy(() -> new WireReader(negative).many(10, ValueCodec::readMemberId))
         .isInstanceOf(MalformedException.class);
   }
+
+  @Test
+  void theSizeOfABatchIsKnownWithoutEncodingIt() {
+    Content batch = new Content.Append(1, 2, 3, Bytes.of(new byte[77]));
+    WireWriter out = new WireWriter();
+    batch.write(out);
+    assertThat(batch.encodedSize()).isEqualTo(out.finish().size());
+  }
 }
