@@ -65,7 +65,7 @@ record DatabaseAddress(String url, String shown) {
   private static Properties parts(String url) {
     @Nullable Properties parts = Driver.parseURL(url, new Properties());
     if (parts == null) {
-      throw new IllegalArgumentException("'" + url + "' is no URL such as " + FORM);
+      throw new IllegalArgumentException("'" + url + "' is not a URL such as " + FORM);
     }
     return parts;
   }

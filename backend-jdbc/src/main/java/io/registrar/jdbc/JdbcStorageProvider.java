@@ -20,38 +20,37 @@ public final class JdbcStorageProvider implements StorageProvider {
       StorageOption.of(
           "jdbc_url",
           "jdbc:postgresql://HOST/DATABASE",
-          "the database, with the driver's own parameters, such as those for TLS; no password",
+          "PostgreSQL URL, with any driver parameters but without a password.",
           DatabaseAddress::parse);
 
   static final StorageOption<String> USER =
-      StorageOption.text("jdbc_user", "NAME", "who logs in, unless the URL says it");
+      StorageOption.text("jdbc_user", "NAME", "Login name, unless the URL has one.");
 
   static final StorageOption<Path> PASSWORD_FILE =
       StorageOption.path(
-          "jdbc_password_file",
-          "a file whose first line is the password, read at every login, so that it can be changed");
+          "jdbc_password_file", "File whose first line is the password; read at every login.");
 
   static final StorageOption<Integer> POOL_SIZE =
       StorageOption.integer(
               "jdbc_pool_size",
-              "the most connections for reading at a time; a leader has one more to write",
+              "Maximum read connections; the leader has one more for writing.",
               2,
               1000)
           .orElse("16");
 
   static final StorageOption<Integer> FETCH_SIZE =
       StorageOption.integer(
-              "jdbc_fetch_size", "the most records that are fetched at a time", 1, 100_000)
+              "jdbc_fetch_size", "Maximum number of records fetched at a time.", 1, 100_000)
           .orElse("2000");
 
   static final StorageOption<Duration> CONNECT_TIMEOUT =
-      StorageOption.duration("jdbc_connect_timeout", "how long one login may take").orElse("5secs");
+      StorageOption.duration("jdbc_connect_timeout", "Login timeout per host.").orElse("5secs");
 
   static final StorageOption<Duration> LEASE =
       StorageOption.of(
               "jdbc_lease",
               "DURATION",
-              "how long an elected master leads after it was last heard of",
+              "Duration of the leader's lease.",
               JdbcStorageProvider::readLease)
           .orElse("10secs");
 
@@ -59,8 +58,7 @@ public final class JdbcStorageProvider implements StorageProvider {
       StorageOption.of(
           "jdbc_accept_system",
           "IDENTIFIER",
-          "the system identifier of a server to which the registry was moved on purpose (restored,"
-              + " upgraded), where it had been written on another",
+          "System identifier of a replacement server to accept, after a restore or" + " upgrade.",
           Long::valueOf);
 
   private final List<TableVersion> tables;

@@ -18,13 +18,13 @@ public final class LevelDbStorageProvider implements StorageProvider {
   /** Where the registries are kept; each has a directory of its own below it. */
   static final StorageOption<Path> PATH =
       StorageOption.path(
-          "leveldb_path", "directory of the registries (default <work_dir>/registry.leveldb)");
+          "leveldb_path", "Directory of the registries; <work_dir>/registry.leveldb if unset.");
 
   /** Which build of LevelDB runs. */
   static final StorageOption<EngineChoice> ENGINE =
       StorageOption.choice(
               "leveldb_engine",
-              "the native library, its port to Java, or whichever the platform allows",
+              "The native library, its Java port, or the one that suits the platform.",
               EngineChoice.class)
           .orElse("auto");
 

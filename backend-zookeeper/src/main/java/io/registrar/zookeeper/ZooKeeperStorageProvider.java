@@ -17,37 +17,37 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
       StorageOption.of(
           "zk",
           "zk://HOST:PORT,.../PATH",
-          "the servers and the node below which registries lie; user:password@ may come first",
+          "Servers and parent node of the registries, optionally preceded by" + " user:password@.",
           ZooKeeperUrl::parse);
 
   static final StorageOption<Path> CREDENTIALS_FILE =
       StorageOption.path(
-          "zk_credentials_file", "a file with user:password for ZooKeeper's digest scheme");
+          "zk_credentials_file", "File containing user:password for digest authentication.");
 
   static final StorageOption<Access> ACCESS =
       StorageOption.choice(
           "zk_access",
-          "who else may use the nodes that are created: anyone, readers, or nobody; where there are"
-              + " credentials, readable is the default",
+          "What others may do with new nodes: write, read or nothing. If unset, readable"
+              + " with credentials and open without.",
           Access.class);
 
   static final StorageOption<Duration> SESSION_TIMEOUT =
       StorageOption.duration(
               "zk_session_timeout",
-              "after which the ensemble gives up a master that it does not hear, and another leads")
+              "How long the ensemble waits for a silent master before another can lead.")
           .orElse("10secs");
 
   static final StorageOption<Integer> MAX_BUFFER =
       StorageOption.integer(
               "zk_max_buffer",
-              "the largest request in bytes, which is jute.maxbuffer as set on every server",
+              "Maximum request size in bytes; must match jute.maxbuffer on every server.",
               64 << 10,
               MessageBudget.MOST_BYTES)
           .orElse(Integer.toString(MessageBudget.DEFAULT_BYTES));
 
   static final StorageOption<Path> CLIENT_CONFIG =
       StorageOption.path(
-          "zk_client_config", "a file of ZooKeeper's own client settings, such as for TLS");
+          "zk_client_config", "File of ZooKeeper client settings, such as those for TLS.");
 
   private final List<TreeFormat> formats;
 

@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the agents once a master leads: those that a recovery has found and that do not come
- * back become unreachable, and records of agents long unreachable or gone are pruned.
+ * Tracks agents after a failover: marks recovered agents unreachable if they do not re-register,
+ * and prunes old unreachable and gone agents.
  *
- * <p>The order is always the same: the registry first, then what is held here, then telling the
- * listener. Time is this leader's alone: it counts from the recovery on a clock that no one sets,
- * and only the age of old records is judged as {@link Registrar#ages} has it.
+ * <p>Each change is committed first, then applied in memory, then reported to the listener.
+ * Timeouts run on a monotonic clock from the recovery; record ages come from {@link
+ * Registrar#ages}.
  *
  * <p>All methods may be called by any thread. It ends with its registrar, or when it is closed.
  */
@@ -78,7 +78,7 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   /**
-   * Begins to look after the agents of a registrar that was just recovered.
+   * Starts tracking the agents of a newly recovered registrar.
    *
    * @param clock tells the times that are written into records
    */
@@ -87,7 +87,7 @@ public final class AgentFailover implements AutoCloseable {
     return start(registrar, options, listener, clock, System::nanoTime);
   }
 
-  /** As above, with the time since the recovery told by something else than this machine. */
+  /** Starts tracking, with a custom source for the time since recovery. */
   static AgentFailover start(
       Registrar registrar,
       FailoverOptions options,
@@ -121,9 +121,8 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   /**
-   * Has the registry perform what an agent asks for that reports for duty, and takes note of it
-   * first: it is not given up meanwhile, and once the registry has taken it back, it is not missing
-   * any more. Does not block.
+   * Applies an agent's registration. The agent is not marked unreachable while the operation is
+   * pending, and is no longer missing once it succeeds. Does not block.
    *
    * @param id the agent's id
    * @param registration such as a {@link io.registrar.operation.RegisterAgent}
@@ -147,12 +146,15 @@ public final class AgentFailover implements AutoCloseable {
             });
   }
 
-  /** An agent was removed or declared gone: nobody waits for it any more. */
+  /** Stops waiting for an agent that was removed or marked gone. */
   public synchronized void settled(String id) {
     missing.settled(id);
   }
 
-  /** How far it is. Waits, just after the start, until it is known who is to come back. */
+  /**
+   * The progress of re-registration. Just after the start, blocks until the recovered agents are
+   * known.
+   */
   public FailoverStatus status() {
     try {
       rollRead.await();
@@ -173,7 +175,7 @@ public final class AgentFailover implements AutoCloseable {
         stopped);
   }
 
-  /** Looks after them no more. Idempotent. */
+  /** Stops tracking. Idempotent. */
   @Override
   public void close() {
     timer.shutdown();

@@ -4,20 +4,20 @@ import io.registrar.record.Agent;
 import java.util.List;
 
 /**
- * Is told what became of agents after a failover, each time after it is in the registry: so that
- * the master changes what it holds in memory, and then tells its frameworks. Called on the
- * failover's own thread, one call at a time; what it throws is logged, and has no other effect.
+ * Receives failover events after they are committed, so that the master can update its state and
+ * notify its frameworks. Called on the failover thread, one call at a time. Exceptions are logged
+ * and otherwise ignored.
  */
 public interface FailoverListener {
   /**
-   * An agent that had not come back is unreachable. Told once an agent. It may have come back
-   * since: the registry says how it is now.
+   * A missing agent was marked unreachable. Called once per agent. The agent may have returned
+   * since; the registry has its current state.
    */
   void unreachable(Agent agent);
 
   /**
-   * More agents have not come back than may be given up; none was. The master should stop itself.
-   * Told once.
+   * More agents are missing than the removal limit allows, so none was marked. The master should
+   * stop. Called once.
    *
    * @param missing how many have not come back
    * @param recovered how many the recovery had found

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How agents are treated that do not come back after a failover, and how long those are remembered
- * that are unreachable or gone.
+ * Settings for agent re-registration after a failover, and for pruning unreachable and gone agents.
  *
  * @param reregisterTimeout how long an agent has to come back after a recovery
  * @param removalLimit if more than this share of all agents has not come back by then, none is

@@ -1,7 +1,7 @@
 package io.registrar.failover;
 
 /**
- * How far agents have come back after the recovery.
+ * The progress of agent re-registration since the recovery.
  *
  * @param recovered how many the recovery found registered
  * @param returned how many of them have come back

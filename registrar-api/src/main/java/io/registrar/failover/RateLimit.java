@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * So many in so long, written {@code n/duration}, such as {@code 1/10mins}.
+ * A number of events per period, written {@code n/duration}, such as {@code 1/10mins}.
  *
  * @param count how many, 1 or more
  * @param per in how long, more than zero
@@ -38,7 +38,7 @@ public record RateLimit(int count, Duration per) {
     return new RateLimit(Integer.parseInt(form.group(1)), DurationText.parse(form.group(2)));
   }
 
-  /** How long after one the next may follow. */
+  /** The minimum interval between two events. */
   Duration interval() {
     return per.dividedBy(count);
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * @param fraction 0 to 1
  */
 public record RemovalShare(double fraction) {
-  /** All of them. */
+  /** 100 percent. */
   public static final RemovalShare ALL = new RemovalShare(1);
 
   /** Less than a share that can be written makes a difference of, more than a product is off. */
@@ -40,7 +40,7 @@ public record RemovalShare(double fraction) {
     return new RemovalShare(Double.parseDouble(form.group(1)) / 100);
   }
 
-  /** Whether so many of so many are more than this share. */
+  /** Whether the given part of the total exceeds this share. */
   boolean isExceededBy(int some, int all) {
     return all > 0 && some > fraction * all + ROUNDING;
   }

@@ -3,13 +3,13 @@ package io.registrar.leader;
 /** What becomes of a master that has lost the lead, or could not take it. Both are safe. */
 public enum AfterLostLead {
   /**
-   * The elector ends, and the process with it; a supervisor starts it again. So it is with a
-   * storage that is away at the start.
+   * The elector ends, so that the process can exit and a supervisor restart it. This also applies
+   * if the storage is unreachable at startup.
    */
   EXIT,
   /**
-   * It stands by again in the same process, as long as another try can help. So nothing has to be
-   * started and read again, which on a busy machine takes the processor from the next leader.
+   * The master returns to standby in the same process whenever a retry can help. This avoids the
+   * cost of a restart, which on a busy machine slows the next leader.
    */
   STANDBY
 }

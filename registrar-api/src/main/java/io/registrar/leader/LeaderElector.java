@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
  * Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
  * }</pre>
  *
- * <p>It opens the storage, and waits for one that is away. It stands for election where the storage
- * elects, and keeps a copy of the records meanwhile. When it is elected, it recovers the registry
- * and has the {@link LeaderListener} lead with it, until the lead is lost or given back. Then it
- * stands by again, or ends ({@link AfterLostLead}). After an unknown outcome the storage is opened
- * anew; after damage it always ends. On a storage without an election it leads at once.
+ * <p>The elector opens the storage, waiting if it is unreachable, and keeps a copy of the records
+ * while it stands for election. Once elected, it recovers the registry and calls the {@link
+ * LeaderListener}. When leadership ends, it returns to standby or ends ({@link AfterLostLead}). It
+ * reopens the storage after an unknown outcome, and always ends after corruption. On a storage
+ * without an election it leads at once.
  *
- * <p>Who leads is decided by the election, who can write by the storage's fence alone: a master
- * that has not noticed yet that it was deposed changes nothing. Thread-safe.
+ * <p>The election picks the leader, but only the storage's fencing decides who can write: a deposed
+ * master cannot commit, even before it notices. Thread-safe.
  */
 public final class LeaderElector implements AutoCloseable {
   private final StandbyState standby;
@@ -36,7 +36,7 @@ public final class LeaderElector implements AutoCloseable {
     this.life = life;
   }
 
-  /** Begins, on threads of its own, which do not keep the process alive; does not block. */
+  /** Starts the elector on daemon threads. Does not block. */
   public static LeaderElector start(
       StorageSource storage, LeaderOptions options, LeaderListener listener) {
     StandbyState standby = new StandbyState(options);
@@ -47,21 +47,21 @@ public final class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * What to lead with, from just before {@link LeaderListener#startLeading} until this master is to
-   * stop. Does not block.
+   * The registrar, present from just before {@link LeaderListener#startLeading} until this master
+   * must stop leading. Does not block.
    */
   public Optional<Registrar> registrar() {
     return life.registrar();
   }
 
-  /** How this master stands. Does not block. */
+  /** This master's current state. Does not block. */
   public LeaderHealth health() {
     return life.health();
   }
 
   /**
-   * Who leads, this master included; empty if nobody does, or the storage elects nobody. Blocks for
-   * some seconds at most; many who ask at once share one question.
+   * The current leader, which may be this master; empty if there is none or the storage has no
+   * election. Blocks for a few seconds at most. Concurrent callers share one query.
    *
    * @throws UnavailableException if that cannot be found out now
    */
@@ -70,8 +70,8 @@ public final class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * The records, at the leader and on a standby: those of a standby are read anew if they are older
-   * than they may be and have changed, and are shown as old as they are if the storage is away.
+   * The records, on the leader or a standby. A standby refreshes a copy that is too old, and
+   * returns the stale copy with its age if the storage is unreachable.
    *
    * @throws UnavailableException if they cannot be read now, and never were
    */
@@ -90,33 +90,33 @@ public final class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * Hands over, if this master leads and there is an election: what is queued is committed and
-   * answered, and another leads at once. Then this one is as after any loss. Does not block.
+   * Hands over leadership, if this master leads and the storage has an election. Queued operations
+   * are committed and answered first; then {@link AfterLostLead} applies. Does not block.
    */
   public void resign() {
     life.resign();
   }
 
   /**
-   * Hands over as {@link #resign} does, and stands by again in this process, also where one that
-   * has lost the lead is to end. Another master leads meanwhile, if one comes within ten seconds.
+   * Like {@link #resign}, but always returns to standby, regardless of {@link AfterLostLead}. Other
+   * masters have ten seconds to take over.
    */
   public void handOver() {
     life.handOver();
   }
 
   /**
-   * Hands over, and stands for election no more, but still tells who leads and shows its copy, so
-   * that whoever comes late is sent on. Blocks until it is done, unless the {@link LeaderListener}
-   * calls it: then it is done once that has returned. Idempotent.
+   * Hands over and leaves the election, but keeps reporting the leader and its copy so that late
+   * requests can be redirected. Blocks until done; if called from the {@link LeaderListener},
+   * completes after the callback returns. Idempotent.
    */
   public void standDown() {
     life.standDown();
   }
 
   /**
-   * Completes when this master will not lead any more, with the reason, once all is given back but
-   * the storage; never exceptionally.
+   * Completes with the reason once the elector has ended and released everything but the storage.
+   * Never completes exceptionally.
    */
   public CompletableFuture<LeaderEnd> ended() {
     return life.ended().copy();

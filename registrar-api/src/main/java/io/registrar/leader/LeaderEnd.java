@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param cause what was thrown, if that was the reason
  */
 public record LeaderEnd(Reason reason, String explanation, Next next, Optional<Throwable> cause) {
-  /** What sort of end it is. */
+  /** The cause of the end. */
   public enum Reason {
     /** The elector was told to stand down, or closed. */
     CLOSED,
@@ -40,14 +40,11 @@ public record LeaderEnd(Reason reason, String explanation, Next next, Optional<T
     STANDS_BY,
     /** Start the process again; that is enough. */
     START_AGAIN,
-    /** Set right first what the explanation says; to start again alone does not help. */
+    /** Fix the problem given in the explanation first; a restart alone will not help. */
     REPAIR
   }
 
-  /**
-   * Whether it is because the registry has moved to another place, which the explanation names:
-   * start the process with what finds it there.
-   */
+  /** Whether the registry was migrated. The explanation names the new location to restart with. */
   public boolean hasMoved() {
     return RegistryMovedException.in(cause.orElse(null)).isPresent();
   }

@@ -1,7 +1,7 @@
 package io.registrar.leader;
 
 /**
- * How a master stands, for whoever watches it: a supervisor, a load balancer, a page.
+ * A master's state, for supervisors, load balancers and status pages.
  *
  * @param state whether it leads
  * @param explanation what keeps it from that, or why it has ended; empty if all is as it should be
@@ -9,9 +9,9 @@ package io.registrar.leader;
 public record LeaderHealth(State state, String explanation) {
   /** Whether a master leads. */
   public enum State {
-    /** It answers for all: ready, and alive. */
+    /** Leading: live and ready. */
     LEADING,
-    /** It waits for its turn, or for its storage: alive. */
+    /** Waiting for the election or the storage: live, but not ready. */
     STANDING_BY,
     /** It will not lead any more: its process should end. */
     ENDED

@@ -3,18 +3,18 @@ package io.registrar.leader;
 import io.registrar.Registrar;
 
 /**
- * The master, as its {@link LeaderElector} sees it: told when to lead, and when that is over.
+ * Callbacks by which a {@link LeaderElector} tells the master to start and stop leading.
  *
- * <p>Nothing that it does wrong can forge a record: once another master leads, whatever this one
- * still writes is refused by the storage.
+ * <p>Safety does not depend on the listener: once another master leads, the storage refuses this
+ * one's writes.
  */
 @FunctionalInterface
 public interface LeaderListener {
   /**
-   * This master leads from now on: all records are recovered, and earlier leaders are fenced. It
-   * may return once it has begun, and leads on; or go on here until it is interrupted, as with
-   * Curator's {@code LeaderSelector}, but then too the lead is only given back by {@link
-   * LeaderElector#resign}. Called on a thread of its own, never twice at once.
+   * Called when this master becomes leader, with all records recovered and earlier leaders fenced.
+   * It may return at once or block until interrupted. Unlike with Curator's {@code LeaderSelector},
+   * returning does not release leadership; use {@link LeaderElector#resign}. Runs on a dedicated
+   * thread, never concurrently with itself.
    *
    * @param registrar to lead with, until {@link #stopLeading}; the elector closes it
    * @throws Exception if it cannot lead: the lead is given back, and the elector ends. One that
@@ -23,25 +23,25 @@ public interface LeaderListener {
   void startLeading(Registrar registrar) throws Exception;
 
   /**
-   * This master leads no longer, or is to hand over now. Called once for each {@link
-   * #startLeading}, on the same thread, after that has returned or thrown. While it hands over, the
-   * registrar still commits until this returns, and nobody else leads: so it returns soon. After 10
-   * seconds it is not waited for, and the elector ends.
+   * Called when leadership is lost or is being handed over: once per {@link #startLeading}, on the
+   * same thread, after that has returned or thrown. During a handover the registrar still commits,
+   * and no other master leads, until this returns. If it takes more than 10 seconds, the elector
+   * ends.
    *
    * @param why the reason, and whether this process stands by again
    */
   default void stopLeading(LeaderEnd why) {}
 
   /**
-   * This master waits for its turn: another leads, or the storage is away. Called before it waits
-   * for the first time, and after each {@link #stopLeading} that it goes on after. Returns at once.
+   * Called on entering standby, because another master leads or the storage is unreachable: before
+   * the first wait, and after each {@link #stopLeading} unless the elector ends. Must not block.
    */
   default void standBy() {}
 
   /**
-   * Leads once in play, on a registry in memory that is thrown away, while this master stands by
-   * for the first time: what is loaded and compiled now is not missing when it has to take over.
-   * Called on a thread of its own, perhaps while {@link #startLeading} is called.
+   * Warms up the master on a disposable in-memory registry during its first standby, so that code
+   * is loaded and compiled before a real takeover. Runs on its own thread, possibly concurrently
+   * with {@link #startLeading}.
    *
    * @throws Exception is logged, and does no harm
    */

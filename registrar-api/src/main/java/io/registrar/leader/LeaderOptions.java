@@ -39,17 +39,16 @@ public final class LeaderOptions {
     return new LeaderOptions(registrar, choice, copyAge, patience);
   }
 
-  /** How old the records may be that a standby shows; zero or more. */
+  /** The maximum age of a standby's copy of the records; zero or more. */
   public LeaderOptions copyAge(Duration most) {
     return new LeaderOptions(registrar, afterLostLead, notNegative(most, "copy's age"), patience);
   }
 
   /**
-   * For how long at most masters on a busy machine have patience with each other; zero or more.
-   * Within that it is ten times the longest delay that this one has lately measured of its own
-   * threads, so nothing to speak of on a quiet machine. For so long it leads on when its lease has
-   * run out, and tries to win it again; and where that is a second or more, a standby waits as long
-   * for a leader that is not heard. Whoever is elected fences the others all the same.
+   * The upper bound of the grace period on busy machines; zero or more. The period is ten times
+   * this master's longest recent scheduling delay, so it is negligible on an idle machine. A leader
+   * whose lease expires keeps leading for that long while it tries to regain it. If the period is a
+   * second or more, a standby waits as long for a silent leader. Fencing is unaffected.
    */
   public LeaderOptions patience(Duration most) {
     return new LeaderOptions(registrar, afterLostLead, copyAge, notNegative(most, "patience"));

@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Agent;
 
 /**
- * Has an agent, registered or unreachable, offered no new work; its tasks go on.
+ * Stops offering new work to a registered or unreachable agent. Its tasks keep running.
  *
  * <p>Changes nothing if it is deactivated already. Refused if the agent is unknown or gone.
  *

@@ -9,8 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Begins to empty an agent, registered or unreachable: it is offered no new work, and its tasks are
- * to end.
+ * Starts draining a registered or unreachable agent: it gets no new work, and its tasks should end.
  *
  * <p>Refused if the agent is unknown or gone.
  *

@@ -7,8 +7,8 @@ import io.registrar.record.Agent;
 import io.registrar.record.Drain;
 
 /**
- * Marks an agent that was being drained as empty. What is to follow ({@link Drain#markGone}) is for
- * the master to do.
+ * Marks a draining agent as drained. The master is responsible for acting on {@link
+ * Drain#markGone}.
  *
  * <p>Refused if the agent is unknown or gone, or is not being drained.
  *

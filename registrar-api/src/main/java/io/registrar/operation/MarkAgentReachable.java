@@ -9,8 +9,8 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Takes an agent back that was unreachable, as it now describes itself. One that the registry does
- * not know (its record may have been pruned) is admitted; one that is registered stays as it is.
+ * Readmits an unreachable agent with its current details. An unknown agent, whose record may have
+ * been pruned, is admitted; a registered one is unchanged.
  *
  * <p>Refused if the agent is gone.
  *

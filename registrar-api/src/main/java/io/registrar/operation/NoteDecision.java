@@ -7,8 +7,8 @@ import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 
 /**
- * Notes for the history what a person has decided about something that is no record, such as who
- * keeps the registry, or who may change it.
+ * Adds a decision to the history whose subject is not a record, such as a change of membership or
+ * access rights.
  *
  * @param action what was done, such as {@code member removed}
  * @param kind what it was done to, such as {@code member}; as the kind of a record is written

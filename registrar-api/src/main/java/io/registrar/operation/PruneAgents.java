@@ -11,9 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Forgets agents that have been unreachable or gone for long, and what is reserved on them. An
- * agent that has come back since it was chosen, or that the registry does not know, is left alone;
- * so nothing is ever refused.
+ * Deletes unreachable or gone agents and their reservations. Skips agents that are unknown or have
+ * returned since they were selected. Never refused.
  *
  * @param unreachable ids of agents to forget if they are unreachable
  * @param gone ids of agents to forget if they are gone

@@ -10,12 +10,11 @@ import io.registrar.record.Machine;
 import java.util.Optional;
 
 /**
- * What a master does when an agent reports for duty, decided in one step: admits one that is
- * unknown, takes back one that was unreachable, updates one that describes itself anew, and changes
- * nothing for one that is as it was.
+ * Registers an agent in one atomic step: admits it if unknown, readmits it if unreachable, and
+ * updates it if its details changed.
  *
- * <p>Refused if the agent is gone, if the machine that it names is down for maintenance, or if it
- * is unknown where only known ones may come.
+ * <p>Refused if the agent is gone, its machine is down for maintenance, or it is unknown and
+ * unknown agents are not accepted.
  *
  * @param id the agent's id
  * @param info what the agent says of itself

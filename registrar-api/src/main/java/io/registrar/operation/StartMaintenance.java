@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Takes machines down: agents that are registered on them, by their host names or addresses, are
- * removed with what is reserved on them, and agents on them are refused from then on. All machines,
- * or none. Agents there that are unreachable stay so.
+ * Takes machines down atomically. Registered agents on them, matched by host name or address, are
+ * removed with their reservations, and further registrations are refused. Unreachable agents are
+ * unchanged.
  *
- * <p>Refused if a machine is in no schedule, may be one of several there, or is down already.
+ * <p>Refused if a machine is unscheduled, ambiguous or already down.
  *
  * @param machines which machines
  */

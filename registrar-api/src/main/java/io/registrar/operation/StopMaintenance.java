@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Brings machines up again and takes them out of their schedules; windows and schedules that are
- * empty then vanish with them. All of them, or none.
+ * Brings machines up atomically and removes them from their schedules. Windows and schedules left
+ * empty are deleted.
  *
- * <p>Refused if one is in no schedule, may be one of several there, or is not down.
+ * <p>Refused if a machine is unscheduled, ambiguous or not down.
  *
  * @param machines which machines
  */

@@ -8,7 +8,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.record.AgentState;
 
 /**
- * Replaces what a registered agent says of itself; changes nothing if it says the same.
+ * Replaces a registered agent's details. Changes nothing if they are the same.
  *
  * <p>Refused if the agent is unknown, unreachable or gone.
  *

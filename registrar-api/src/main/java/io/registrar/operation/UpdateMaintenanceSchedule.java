@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Puts a schedule in place of the one of its name. Machines that were in none begin to drain; those
- * that stay keep their mode and take the new time; those that vanish are up again. A schedule
- * without windows takes the old one away.
+ * Replaces the schedule of the same name. Added machines start draining, retained ones keep their
+ * mode and get the new time, and omitted ones are up again. A schedule without windows deletes the
+ * old one.
  *
  * <p>Refused if a machine is named twice or is in another schedule, or if one that is down would
  * vanish: bring it up first.

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets the quotas of roles; one that says nothing takes the role's quota away. All of them, or
- * none. Changes nothing where a quota is as it was.
+ * Sets the quotas of roles atomically. An empty quota removes the role's quota; an identical one
+ * changes nothing.
  *
  * @param quotas one a role
  */

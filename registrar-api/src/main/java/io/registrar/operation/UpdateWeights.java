@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets the weights of roles; those that are not named stay. All of them, or none. Changes nothing
- * where a weight is as it was.
+ * Sets the weights of the given roles atomically, and keeps all others. An identical weight changes
+ * nothing.
  *
  * @param weights one a role
  */

@@ -54,7 +54,7 @@ public final class DurationText {
       throw new IllegalArgumentException(
           "'"
               + text
-              + "' is no duration: give a number and a unit of "
+              + "' is not a duration: give a number and a unit of "
               + String.join(", ", NANOS.keySet())
               + ", such as 500ms, 20secs, 10mins or 2weeks");
     }

@@ -79,7 +79,7 @@ public final class PathText {
       boolean plain = text.chars().allMatch(c -> c < 128);
       throw new IllegalArgumentException(
           plain || encoding.toUpperCase(Locale.ROOT).startsWith("UTF")
-              ? "'" + text + "' is no path: " + e.getReason()
+              ? "'" + text + "' is not a path: " + e.getReason()
               : "'"
                   + text
                   + "' has letters that file names cannot have here, for the environment's locale"

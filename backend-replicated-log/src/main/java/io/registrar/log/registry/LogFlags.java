@@ -27,7 +27,7 @@ final class LogFlags {
       StorageOption.of(
               "log_replica_id",
               "N",
-              "this master's place among the members of the log, 1 to 65535",
+              "This member's id, 1 to 65535.",
               text -> new MemberId(Integer.parseInt(text)))
           .orElse("1");
 
@@ -35,53 +35,53 @@ final class LogFlags {
       StorageOption.of(
           "log_listen",
           "HOST:PORT",
-          "where this member listens for the others (default: its own address in --log_members;"
-              + " a member that is alone needs none)",
+          "Listening address; taken from --log_members if unset. A single member needs" + " none.",
           MemberAddress::read);
 
   static final StorageOption<Map<MemberId, InetSocketAddress>> MEMBERS =
       StorageOption.of(
           "log_members",
           "1@HOST:PORT,2@HOST:PORT,...",
-          "every member of a new log, this one included, or of the log that this one is to join;"
-              + " needed for the first start alone",
+          "All members of the log to create, including this one, or of the log to join."
+              + " Needed only at the first start.",
           MemberAddress::readMembers);
 
   static final StorageOption<Path> TLS_CERT =
-      StorageOption.path("log_tls_cert", "PEM file with this member's certificate");
+      StorageOption.path("log_tls_cert", "PEM certificate of this member.");
   static final StorageOption<Path> TLS_KEY =
-      StorageOption.path("log_tls_key", "PEM file with its private key");
+      StorageOption.path("log_tls_key", "PEM private key for --log_tls_cert.");
   static final StorageOption<Path> TLS_CA =
-      StorageOption.path("log_tls_ca", "PEM file with the authorities whose members are believed");
+      StorageOption.path("log_tls_ca", "PEM certificates of the trusted authorities.");
 
   static final StorageOption<Choice> INSECURE =
       StorageOption.choice(
               "log_insecure",
-              "talk to other machines without TLS: whoever reaches the port is believed",
+              "Allow connections between machines without TLS, trusting anyone who reaches"
+                  + " the port.",
               Choice.class)
           .orElse("false");
 
   static final StorageOption<Choice> AUTO_INITIALIZE =
       StorageOption.choice(
               "log_auto_initialize",
-              "begin a new log where there is none, once all members are there",
+              "Create a new log if there is none, once all members are up.",
               Choice.class)
           .orElse("true");
 
   static final StorageOption<Duration> ELECTION_TIMEOUT =
       StorageOption.duration(
-              "log_election_timeout", "after which a leader that is not heard is replaced")
+              "log_election_timeout", "How long to wait for a silent leader before replacing it.")
           .orElse("1secs");
 
   static final StorageOption<Duration> HEARTBEAT_INTERVAL =
-      StorageOption.duration("log_heartbeat_interval", "between two signs of life of the leader")
+      StorageOption.duration("log_heartbeat_interval", "Time between the leader's heartbeats.")
           .orElse("100ms");
 
   static final StorageOption<Integer> QUORUM =
       StorageOption.integer(
           "log_quorum",
-          "how many members must agree; the log knows, and one that does not fit is only warned of:"
-              + " 'registrar member add' lets a log grow",
+          "Optional: the quorum is always a majority of the voters. Use 'registrar member"
+              + " add' to grow a log.",
           1,
           8);
 
