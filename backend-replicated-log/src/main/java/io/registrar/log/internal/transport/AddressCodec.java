@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Addresses as bytes: a count, and for each the place, the port and the host as it was given. */
+/** Encodes addresses: a count, then each member's id, port and unresolved host. */
 final class AddressCodec {
   /** No host name is longer (RFC 1035, 2.3.4). */
   private static final int LONGEST_HOST = 255;
@@ -29,7 +29,7 @@ final class AddressCodec {
 
   private AddressCodec() {}
 
-  /** Writes as many as there is room for, in the order of places; the rest is not told. */
+  /** Writes as many addresses as fit, in id order, and omits the rest. */
   static void write(DataOutputStream out, Map<MemberId, InetSocketAddress> addresses)
       throws IOException {
     List<Line> lines = new ArrayList<>();

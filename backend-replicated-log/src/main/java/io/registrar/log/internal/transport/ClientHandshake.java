@@ -14,9 +14,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where clients' requests come in: one for each connection, and each answered on a thread of its
- * own, of which there are a bounded number. With TLS the certificate must be one of the authority;
- * it need not name a member. Thread-safe.
+ * Accepts client requests, one per connection, and serves each on a thread from a bounded pool.
+ * With TLS, any certificate from the CA is accepted. Thread-safe.
  */
 final class ClientHandshake {
   private static final long IDLE_SECONDS = 10;
@@ -76,7 +75,7 @@ final class ClientHandshake {
     }
   }
 
-  /** Shows clients that wait a sign of life, and gives up those that take nothing. */
+  /** Sends keepalives to waiting clients and disconnects those that have stopped reading. */
   void beat() {
     served.forEach(ServedRequest::beat);
   }

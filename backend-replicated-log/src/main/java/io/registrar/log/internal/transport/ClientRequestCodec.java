@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 
-/** A client's request as bytes: the version, the kind, and what belongs to it. */
+/** Encodes a client request: version, kind and arguments. */
 final class ClientRequestCodec {
   private static final int VERSION = 1;
   private static final int STATUS = 1;

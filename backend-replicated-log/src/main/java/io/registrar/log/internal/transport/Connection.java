@@ -13,25 +13,25 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 
 /**
- * Packets over a socket: the length of the content in four bytes, the kind in one, in eight how
- * much the sender has taken in on this connection, the content. Read by one thread, written by one
- * at a time; its figures and {@link #close} are for any.
+ * Reads and writes packets on a socket: content length (4 bytes), kind (1), acknowledgement (8),
+ * content. One thread reads and one at a time writes; any thread may use the counters and {@link
+ * #close}.
  *
- * <p>The eight bytes are what lets a thread write that must not wait. What the other end has not
- * confirmed lies in the buffers of the two kernels; while that is less than they hold for certain,
- * the next write returns at once. It is counted in weight, because a kernel takes some two thousand
- * bytes for a packet of few.
+ * <p>The acknowledgement, the total received on this connection, allows writes that never block.
+ * Unacknowledged data sits in the two kernels' buffers, and a write returns immediately while it is
+ * sure to fit there. Each packet counts with a fixed overhead, because the kernel uses about 2 KB
+ * even for a tiny one.
  */
 final class Connection {
   static final int HEADER_BYTES = 13;
 
-  /** So much may be unconfirmed at most; half of what Linux grants unasked. */
+  /** The limit on unacknowledged bytes: half of what Linux allows by default. */
   private static final long MOST_UNCONFIRMED = 200 << 10;
 
   private static final int PACKET_WEIGHT = 2_304;
   private static final int BUFFER_BYTES = 32 << 10;
 
-  /** More than is granted by default: it then grants all that it does. */
+  /** Above the kernel's default limit, so that it grants its maximum. */
   private static final int SEND_BUFFER_BYTES = 1 << 20;
 
   private final Socket raw;
@@ -119,10 +119,7 @@ final class Connection {
     return sent - confirmed + weight(packet.content().size()) <= window;
   }
 
-  /**
-   * Whether the other end should be told how much has come from it, because it might wait for that.
-   * Asked by the thread that reads; true once each time.
-   */
+  /** Whether an acknowledgement is due. Called by the reader thread; returns true once for each. */
   boolean owesAcknowledgement() {
     boolean owes = received - told > MOST_UNCONFIRMED / 4;
     if (owes) {
@@ -132,8 +129,8 @@ final class Connection {
   }
 
   /**
-   * Reads on without looking at what comes, until the connection ends. The other end may still read
-   * why it was refused; a reset, which bytes that are left unread cause, would take that away.
+   * Discards input until the connection ends. Closing with unread bytes would cause a reset, and
+   * the peer could not read why it was rejected.
    */
   void drain() throws IOException {
     byte[] ignored = new byte[BUFFER_BYTES];

@@ -5,23 +5,22 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 
-/** How a connection ended, in words. */
+/** Describes and classifies connection failures. */
 final class ConnectionFailures {
   /** A chain of causes that is longer tells nothing more. */
   private static final int MOST_CAUSES = 5;
 
-  /** No system gives up a connection before it has asked again, which it does after a second. */
+  /** No OS times out a connect before its first retransmission, which comes after a second. */
   private static final Duration FIRST_TIMEOUT = Duration.ofMillis(900);
 
   private ConnectionFailures() {}
 
   /**
-   * Whether the other host has said that nobody listens at the port that was dialed. Java says so
-   * by an exception that may as well stand for the system's own timeout, and by a text in the
-   * machine's language; so the time tells them apart. A refusal that comes late is not taken for
-   * one, which costs time alone; the opposite would be an error about who is alive.
+   * Whether the host refused the connection. Java throws the same exception for an OS timeout, with
+   * a localized message, so the elapsed time decides. Missing a slow refusal only costs time; the
+   * opposite mistake would declare a live member dead.
    *
-   * @param took how long the attempt has taken
+   * @param took the duration of the attempt
    */
   static boolean isRefused(IOException failure, Duration took) {
     return failure instanceof ConnectException && took.compareTo(FIRST_TIMEOUT) < 0;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Where connections come in: its first packet tells whose it is. */
+/** Routes an accepted connection to the peer or client handshake, depending on its first packet. */
 final class ConnectionHandshake {
   private final Transport transport;
   private final ConnectionLimiter gate;

@@ -14,14 +14,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Every connection that was accepted, from before its first byte: whoever opens one and says
- * nothing is bounded here.
+ * Tracks accepted connections from before their first byte, and limits the number and lifetime of
+ * unauthenticated ones ("strangers").
  *
- * <p>With too many strangers the oldest goes, not the newest: a member needs milliseconds to
- * introduce itself, so that thousands of idle connections do not keep it out. Thread-safe.
+ * <p>Over the limit, the oldest is closed. A member needs only milliseconds for its hello, so idle
+ * connections cannot lock it out. Thread-safe.
  */
 final class ConnectionLimiter {
-  /** In this time, whoever was refused can read why. */
+  /** Time for a rejected peer to read the reason. */
   private static final Duration FAREWELL = Duration.ofMillis(200);
 
   private static final class Stranger {
@@ -83,7 +83,7 @@ final class ConnectionLimiter {
     }
   }
 
-  /** Whoever is behind this connection has introduced itself. */
+  /** Marks the connection as having completed its handshake. */
   synchronized void admit(Socket socket) {
     if (strangers.remove(socket) != null) {
       admitted.add(socket);

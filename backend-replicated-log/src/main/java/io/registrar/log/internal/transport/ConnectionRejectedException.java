@@ -1,6 +1,6 @@
 package io.registrar.log.internal.transport;
 
-/** A connection is not taken. */
+/** A connection is rejected for a {@link RejectReason}. */
 final class ConnectionRejectedException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The threads of a network's connections: as many as there is work at a time. Thread-safe. */
+/** The pool of connection threads, which grows on demand. Thread-safe. */
 final class ConnectionThreads {
   private final ExecutorService pool;
 
@@ -16,8 +16,8 @@ final class ConnectionThreads {
   }
 
   /**
-   * Has something done on a thread of its own; false if these threads have been closed, or the
-   * system has no more of them, which passes.
+   * Runs the work on its own thread; false if the pool is closed or the OS is out of threads for
+   * now.
    */
   boolean start(Runnable work) {
     try {
@@ -28,7 +28,7 @@ final class ConnectionThreads {
     }
   }
 
-  /** No more is begun; what was, goes on. */
+  /** Rejects new work; running work continues. */
   void close() {
     pool.shutdown();
   }
@@ -38,7 +38,7 @@ final class ConnectionThreads {
     pool.awaitTermination(seconds, TimeUnit.SECONDS);
   }
 
-  /** Threads that keep no process alive, and whose names tell what they are for. */
+  /** Creates named daemon threads. */
   static final class Factory implements ThreadFactory {
     private final String name;
     private final AtomicInteger made = new AtomicInteger();

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 
-/** Makes connections. Thread-safe. */
+/** Resolves, connects and secures outgoing connections. Thread-safe. */
 final class Connector {
   private final Transport transport;
   private final NetworkTiming timing;

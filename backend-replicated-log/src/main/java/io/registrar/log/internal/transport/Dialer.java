@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one connection to one member, dialing again when it ends: after a time that doubles with
- * each failure, less a random part, so that members do not dial in step. Thread-safe.
+ * Maintains the outgoing connection to one member, redialing with exponential backoff and jitter.
+ * Thread-safe.
  */
 final class Dialer {
   private final MemberId peer;
@@ -89,7 +89,7 @@ final class Dialer {
     ended(why);
   }
 
-  /** From now on a stop ends it. */
+  /** Registers the socket so that stopping closes it. */
   private synchronized int begin(Socket socket) throws IOException {
     if (stopped) {
       throw new IOException("this member closes its network");
@@ -155,7 +155,7 @@ final class Dialer {
     failure = Optional.empty();
   }
 
-  /** Nobody listens at the address. Who was reached there has ended, which is told once. */
+  /** Reports, once, that the member last reached at this address has exited. */
   private void nobodyListens(InetSocketAddress address) {
     Optional<Reached> gone;
     synchronized (this) {

@@ -5,9 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /**
- * What each end says first.
+ * The first packet that each member sends.
  *
- * @param who speaks
- * @param addresses that it knows, its own among them
+ * @param who the sender
+ * @param addresses the addresses it knows, including its own
  */
 record Hello(PeerIdentity who, Map<MemberId, InetSocketAddress> addresses) {}

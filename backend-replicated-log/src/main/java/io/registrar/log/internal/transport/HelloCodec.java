@@ -13,8 +13,8 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * A hello as bytes: {@code RLOG}, the version, place, incarnation, ensemble if any, addresses. A
- * later version may add to the end; a reader of this one ignores that.
+ * Encodes a hello: {@code RLOG}, version, member id, incarnation, ensemble if any, addresses. Later
+ * versions may append fields, which this reader ignores.
  */
 final class HelloCodec {
   /** No hello of this version or a later one is longer. */

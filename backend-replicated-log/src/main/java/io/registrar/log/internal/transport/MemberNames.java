@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a certificate says whom it speaks for: the DNS names {@code member-1} and so on. */
+/** Extracts member ids from a certificate's DNS names, such as {@code member-1}. */
 final class MemberNames {
   private static final int DNS = 2;
   private static final Pattern NAME = Pattern.compile("member-([1-9][0-9]{0,4})");

@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * What a network has done since it was made, and how it stands. A plain copy.
+ * A snapshot of the network's counters and state.
  *
- * @param refused connections that were refused or ended, by reason
- * @param framesSent handed to a connection
- * @param bytesSent of those frames
- * @param framesReceived handed to the receiver
- * @param bytesReceived of those frames
- * @param framesDropped not sent: no connection, or no room in its queue
- * @param strangers connections that stand and have not introduced themselves
- * @param connections that stand and were accepted, strangers included
- * @param peers how each known member is reached
+ * @param refused rejected or terminated connections, by reason
+ * @param framesSent frames passed to a connection
+ * @param bytesSent their total size
+ * @param framesReceived frames passed to the receiver
+ * @param bytesReceived their total size
+ * @param framesDropped frames not sent for lack of a connection or queue space
+ * @param strangers open connections that have not completed the handshake
+ * @param connections open accepted connections, including strangers
+ * @param peers the state of each known member
  */
 public record NetworkCounters(
     Map<RejectReason, Long> refused,

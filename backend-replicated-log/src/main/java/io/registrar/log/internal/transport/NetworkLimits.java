@@ -1,13 +1,13 @@
 package io.registrar.log.internal.transport;
 
 /**
- * What keeps a network's memory bounded.
+ * Limits that bound the network's memory use.
  *
- * @param frameBytes the largest frame, sent or received
- * @param queueBytes frames that wait for one peer, in bytes
- * @param queueFrames frames that wait for one peer
- * @param strangers connections that have not introduced themselves; with more, the oldest is closed
- * @param clients clients' requests at a time
+ * @param frameBytes maximum frame size, sent or received
+ * @param queueBytes maximum bytes queued for one peer
+ * @param queueFrames maximum frames queued for one peer
+ * @param strangers maximum unauthenticated connections; beyond it the oldest is closed
+ * @param clients maximum concurrent client requests
  */
 public record NetworkLimits(
     int frameBytes, int queueBytes, int queueFrames, int strangers, int clients) {

@@ -5,13 +5,13 @@ import io.registrar.log.paxos.MemberId;
 import java.net.InetSocketAddress;
 
 /**
- * What a network is told when it is made.
+ * The network's configuration.
  *
- * @param self under which place it connects
- * @param listen where it listens; port 0 takes a free one
- * @param security whom it talks to
- * @param limits in bytes and counts
- * @param timing in lengths of time
+ * @param self this member's id
+ * @param listen the listen address; port 0 picks a free port
+ * @param security how peers are authenticated
+ * @param limits size and count limits
+ * @param timing timeouts and intervals
  */
 public record NetworkOptions(
     MemberId self,

@@ -3,13 +3,13 @@ package io.registrar.log.internal.transport;
 import java.time.Duration;
 
 /**
- * How long a network waits for what.
+ * The network's timeouts and intervals.
  *
- * @param pulse after this long without a frame, a sign of life is sent
- * @param silence after this long without anything, a connection is given up
- * @param hello within which a new connection must have introduced itself
- * @param firstRetry before a connection that failed is dialed again; doubled with each failure
- * @param longestRetry the longest wait before dialing again
+ * @param pulse idle time before a keepalive is sent
+ * @param silence time without input before a connection is closed
+ * @param hello handshake timeout
+ * @param firstRetry initial redial delay, doubled after each failure
+ * @param longestRetry maximum redial delay
  */
 public record NetworkTiming(
     Duration pulse, Duration silence, Duration hello, Duration firstRetry, Duration longestRetry) {

@@ -4,10 +4,10 @@ import io.registrar.log.paxos.Bytes;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What goes over a connection, one after another.
+ * The unit of transfer on a connection.
  *
- * @param kind what it is
- * @param content what belongs to it; its form is the kind's
+ * @param kind the packet type
+ * @param content the payload, whose format depends on the kind
  */
 record Packet(Kind kind, Bytes content) {
   /** The longest text that is sent or shown. */
@@ -15,7 +15,7 @@ record Packet(Kind kind, Bytes content) {
 
   private static final Packet A_PULSE = new Packet(Kind.PULSE, Bytes.EMPTY);
 
-  /** The kinds; each has its code on the wire for ever. */
+  /** Packet types. Their codes are part of the wire format and must not change. */
   enum Kind {
     /** Who a member is: the first packet each way between two members. */
     HELLO(1),
@@ -23,7 +23,7 @@ record Packet(Kind kind, Bytes content) {
     REFUSED(2),
     /** A frame of the protocol above, which is not looked into. */
     FRAME(3),
-    /** A sign of life. */
+    /** A keepalive. */
     PULSE(4),
     /** News of the address book. */
     ADDRESSES(5),
@@ -33,7 +33,7 @@ record Packet(Kind kind, Bytes content) {
     PART(7),
     /** The answer is complete. */
     END(8),
-    /** The client's request is not granted, in text: it would not be a moment later. */
+    /** Why the request was denied, as text; an immediate retry would not help. */
     DENIED(9),
     /** The client's request has failed, in text. */
     FAILED(10);

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The links with all members, and what is done with that which comes over them. Thread-safe. */
+/** Holds the links to all members and dispatches their incoming packets. Thread-safe. */
 final class PeerConnections {
   /** Links with more places are not kept; an ensemble has far fewer. */
   private static final int MOST_LINKS = AddressBook.MOST_LEARNED;
@@ -84,8 +84,8 @@ final class PeerConnections {
   }
 
   /**
-   * Nobody listens where this member was reached: its process has ended, unless it is connected
-   * still; says which.
+   * After a refused dial, reports the member as exited unless it is still connected. Returns
+   * whether it did.
    */
   boolean ended(Member member) {
     return link(member.id()).ifUnconnected(() -> receiver.ended(member));

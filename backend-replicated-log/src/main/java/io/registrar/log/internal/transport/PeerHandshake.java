@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Where the connections that members dial come in. Thread-safe. */
+/** Performs the handshake for incoming member connections. Thread-safe. */
 final class PeerHandshake {
   private final PeerConnections board;
   private final ConnectionLimiter gate;
@@ -35,7 +35,7 @@ final class PeerHandshake {
     MemberId peer = hello.who().member().id();
     boolean foreign = board.isForeign(hello);
     gate.admit(accepted);
-    // The answer goes first: a stream that is known is sent to at once.
+    // Send our hello first: a registered stream may be written to immediately.
     connection.write(board.identity());
     PeerStream stream = board.stream(peer, connection, () -> gate.dismiss(accepted));
     PeerLink link = board.link(peer);
@@ -46,7 +46,7 @@ final class PeerHandshake {
       board.learn(peer, hello.addresses());
     }
     new PeerReader(board, connection).follow(link, stream);
-    // Ended from here, it may still read why; ended from there, this ends at once.
+    // Lets the peer read our reason for closing; returns at once if the peer closed.
     connection.drain();
   }
 

@@ -5,11 +5,11 @@ import io.registrar.log.paxos.Member;
 import java.util.Optional;
 
 /**
- * Who a replica is when it makes a connection. Both may change while the network runs: a new disk
- * draws an incarnation, an ensemble is founded or joined.
+ * The identity that a replica presents in a handshake. It changes at run time when the replica gets
+ * a new incarnation, or creates or joins an ensemble.
  *
- * @param member place and incarnation
- * @param ensemble to which it belongs; empty while it has none
+ * @param member id and incarnation
+ * @param ensemble empty until the replica belongs to one
  */
 public record PeerIdentity(Member member, Optional<EnsembleId> ensemble) {
 

@@ -10,17 +10,16 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All streams with one member. Thread-safe.
+ * All streams to one member. Thread-safe.
  *
  * <ol>
- *   <li>Each end dials, so there are two streams as a rule; one is enough.
- *   <li>A frame goes over the stream that last brought one from this member: an answer takes the
- *       way that its question came. So two processes under one id are each answered, and a member
- *       that can be heard can be told.
- *   <li>A newer stream replaces the older of its kind: a peer that has lost its connection knows
- *       before we do.
- *   <li>A visitor, which belongs to another ensemble, is heard but never answered, and takes
- *       nothing away from the member whose place it claims.
+ *   <li>Both sides dial, so there are normally two streams; one is enough.
+ *   <li>A frame uses the stream that last delivered one from this member. So two processes with one
+ *       id each get their replies, and any member that can be heard can be reached.
+ *   <li>A new stream replaces the older one of its kind, since the peer notices a lost connection
+ *       first.
+ *   <li>A visitor, meaning a member of another ensemble, is read but never answered, and does not
+ *       displace the member whose id it claims.
  * </ol>
  */
 final class PeerLink {
@@ -110,8 +109,8 @@ final class PeerLink {
   }
 
   /**
-   * Does something if nobody is connected; says whether it did. No frame of a later connection is
-   * handed over before it, which must not block, has returned.
+   * Runs the action if there is no connection, and returns whether it ran. The action must not
+   * block: frames of a later connection are delivered only after it returns.
    */
   synchronized boolean ifUnconnected(Runnable action) {
     boolean none = dialed == null && accepted == null;

@@ -7,9 +7,9 @@ import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 
 /**
- * Carries frames between the members of an ensemble. Frames may be lost, repeated and overtake one
- * another; none is altered, and none is given under another member's place than that which its
- * connection has proved.
+ * Carries frames between the members of an ensemble. Frames may be lost, duplicated and reordered.
+ * They are never altered, and are always attributed to the member authenticated on their
+ * connection.
  *
  * <p>Thread-safe.
  */
@@ -21,9 +21,8 @@ public interface PeerNetwork extends AutoCloseable {
     void received(MemberId from, Bytes frame);
 
     /**
-     * The process of a member has ended: nobody listens any more where it was reached, and it has
-     * no connection here. Said after its last frame and before the first of the process that
-     * follows it. It need not be said.
+     * A member's process has exited: its address refuses connections and none remains open. Called
+     * after its last frame and before its successor's first. An exit may go unreported.
      */
     default void ended(Member member) {}
   }

@@ -2,7 +2,7 @@ package io.registrar.log.internal.transport;
 
 import java.io.IOException;
 
-/** Reads a connection with a member, from the hellos to its end. */
+/** The read loop of a member connection after the handshake. */
 final class PeerReader {
   private final PeerConnections board;
   private final Connection connection;
@@ -12,7 +12,7 @@ final class PeerReader {
     this.connection = connection;
   }
 
-  /** Hands over what comes; gives back why nothing comes any more. */
+  /** Dispatches packets until the connection ends, and returns why it ended. */
   String follow(PeerLink link, PeerStream stream) {
     try {
       while (stream.ending().isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 final class PeerServer {
   private static final int BACKLOG = 512;
 
-  /** So long nothing is accepted where it failed, as for want of descriptors. */
+  /** The pause after a failed accept, such as when file descriptors run out. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ServerSocket listening;
@@ -32,9 +32,9 @@ final class PeerServer {
   }
 
   /**
-   * Listens.
+   * Binds the port and starts the accept thread.
    *
-   * @throws IOException it cannot listen there; says where
+   * @throws IOException if binding fails; the message names the address
    */
   static PeerServer start(
       NetworkOptions options,
@@ -44,7 +44,7 @@ final class PeerServer {
       throws IOException {
     ServerSocket socket = new ServerSocket();
     try {
-      // A member that is started again must not wait for the connections of its last life.
+      // A restarted member must not wait for its old connections to leave TIME_WAIT.
       socket.setReuseAddress(true);
       socket.bind(options.listen(), BACKLOG);
     } catch (IOException e) {

@@ -4,13 +4,13 @@ import io.registrar.log.paxos.Member;
 import java.util.Optional;
 
 /**
- * How a member is reached.
+ * The state of the link to one member.
  *
- * @param reach over which connections
- * @param shown who it last introduced itself as; empty if it was never met
- * @param framesDropped for it, for want of a connection or of room
- * @param bytesWaiting in the queue to it
- * @param failure why it was last not reached when dialed; empty once it is
+ * @param reach which connections are open
+ * @param shown the identity in its last hello; empty if it never connected
+ * @param framesDropped frames dropped for lack of a connection or queue space
+ * @param bytesWaiting bytes queued for it
+ * @param failure why the last dial failed; empty after a success
  */
 public record PeerState(
     Reach reach,

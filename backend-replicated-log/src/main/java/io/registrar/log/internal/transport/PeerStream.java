@@ -8,11 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection with one member, with the queue of what waits to be sent. Thread-safe.
+ * One connection to a member, with its send queue. Thread-safe.
  *
- * <p>Whoever sends writes by itself while the kernel takes the packet for certain: no other thread
- * has to be woken. Else the packet queues, and a thread of its own, which may wait, writes until
- * the queue is empty.
+ * <p>The sender writes on its own thread while the write cannot block, which saves a context
+ * switch. Otherwise the packet is queued, and a writer thread drains the queue.
  */
 final class PeerStream {
   /** So many beats in a row must find the peer silent. */
@@ -27,7 +26,7 @@ final class PeerStream {
   private final Deque<Packet> waiting = new ArrayDeque<>();
   private long waitingBytes;
 
-  /** Somebody writes, or is about to. While there is a queue, somebody does. */
+  /** Whether a thread is writing or about to. Always true while packets are queued. */
   private boolean writing;
 
   private Optional<String> ending = Optional.empty();
@@ -89,7 +88,7 @@ final class PeerStream {
     return true;
   }
 
-  /** What came into the queue while this thread wrote is for one that may wait. */
+  /** Passes packets that were queued during a direct write to a thread that may block. */
   private void handOver() {
     synchronized (this) {
       if (ending.isPresent() || waiting.isEmpty()) {
@@ -136,7 +135,7 @@ final class PeerStream {
     }
   }
 
-  /** Notes that the peer lives, and lets it know what was taken in where it may wait for that. */
+  /** Records that the peer is alive, and sends an acknowledgement if one is due. */
   void heard() {
     heard = System.nanoTime();
     if (connection.owesAcknowledgement()) {
@@ -145,12 +144,12 @@ final class PeerStream {
   }
 
   /**
-   * Shows a sign of life where nothing was sent lately; says whether the peer has shown one. Called
-   * again and again by one thread.
+   * Sends a keepalive if idle, and returns whether the peer is alive. Called periodically by one
+   * thread.
    */
   boolean beat(NetworkTiming timing) {
     long now = System.nanoTime();
-    // What waits will be the sign once it goes; a pulse behind it would only add to it.
+    // Queued packets will serve as the keepalive.
     if (now - sent > timing.pulse().toNanos() && isIdle()) {
       send(Packet.pulse());
     }
@@ -172,7 +171,7 @@ final class PeerStream {
     return ending;
   }
 
-  /** Forgets what waits, says why if that needs no waiting, and leaves. Idempotent. */
+  /** Drops the queue, sends the reason if that cannot block, and closes. Idempotent. */
   void end(String why) {
     Packet last = Packet.text(Packet.Kind.REFUSED, why);
     boolean says;

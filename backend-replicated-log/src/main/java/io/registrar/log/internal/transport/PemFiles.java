@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The three files, read again when one of them has changed. Looked at when a connection is made, at
- * most once a second. Files that do not belong together, as in the middle of an exchange, are
- * looked at again; until they do, what was read before holds. Thread-safe.
+ * Reloads the certificate, key and CA files when they change. They are checked on new connections,
+ * at most once a second. While they are inconsistent, as during rotation, the previous contents
+ * stay in use. Thread-safe.
  */
 final class PemFiles {
   private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();

@@ -26,11 +26,11 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * The content of the three files at one moment, checked to belong together.
+ * A consistent snapshot of the certificate, key and CA files.
  *
- * @param chain this member's certificate first
- * @param key the key of that certificate
- * @param trust accepts the authority's certificates
+ * @param chain the certificate chain, this member's first
+ * @param key the matching private key
+ * @param trust accepts certificates from the CA
  */
 record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager trust) {
   private static final Pattern KEY =

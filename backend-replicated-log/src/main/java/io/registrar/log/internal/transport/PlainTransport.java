@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.Set;
 
-/** No TLS: within this machine, or anywhere if that was asked for. */
+/** Plain TCP, restricted to loopback unless configured otherwise. */
 final class PlainTransport implements Transport {
   /** How far connections may go. */
   enum Reach {
@@ -56,7 +56,7 @@ final class PlainTransport implements Transport {
     return connected;
   }
 
-  /** Nothing is shown. */
+  /** Does nothing: there is no certificate that the peer could reject. */
   @Override
   public void failed(Object whom, IOException failure) {}
 

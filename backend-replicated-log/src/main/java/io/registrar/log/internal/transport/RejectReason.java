@@ -1,12 +1,12 @@
 package io.registrar.log.internal.transport;
 
-/** Why a connection was not taken, or was ended. */
+/** Why a connection was rejected or terminated. */
 public enum RejectReason {
   /** Its first bytes are not ours: another protocol, or a later version that we do not speak. */
   NOT_OURS,
   /** It belongs to another ensemble. */
   OTHER_ENSEMBLE,
-  /** It claims our own place. */
+  /** It claims this member's id. */
   OWN_PLACE,
   /** Another member answered than the one that was dialed. */
   OTHER_MEMBER,
@@ -16,12 +16,12 @@ public enum RejectReason {
   NO_HELLO,
   /** It made room for a newer connection: too many had not introduced themselves. */
   TOO_MANY_STRANGERS,
-  /** More places than we keep connections for. */
+  /** The limit on linked member ids is reached. */
   TOO_MANY_MEMBERS,
   /** More clients' requests at a time than we serve. */
   TOO_MANY_REQUESTS,
   /** A message over the limit. */
   OVERSIZED,
-  /** A message that none of us sends. */
+  /** An invalid or unexpected packet. */
   MALFORMED
 }

@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the certificate that the files hold when a handshake begins. An alias names one reading of
- * them, so that a handshake during an exchange does not mix two. Thread-safe.
+ * Presents the certificate that is current when a handshake starts. Each alias names one version of
+ * the files, so a handshake during rotation cannot mix two. Thread-safe.
  */
 final class ReloadingKey extends X509ExtendedKeyManager {
   private final Supplier<PemMaterial> source;

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts the authority that the file holds when a handshake is made. Members are known by their
- * place and not by their host, so whoever answers must name the place that was dialed. Thread-safe.
+ * Trusts the CA that is current at each handshake. A server's certificate must name the dialed
+ * member id; host names are not checked. Thread-safe.
  */
 final class ReloadingTrust extends X509ExtendedTrustManager {
   private final Supplier<PemMaterial> source;

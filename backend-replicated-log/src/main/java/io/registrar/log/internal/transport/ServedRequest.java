@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client's request while it is answered: by one thread, while another hears whether the client is
- * there still.
+ * A client request in progress. One thread writes the response while another watches the client's
+ * keepalives.
  */
 final class ServedRequest implements ClientHandler.Answer {
   private static final Logger LOG = LoggerFactory.getLogger(ServedRequest.class);
@@ -71,7 +71,7 @@ final class ServedRequest implements ClientHandler.Answer {
     synchronized (this) {
       answering = null;
       isThere = !gone;
-      // An interrupt that came too late for the answer is not for whoever has the thread next.
+      // Clear a late interrupt so that it does not hit the thread's next task.
       Thread.interrupted();
     }
     if (isThere) {

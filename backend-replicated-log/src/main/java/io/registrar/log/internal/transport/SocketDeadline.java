@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Closes a socket on which too little has happened by a time, however much it is that did: a limit
- * on each read alone would let the other end drip. Thread-safe.
+ * Closes a socket at a deadline. A per-read timeout alone would let the peer hold it open by
+ * trickling bytes. Thread-safe.
  */
 final class SocketDeadline {
   private enum State {
@@ -41,7 +41,7 @@ final class SocketDeadline {
     }
   }
 
-  /** What was awaited has come; if it came too late, the socket is closed already. */
+  /** Cancels the deadline. If it has already passed, the socket is closed. */
   void meet() {
     state.compareAndSet(State.WAITING, State.MET);
     passing.cancel(false);

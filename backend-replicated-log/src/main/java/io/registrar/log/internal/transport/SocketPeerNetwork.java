@@ -20,14 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The network over long-lived connections of TCP, in the clear or with TLS. {@code
- * docs/replicated-log-network.md} describes it; {@link PeerLink} has the rules for a pair of
- * members.
+ * A {@link PeerNetwork} over long-lived TCP connections, with or without TLS. See {@code
+ * docs/replicated-log-network.md}, and {@link PeerLink} for the rules between two members.
  *
- * <p>Frames are handed to the receiver on the thread that read them, and {@link #send} writes them
- * to the socket on the thread that calls it, unless that might have to wait: no other thread lies
- * between. {@link #close} waits for the network's threads to end, so it must not be called by a
- * receiver.
+ * <p>Frames reach the receiver on the thread that read them, and {@link #send} writes on the
+ * calling thread unless that could block. {@link #close} waits for the network's threads, so a
+ * receiver must not call it.
  */
 public final class SocketPeerNetwork implements PeerNetwork {
   private static final Logger LOG = LoggerFactory.getLogger(SocketPeerNetwork.class);
@@ -213,7 +211,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     }
   }
 
-  /** One that fails must not be the last: without signs of life all others leave. */
+  /** A failure must not cancel the periodic task: without keepalives all peers disconnect. */
   private void beatOrLog() {
     try {
       beat();

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an answer, as they come. At most four are held. Read by one thread at a time; closed
- * by any.
+ * A streamed response that buffers at most four parts. One thread at a time may read it; any may
+ * close it.
  */
 public final class SocketResponse implements LogClient.Response {
   private static final int AHEAD = 4;
@@ -150,7 +150,7 @@ public final class SocketResponse implements LogClient.Response {
       try {
         connection.write(Packet.pulse());
       } catch (IOException e) {
-        // Whoever reads is told in its own words.
+        // The reader thread reports the failure.
         connection.close();
       }
     }
@@ -161,7 +161,7 @@ public final class SocketResponse implements LogClient.Response {
   public void close() {
     if (closed.compareAndSet(false, true)) {
       Connection.close(socket);
-      // Whoever takes in waits for room no more, and finds the socket closed.
+      // Unblocks the receiving thread, which then finds the socket closed.
       room.release(UNBOUNDED);
       closing.accept(this);
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * At most one line of a kind in ten seconds, so that whoever is refused cannot fill the log. The
- * line tells how many were left out before it. Thread-safe.
+ * Logs at most one line of each kind in ten seconds, so that rejected peers cannot flood the log.
+ * Each line reports how many were suppressed. Thread-safe.
  */
 final class ThrottledLog {
   private static final Logger LOG = LoggerFactory.getLogger("io.registrar.log.net");

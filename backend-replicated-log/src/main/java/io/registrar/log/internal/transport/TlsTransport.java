@@ -17,8 +17,8 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * Mutual TLS 1.3, with the JDK's own implementation. Each connection has a context of its own, so
- * that no earlier session is resumed: every certificate is looked at under the authority of now.
+ * Mutual TLS 1.3 from the JDK. Each connection has its own context, which prevents session
+ * resumption, so every certificate is checked against the current CA.
  */
 final class TlsTransport implements Transport {
   private static final String[] VERSIONS = {"TLSv1.3"};
@@ -102,7 +102,7 @@ final class TlsTransport implements Transport {
     throw new IOException("it has shown no certificate");
   }
 
-  /** With TLS 1.3, whoever dials hears of it only when it reads. */
+  /** With TLS 1.3, the dialing side learns of a rejected certificate only when it reads. */
   @Override
   public void failed(Object whom, IOException failure) {
     String why = String.valueOf(failure.getMessage());

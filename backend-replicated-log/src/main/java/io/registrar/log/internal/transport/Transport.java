@@ -41,10 +41,10 @@ interface Transport {
   Optional<Set<MemberId>> certified(Socket accepted) throws IOException;
 
   /**
-   * Tells this member's log if a connection has failed because the other end does not take what
-   * this one shows: there, only its own log would say so.
+   * Logs a failure caused by the peer rejecting this member's certificate, which would otherwise
+   * appear only in the peer's log.
    *
-   * @param whom who was at the other end, as far as that is known
+   * @param whom the peer, as far as it is known
    */
   void failed(Object whom, IOException failure);
 

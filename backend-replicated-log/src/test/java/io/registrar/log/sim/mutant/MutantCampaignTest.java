@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Hunts every mutant from seed 1 on, shrinks what catches it, and plays that on the true protocol,
- * where it must break nothing. Prints the table of docs/testing.md and leaves the replays in
+ * where it must break nothing. Prints a table of the results and leaves the replays in
  * target/replays. {@code -Dsim.mutants=P06} hunts those whose names begin so; {@code -Dsim.seeds}
  * bounds the hunt for each.
  */

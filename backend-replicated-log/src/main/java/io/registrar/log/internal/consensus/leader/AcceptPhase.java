@@ -24,17 +24,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Phase 2, position by position, on the promises of a quorum that cover every later position of
- * this membership (Paxos Made Simple, section 3).
+ * Paxos phase 2 for successive positions, under a quorum's promises for all later positions of this
+ * membership (Paxos Made Simple, section 3).
  *
  * <ol>
- *   <li>One entry is in flight; the next position is proposed when it is chosen. Under one ballot,
- *       a position is proposed once: phase 1 never runs again for it.
- *   <li>What the quorum had accepted is proposed first. No session is confirmed while an entry that
- *       may end it is in flight: it may be chosen already.
- *   <li>An entry is announced as chosen only when a quorum of the position's voters has accepted it
- *       under this ballot.
- *   <li>When a membership is chosen, nothing is proposed until phase 1 has run among the new
+ *   <li>One entry is in flight; the next position is proposed once it is chosen. A ballot proposes
+ *       each position once, and never repeats phase 1 for it.
+ *   <li>An entry adopted from the quorum is proposed first. No session is confirmed while an entry
+ *       that could end it is in flight, since that entry may already be chosen.
+ *   <li>An entry is announced as chosen only after a quorum of the position's voters has accepted
+ *       it under this ballot.
+ *   <li>After a membership is chosen, nothing is proposed until phase 1 has run among the new
  *       voters.
  * </ol>
  */
@@ -56,7 +56,7 @@ public final class AcceptPhase extends CoordinatorPhase {
   private final HeartbeatTracker followers;
   private final Map<Long, Long> rounds = new TreeMap<>();
 
-  /** When each member was there for certain: as the question was put that it has answered. */
+  /** When each member was last known alive: the send time of the latest request it answered. */
   private final Map<Member, Long> answered = new TreeMap<>();
 
   private PendingProposal.Barrier barrier;
@@ -96,7 +96,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     return followers.followed(member);
   }
 
-  /** Whether a quorum of a membership has answered lately: so that it could go on by itself. */
+  /** Whether a quorum of the given membership has responded recently. */
   public boolean reaches(Membership next) {
     return next.members().stream().filter(this::isThere).count() >= next.quorum();
   }
@@ -108,14 +108,14 @@ public final class AcceptPhase extends CoordinatorPhase {
     return others.stream().filter(this::isThere).count() > others.size() / 2;
   }
 
-  /** When an answer came says nothing: it may be late, and its sender gone since. */
+  /**
+   * Uses the request's send time, because a late reply may come from a member that has died since.
+   */
   private boolean isThere(Member member) {
     return answered.getOrDefault(member, -1L) >= context.now() - context.timing().lease();
   }
 
-  /**
-   * Whether not everybody who is there need have answered yet: the first heartbeats may be lost.
-   */
+  /** Whether live members may not have replied yet, since the first heartbeats can be lost. */
   boolean isNew() {
     Timing timing = context.timing();
     return context.now() - began < 2L * timing.heartbeat() + timing.retry();
@@ -174,7 +174,7 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   /**
-   * Proposes what was in flight here under an earlier ballot, or the first proposal that may be.
+   * Proposes this replica's in-flight entry of an earlier ballot, or else the next eligible one.
    */
   private void proposeNext() {
     proposals.inFlightAt(position).ifPresent(entry -> launch(entry, Origin.OWN));
@@ -217,9 +217,8 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   /**
-   * Asks again where no answer came, and shows that it is there. What is chosen is announced with
-   * the next proposal, or by the next tick if none has come: a lone caller need not pay for a round
-   * of its own.
+   * Resends unanswered accepts and sends heartbeats. A commit notice waits for the next proposal or
+   * tick, which saves a single caller an extra round.
    */
   private void keepUp() {
     if (flight.isPresent() && context.now() >= resendAt) {
@@ -234,14 +233,14 @@ public final class AcceptPhase extends CoordinatorPhase {
     return context.log.chosen().isAfter(announced);
   }
 
-  /** Somebody reads: what is chosen is to be known before the answer is. */
+  /** Sends a pending commit notice now, so that a read need not wait for it. */
   public void announce() {
     if (isUntold()) {
       heartbeat();
     }
   }
 
-  /** Shows all that it is there, and asks them the same. */
+  /** Starts a heartbeat round to all peers. */
   public void heartbeat() {
     long round = coordinator.newRound();
     followers.sent(round, context.now());
@@ -258,7 +257,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     all.forEach(member -> context.send(member, heartbeat));
   }
 
-  /** A round to a quorum for each question whether a session is still the latest. */
+  /** Answers each session confirmation once a quorum has acknowledged a heartbeat sent after it. */
   private void confirm() {
     if (flight.filter(AcceptPhase::mayFence).isPresent()) {
       return;

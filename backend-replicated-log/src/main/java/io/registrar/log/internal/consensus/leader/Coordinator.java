@@ -12,16 +12,16 @@ import io.registrar.log.paxos.Timing;
 import java.util.Optional;
 
 /**
- * Gets entries chosen, when somebody here wants it: takes the place of the present coordinator,
- * learns what may have been chosen, and goes on from there (Paxos Made Simple, section 3).
+ * The Paxos proposer. When local requests are waiting, it takes over from the current coordinator,
+ * learns what may have been chosen, and continues from there (Paxos Made Simple, section 3).
  *
  * <ol>
- *   <li>A ballot is above every one that this replica has promised or heard of; no two starts have
- *       one in common.
- *   <li>A ballot that has been refused by a voter is given up; a random while passes before the
- *       next, so that two coordinators do not depose each other for ever.
- *   <li>Coordinating is no authority: two may believe that they do. What counts is chosen under the
- *       higher ballot.
+ *   <li>A new ballot exceeds all that this replica has promised or heard of. No two process starts
+ *       share a ballot.
+ *   <li>A ballot that a voter rejects is abandoned. A random backoff precedes the next, so that two
+ *       coordinators do not depose each other forever.
+ *   <li>Coordinating confers no authority, and two replicas may do it at once. The higher ballot
+ *       decides what is chosen.
  * </ol>
  */
 public final class Coordinator {
@@ -58,7 +58,7 @@ public final class Coordinator {
     return stage instanceof AcceptPhase it ? Optional.of(it) : Optional.empty();
   }
 
-  /** Whether it leads for so short a time that an answer of everybody may still be on its way. */
+  /** Whether it started leading so recently that replies may still be in transit. */
   public boolean isNew() {
     return leading().filter(AcceptPhase::isNew).isPresent();
   }
@@ -79,8 +79,8 @@ public final class Coordinator {
   }
 
   /**
-   * Ticks for the promises of a campaign. Each is synced first, and a disk may be slow for long:
-   * who has waited in vain waits twice as long the next time.
+   * The prepare timeout of a campaign, in ticks. It doubles after each timeout, because promises
+   * must be synced and a disk may stay slow.
    */
   long patience() {
     Timing timing = context.timing();
@@ -105,7 +105,7 @@ public final class Coordinator {
         this, context.now() + context.entropy.between(timing.backoff(), 2 * timing.backoff()));
   }
 
-  /** Ends what the log has decided. */
+  /** Completes the requests that newly learned entries decide. */
   void observe() {
     proposals.observe(context.log.takeLearned());
     if (context.log.exists() && !context.log.membership().since().equals(membersSince)) {
@@ -115,9 +115,9 @@ public final class Coordinator {
   }
 
   /**
-   * Whether no lease can be left that was granted before the members last changed, but one that the
-   * present members know of. Between memberships that differ in one place, a lease has a voter in
-   * common with the next election; over two changes it need not.
+   * Whether the membership may change again: no lease from before the last change can remain,
+   * unless the current voters know of it. Quorums intersect across one change, but not necessarily
+   * across two.
    */
   public boolean isSettled() {
     Timing timing = context.timing();

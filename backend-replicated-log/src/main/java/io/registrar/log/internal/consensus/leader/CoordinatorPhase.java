@@ -5,12 +5,12 @@ import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.model.Ballot;
 import java.util.Optional;
 
-/** What a coordinator is at. Each stage handles the answers that it waits for, and no others. */
+/** A state of the {@link Coordinator}. Each phase handles only the replies that it waits for. */
 abstract class CoordinatorPhase {
-  /** Goes on as far as it can. */
+  /** Advances as far as possible, and returns the next phase or this one. */
   abstract CoordinatorPhase progress();
 
-  /** The ballot under which it asks, if it does. */
+  /** The ballot of this phase, if it has one. */
   Optional<Ballot> ballot() {
     return Optional.empty();
   }
@@ -21,13 +21,13 @@ abstract class CoordinatorPhase {
 
   void onLeased(Message.Abstained m) {}
 
-  /** A member that is named does not vote yet. */
+  /** An admitted member abstained because it is not voting yet. */
   void onLearner(Message.Abstained m) {}
 
   void onFollowing(Message.Following m, Envelope e) {}
 
   void onCanvassed(Message.Canvassed m, Envelope e) {}
 
-  /** Any message: the sender's process goes on. */
+  /** Called for every message, to update the sender's progress. */
   void heard(Envelope e) {}
 }

@@ -11,7 +11,10 @@ import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Position;
 import java.util.Optional;
 
-/** The application's entry, which counts only in its own epoch and, a batch, on its version. */
+/**
+ * Proposes an application entry. Its epoch must be current, and so must the version a batch
+ * follows.
+ */
 public final class EntryProposal extends PendingProposal {
   private final Input.Propose asked;
 

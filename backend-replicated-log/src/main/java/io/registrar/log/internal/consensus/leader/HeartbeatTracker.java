@@ -14,14 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who has answered which heartbeat of a coordinator.
+ * Tracks the replies to a coordinator's heartbeats.
  *
  * <ol>
- *   <li>A round is confirmed when a quorum has answered it or a later one: when the first of them
- *       did, no higher ballot had got anything chosen at the coordinator's position.
- *   <li>The lease runs from when the latest round was sent that a quorum has granted.
- *   <li>Votes count as in {@link VoteCounter}: under the incarnation that is named, and not of one
- *       that somebody has seen further.
+ *   <li>A round is confirmed when a quorum has answered it or a later one. At the first of those
+ *       replies, no higher ballot had got anything chosen at the coordinator's position.
+ *   <li>The lease runs from the send time of the latest round that a quorum has granted.
+ *   <li>Replies count as in {@link VoteCounter}: only from the named incarnation, and not if it
+ *       shows less progress than was observed.
  * </ol>
  */
 final class HeartbeatTracker {
@@ -92,7 +92,7 @@ final class HeartbeatTracker {
         >= membership.quorum();
   }
 
-  /** What was granted so far is given back. */
+  /** Discards all lease grants up to the current round. */
   void giveBack() {
     givenBack = round;
   }

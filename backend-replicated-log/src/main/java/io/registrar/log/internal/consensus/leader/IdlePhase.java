@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Coordinates nothing, until somebody wants it and a while has passed. Whoever is far behind learns
- * first, for as long as a silent member is waited for: it would depose who leads, and could propose
- * nothing itself.
+ * Waits until a request needs a coordinator and the backoff has passed. A replica that is far
+ * behind first catches up, for at most the silence timeout; otherwise it would depose the leader
+ * while unable to propose.
  */
 final class IdlePhase extends CoordinatorPhase {
   private final Coordinator coordinator;

@@ -7,11 +7,11 @@ import io.registrar.log.internal.consensus.step.RequestId;
 import java.util.Optional;
 
 /**
- * The lease that this replica holds, while it campaigns: an election's result, never a fence.
+ * The lease that this replica holds as the result of an election. It is never used for fencing.
  *
  * <ol>
- *   <li>It is counted from when the heartbeat was sent that a quorum answered; the members that
- *       granted it count longer, from when they received it.
+ *   <li>It runs from when the heartbeat that a quorum answered was sent. The granting members count
+ *       longer, and from when they received it.
  * </ol>
  */
 public final class LeaderLease {
@@ -25,7 +25,7 @@ public final class LeaderLease {
     this.proposals = proposals;
   }
 
-  /** A quorum has granted it until a moment. */
+  /** Extends the lease after a quorum's grant, and reports the election once. */
   void granted(Ballot ballot, long newUntil) {
     until = Math.max(until, newUntil);
     if (told.isEmpty() && context.now() < until) {

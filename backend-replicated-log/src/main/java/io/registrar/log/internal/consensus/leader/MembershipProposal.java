@@ -26,10 +26,10 @@ public final class MembershipProposal extends PendingProposal {
   /**
    * A proposal to change one voter.
    *
-   * @param request who asks; empty if the coordinator itself does
-   * @param step what it comes to
-   * @param tooEarly asked when there is nothing to do: whether the coordinator has led for so short
-   *     a time that it may still hear what it needs
+   * @param request empty if the coordinator itself initiates the change
+   * @param step computes the new membership
+   * @param tooEarly consulted if the step yields no change: whether the coordinator is so new that
+   *     the replies it needs may still arrive
    */
   public MembershipProposal(Optional<RequestId> request, Step step, BooleanSupplier tooEarly) {
     this.request = request;
@@ -62,8 +62,8 @@ public final class MembershipProposal extends PendingProposal {
   }
 
   /**
-   * Put off under one leadership alone: nothing else is proposed meanwhile, so the position shows
-   * it. Two coordinators that each put off a change would otherwise depose each other for ever.
+   * Defers only within one leadership, which an unchanged position identifies, since nothing else
+   * is proposed meanwhile. Otherwise two deferring coordinators would depose each other forever.
    */
   private Decision nothingToDo(Position position) {
     if (putOffAt.isEmpty()) {

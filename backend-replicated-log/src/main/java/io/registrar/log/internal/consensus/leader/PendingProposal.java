@@ -12,15 +12,15 @@ import io.registrar.log.paxos.Position;
 import java.util.Optional;
 
 /**
- * Something that is to be chosen, until its outcome is certain.
+ * A request to get an entry chosen, tracked until its outcome is certain.
  *
  * <ol>
- *   <li>It is in flight at one position at most; what was chosen there is its outcome.
- *   <li>Only when another entry was chosen there may a new one be made for it: the entry that was
- *       in flight can then never be chosen. Until then the same entry is proposed again.
- *   <li>One that its caller has given up while it was in flight is proposed at that position alone:
- *       a late epoch would end a session that began after it.
- *   <li>It is told one end, once.
+ *   <li>It is in flight at no more than one position. The entry chosen there decides its outcome.
+ *   <li>It gets a new entry only after another one was chosen there, so that the first can never be
+ *       chosen. Until then the same entry is proposed again.
+ *   <li>If its caller withdraws it in flight, it is proposed at no other position: a late epoch
+ *       would end a session that began after it.
+ *   <li>It gets exactly one result.
  * </ol>
  */
 public abstract class PendingProposal {
@@ -30,7 +30,7 @@ public abstract class PendingProposal {
   private Optional<Flight> flight = Optional.empty();
   private boolean abandoned;
 
-  /** Who asked, if it was the application. */
+  /** The application's request; empty for an internal proposal. */
   abstract Optional<RequestId> request();
 
   /** What to propose at {@code position}, which is free, after all that has been applied. */
@@ -39,7 +39,7 @@ public abstract class PendingProposal {
   /** It was chosen. */
   abstract void chosen(Delivery.Chosen chosen, ReplicaContext context);
 
-  /** Whether it is certain, in this state, that it can have no effect; asked when not in flight. */
+  /** Why it can no longer take effect, if that is certain. Called only when not in flight. */
   abstract Optional<RequestResult.Reason> obsolete(EntryRules rules);
 
   final void markInFlight(Position position, Entry entry) {
@@ -64,7 +64,7 @@ public abstract class PendingProposal {
     return flight.filter(at -> at.position().equals(position)).map(Flight::entry);
   }
 
-  /** What has been chosen at a position: says whether this proposal is fulfilled by it. */
+  /** Observes a chosen entry, and returns whether it is this proposal's. */
   final boolean observe(Delivery.Chosen chosen) {
     Optional<Flight> here = flight.filter(at -> at.position().equals(chosen.position()));
     if (here.isEmpty()) {
@@ -95,7 +95,7 @@ public abstract class PendingProposal {
     PASSED
   }
 
-  /** What a proposal comes to at the position that is free now. */
+  /** What to do with a proposal at the next free position. */
   sealed interface Decision {
     /** This is to be proposed. */
     record Propose(Content content) implements Decision {}
@@ -103,9 +103,7 @@ public abstract class PendingProposal {
     /** An entry of the coordinator's own ballot must be chosen first. */
     record BarrierFirst() implements Decision {}
 
-    /**
-     * Nothing yet: what it needs may still be heard. It is asked again, before any later proposal.
-     */
+    /** Wait for more replies, then decide again before any later proposal. */
     record Later() implements Decision {}
 
     /** It can have no effect any more. */

@@ -9,19 +9,18 @@ import io.registrar.log.paxos.Position;
 import java.util.Optional;
 
 /**
- * Asks whether the lease is free, before a campaign (the pre-vote of Ongaro's thesis, section 9.6,
- * with the lease as what it asks about).
+ * Checks that the lease is free before campaigning (the pre-vote of Ongaro's thesis, section 9.6,
+ * applied to the lease).
  *
  * <ol>
- *   <li>Once the lease that was granted here is over, it asks at once, and again soon: that of the
- *       others ends within moments. A late answer counts, but not for long: another one may have
- *       been elected since.
- *   <li>The voters take turns then, in the order of their places and without the last holder, so
- *       that two of them do not ask for the same votes.
+ *   <li>Once the locally granted lease has expired, it asks immediately and retries quickly, since
+ *       the other grants expire at about the same time. A late reply counts only briefly, because
+ *       another candidate may have won since.
+ *   <li>Voters take turns in id order, skipping the last holder, to avoid split votes.
  * </ol>
  */
 final class PreVotePhase extends CoordinatorPhase {
-  /** Ticks from one voter's turn to the next one's: time to ask, and to be promised. */
+  /** Ticks between two voters' turns: enough for a pre-vote and a prepare. */
   private static final int TURN = 2;
 
   private final Coordinator coordinator;

@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Phase 1 for one position (Paxos Made Simple, section 2.2).
+ * Paxos phase 1 for one position (Paxos Made Simple, section 2.2).
  *
  * <ol>
- *   <li>Only voters of this very position are counted, under its own membership: after a membership
- *       entry, this phase runs again among the new members, for the position after it.
- *   <li>Every position before is chosen and known here before anything is proposed: whoever has
- *       learned more is asked for it first, and then the phase runs for the position after.
- *   <li>If any of the quorum has accepted an entry at the position, the one under the highest
- *       ballot is proposed, and nothing else.
+ *   <li>Only voters in this position's membership count. After a membership entry, the phase runs
+ *       again among the new voters for the next position.
+ *   <li>Nothing is proposed until all earlier positions are learned here. If a peer is ahead, this
+ *       replica catches up and then prepares the following position.
+ *   <li>If any member of the quorum has accepted an entry at the position, the one with the highest
+ *       ballot must be proposed.
  * </ol>
  */
 final class PreparePhase extends CoordinatorPhase {
@@ -113,7 +113,7 @@ final class PreparePhase extends CoordinatorPhase {
     leased = true;
   }
 
-  /** It has been let vote, and is about to: the lease is too short to wait for long. */
+  /** The member is about to start voting. Retries on the next tick, before the lease runs out. */
   @Override
   void onLearner(Message.Abstained m) {
     if (m.position().equals(position)) {

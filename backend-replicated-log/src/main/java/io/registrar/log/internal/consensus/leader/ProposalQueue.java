@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What this replica's application and operators wait for, and what only a coordinator can do.
+ * The local requests that need a coordinator.
  *
  * <ol>
- *   <li>At most {@link Bounds#pending} requests wait; one more is refused.
- *   <li>Wishes are proposed in the order in which they came.
+ *   <li>At most {@link Bounds#pending} requests wait; further ones are refused.
+ *   <li>Proposals are made in arrival order.
  * </ol>
  */
 public final class ProposalQueue {
@@ -68,7 +68,7 @@ public final class ProposalQueue {
     campaign = Optional.empty();
   }
 
-  /** A position that somebody must get chosen, because a read hangs on it. */
+  /** Requests a decision on a position that blocks a read. */
   void resolve(Position position) {
     toResolve = Optional.of(position);
   }
@@ -82,7 +82,7 @@ public final class ProposalQueue {
     return queue.stream().anyMatch(MembershipProposal.class::isInstance);
   }
 
-  /** How a coordinator is wanted, if one is. */
+  /** How urgently a coordinator is needed; empty if none is. */
   Optional<Message.Haste> wanted() {
     if (!queue.isEmpty() || !confirmations.isEmpty() || toResolve.isPresent()) {
       return Optional.of(Message.Haste.AT_ONCE);
@@ -127,7 +127,7 @@ public final class ProposalQueue {
     confirmations.remove(confirm);
   }
 
-  /** Ends what the log has decided. */
+  /** Completes the requests that the learned entries decide. */
   void observe(List<Delivery.Chosen> learned) {
     for (Delivery.Chosen chosen : learned) {
       for (PendingProposal proposal : List.copyOf(queue)) {
@@ -166,7 +166,7 @@ public final class ProposalQueue {
     toResolve = toResolve.filter(position -> position.isAfter(context.log.chosen()));
   }
 
-  /** Refuses one that was not proposed; one that was is not proposed anew. */
+  /** Cancels a request. One already in flight may still be chosen, but gets no new entry. */
   public void withdraw(RequestId request) {
     for (PendingProposal proposal : List.copyOf(queue)) {
       boolean asked = proposal.request().filter(request::equals).isPresent();
@@ -185,7 +185,7 @@ public final class ProposalQueue {
     }
   }
 
-  /** Ends all, because this replica takes no part any more, or does not vote. */
+  /** Refuses the waiting requests because this replica has stopped or is not a voter. */
   public void refuseAll(RequestResult.Reason reason) {
     for (PendingProposal proposal : List.copyOf(queue)) {
       if (!proposal.isInFlight()) {

@@ -16,19 +16,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads that hold everything chosen before they were asked for; any replica with a log may ask. A
- * round asks the voters of the next position how far they have accepted: what was chosen at that
- * position or beyond, a quorum of them has accepted.
+ * Linearizable reads at any replica that has a log. A round asks the next position's voters how far
+ * they have accepted; anything chosen at or beyond that position shows in a quorum's replies.
  *
  * <ol>
- *   <li>A read ends at a position that a quorum's answers to a round begun after it bound from
- *       above, once everything through it has been learned and delivered.
- *   <li>If a membership is learned on the way there, positions beyond may have other voters:
- *       another round is asked.
- *   <li>It fences nobody, and deposes nobody who leads. Only if all before the last position is
- *       known here, and that one stays open because no coordinator is there, this replica gets it
- *       decided, without an epoch: after a while, for another may be at it, or at once if it is the
- *       only voter. What lies further on, somebody has learned, and tells.
+ *   <li>A read takes its upper bound from a quorum's replies to a round started after the read. It
+ *       completes once everything through that position is learned and delivered.
+ *   <li>If a membership is learned meanwhile, later positions may have other voters, so a new round
+ *       starts.
+ *   <li>A read fences no session and deposes no leader. Only if all but the last position are
+ *       learned, and that one stays undecided for lack of a coordinator, does this replica get it
+ *       decided, without a new epoch. It first waits for other coordinators, unless it is the only
+ *       voter. A larger gap is closed by catching up from a peer.
  * </ol>
  */
 public final class QuorumReads {
@@ -119,7 +118,7 @@ public final class QuorumReads {
   }
 
   private boolean step() {
-    // Those that were asked may be gone for good, and their answers would end nothing.
+    // The former voters may be gone, and their replies could not complete the read.
     round = round.filter(open -> open.membership.equals(context.log.membership()));
     if (round.isEmpty()) {
       if (waiting.isEmpty()) {
@@ -149,7 +148,9 @@ public final class QuorumReads {
     }
   }
 
-  /** Waits for what is accepted to be learned; gets it decided, or asks again, if that lasts. */
+  /**
+   * Waits to learn the round's end. If that takes too long, gets it decided or starts a new round.
+   */
   private void pursue(Round open) {
     boolean isLate =
         context.now() - open.begun >= context.timing().lease() + (long) context.timing().grace();

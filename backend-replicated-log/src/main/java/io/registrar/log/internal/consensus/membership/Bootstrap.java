@@ -23,21 +23,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins an ensemble where there is none (auto-initialisation).
+ * Creates a new ensemble (auto-initialisation); section 10 of the protocol page.
  *
  * <ol>
- *   <li>The member with the lowest id alone proposes founding records, each under a higher attempt
- *       than any that it has been told of; a record names every member with its incarnation.
- *   <li>A member without a log holds a record, synced, before it says so, and never goes back to a
- *       lower attempt, unless a member that votes shows that it has begun, and the record that is
- *       left never will: it names that voter, or its founder has joined another ensemble.
- *   <li>Votes begin once somebody has seen that all hold the same record; so at most one record has
- *       ever been held by all, and every later one is refused by a voter.
- *   <li>Whoever has lost a log founds nothing.
- *   <li>The founder listens for a gossip period first; and nobody proposes or holds a record who
- *       was shown another log by a member lately. A place may be answered for by two processes, one
- *       of them empty: whoever has forgotten an ensemble must hear of it from the other. A record
- *       that named this replica, and that it has left for a later one, is not forgotten.
+ *   <li>Only the member with the lowest id, the founder, proposes bootstrap records, each with a
+ *       higher attempt than any it has heard of. A record names every member with its incarnation.
+ *   <li>A member without a log syncs a record before it acknowledges it. It returns to a lower
+ *       attempt only if a voter shows that this attempt has begun and the held record never can,
+ *       because it names that voter or its founder has joined another ensemble.
+ *   <li>Voting begins once some member has seen that all hold the same record. So at most one
+ *       record is ever held by all, and a voter refuses every later one.
+ *   <li>A replica that has lost a log never bootstraps.
+ *   <li>The founder first listens for a gossip period, and no replica proposes or holds a record if
+ *       a member recently showed it another log. Two processes, one of them empty, may share an id,
+ *       and a replica that has forgotten its ensemble must hear of it from the other one. A record
+ *       that named this replica, and that it left for a later one, does not count as forgotten.
  * </ol>
  */
 public final class Bootstrap {
@@ -106,9 +106,9 @@ public final class Bootstrap {
   }
 
   /**
-   * A founding record that names this very replica is none that it has forgotten: it holds another
-   * one by now, and neither votes under the first nor will, unless somebody shows that it has
-   * begun. Whether the later one may begin is for those who hold it to say, as ever.
+   * Whether this is a bootstrap record that the replica left for a later one, rather than a log it
+   * has forgotten. It will not vote under that record unless shown that it has begun. Whether the
+   * later record begins is still up to its holders.
    */
   private boolean hasLeft(Membership membership) {
     return held != null
@@ -116,7 +116,7 @@ public final class Bootstrap {
         && membership.names(context.self);
   }
 
-  /** Whether the place of a member has shown itself to be empty under another incarnation. */
+  /** Whether an empty process with this member's id but another incarnation has been seen. */
   boolean sawEmptyBeside(Member member) {
     Seen shown = seen.get(member.id());
     return shown != null && !shown.incarnation().equals(member.incarnation());
@@ -126,7 +126,7 @@ public final class Bootstrap {
     return held().map(BootstrapRecord::ensemble).equals(e.ensemble());
   }
 
-  /** Whether it alone can be the first to begin the record that is held here. */
+  /** Only the founder can be the first to begin the held record. */
   private boolean isFounderOfHeld(Member member) {
     return held().map(BootstrapRecord::founder).equals(Optional.of(member));
   }
@@ -173,7 +173,7 @@ public final class Bootstrap {
     }
     see(e.from(), m.attempt());
     boolean same = mine.ensemble().equals(m.ensemble()) && mine.attempt() == m.attempt();
-    // The founder before this incarnation had come as far: nobody leaves one record for its equal.
+    // An earlier founder used this attempt, and members leave a record only for a higher one.
     contested = contested || !same && mine.attempt() == m.attempt();
     if (same && mine.membership().names(e.from())) {
       holders.put(e.from().id(), m.ensemble());
@@ -190,7 +190,7 @@ public final class Bootstrap {
       return;
     }
     if (shown.attempt() > mine.attempt()) {
-      // It began because this very incarnation held it, too, and nobody goes back by itself.
+      // It began, so this incarnation held it. Only a rollback explains the lower attempt here.
       context.startAnew(Delivery.StartAnew.Cause.SET_BACK);
       return;
     }
@@ -201,7 +201,7 @@ public final class Bootstrap {
     }
   }
 
-  /** Somebody has been met who votes, or has voted, in the ensemble that is held here. */
+  /** Begins the held record, after meeting a current or former voter of its ensemble. */
   void beginHeld() {
     held().ifPresent(this::begin);
   }
@@ -243,7 +243,9 @@ public final class Bootstrap {
     return next;
   }
 
-  /** Whether a record still names everybody as they are, and nobody holds a later or equal one. */
+  /**
+   * Whether the record names all current incarnations and has no rival of equal or higher attempt.
+   */
   private boolean fits(BootstrapRecord founding) {
     if (contested) {
       return false;

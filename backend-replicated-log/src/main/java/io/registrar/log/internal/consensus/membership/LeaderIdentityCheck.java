@@ -13,17 +13,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The followers' word for their coordinator, when an empty replica claims its place.
+ * Lets followers refuse a joining replica that claims their live coordinator's id.
  *
  * <ol>
- *   <li>No replica hears what is said under its own number, so a coordinator cannot refuse a
- *       joining replica of its own place, as {@link MemberReplacement} refuses those of the others.
- *       The voters that have promised it their votes do.
- *   <li>They ask it first whether it is there. Only an answer to a question that was put after the
- *       joining replica was met says so; and each refusal takes a new answer.
- *   <li>Two processes have one number, and what is sent to it goes to the one that was heard last.
- *       So the question is put when the coordinator has been heard, and the refusal is sent when
- *       the joining replica has.
+ *   <li>Replicas ignore messages from their own id, so the coordinator cannot refuse it through
+ *       {@link MemberReplacement}. The voters that have promised its ballot do so instead.
+ *   <li>They first probe the coordinator. Only a reply to a probe sent after the joining replica
+ *       appeared proves it alive, and each refusal needs a new reply.
+ *   <li>Messages to a shared id go to the process heard last. So the probe is sent right after
+ *       hearing the coordinator, and the refusal right after hearing the joining replica.
  * </ol>
  */
 public final class LeaderIdentityCheck {
@@ -61,7 +59,7 @@ public final class LeaderIdentityCheck {
     holder.ifPresent(it -> claim(memberJoin, it));
   }
 
-  /** The voter that this one has promised to hear, if it is another one. */
+  /** The proposer of the promised ballot, if it is another voter. */
   private Optional<Member> coordinator() {
     Member proposer = acceptor.promised().proposer();
     boolean follows =

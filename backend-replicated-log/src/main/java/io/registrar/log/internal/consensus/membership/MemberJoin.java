@@ -21,21 +21,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a replica finds its place, and loses it: joining as a learner, beginning to vote once it is
- * admitted, noticing that it was replaced (Viewstamped Replication Revisited, section 4.3, is the
- * model; unlike there, the joining replica is a new incarnation).
+ * A replica's own side of membership: it joins as a learner, starts voting once admitted, and stops
+ * when removed or replaced. A member with a lost disk regains its vote in {@code becomeVoter}.
+ * Follows Viewstamped Replication Revisited, section 4.3, except that the joining replica is a new
+ * incarnation.
  *
  * <ol>
- *   <li>A learner votes only after an entry names its incarnation, and it has learned every
- *       position through that entry.
- *   <li>Before its first vote it adopts the highest promise of a majority of the other voters, read
- *       after that entry was chosen, and syncs it. Any quorum of the membership has a voter in
- *       common with that majority.
+ *   <li>A learner votes only after an entry names its incarnation and it has learned every position
+ *       through that entry.
+ *   <li>Before its first vote it adopts and syncs the highest promise of a majority of the other
+ *       voters, read after that entry was chosen. Every quorum intersects that majority.
  *   <li>It votes only on positions after the entry.
- *   <li>A replica that has lost its place to a later membership coordinates nothing more and votes
- *       on nothing after it. It stays as long as somebody might need it to learn of that: when a
- *       quorum of the new membership has shown that it knows, it stops, and draws no other
- *       incarnation.
+ *   <li>A replica that a later membership excludes stops coordinating and votes on nothing after
+ *       that entry. It keeps running while others may need it to learn the entry. Once a quorum of
+ *       the new membership has shown that it knows, the replica stops and draws no new incarnation.
  * </ol>
  */
 public final class MemberJoin {
@@ -58,7 +57,7 @@ public final class MemberJoin {
   public void onStatus(Message.Status m, Envelope e) {
     Optional<EnsembleId> theirs = e.ensemble();
     if (context.ensemble().isEmpty() && m.phase() == Phase.LEARNING && holds(theirs)) {
-      // It has lost a log that had begun; who began it may not be there to say so.
+      // The sender lost a log of this record, so it has begun. Its founder may be gone.
       bootstrap.beginHeld();
     }
     if (m.phase() == Phase.VOTING && theirs.isPresent() && m.membership().isPresent()) {
@@ -76,7 +75,7 @@ public final class MemberJoin {
     return ensemble.isPresent() && bootstrap.held().map(BootstrapRecord::ensemble).equals(ensemble);
   }
 
-  /** The first voter that a replica without an ensemble meets. */
+  /** Handles the first voter that a replica without an ensemble meets. */
   private void meet(EnsembleId ensemble, Membership membership, Member voter) {
     boolean sameRecord = holds(Optional.of(ensemble));
     if (sameRecord && membership.names(context.self)) {
@@ -95,8 +94,9 @@ public final class MemberJoin {
   }
 
   /**
-   * Whether an empty replica that is not named becomes a learner, to be added: not while it may
-   * still be founded, lest one stray replica that founded alone draws the others after it.
+   * Whether an empty replica outside the membership may become a learner. It waits while a
+   * bootstrap is still possible, so that a replica that bootstrapped alone cannot attract the
+   * others.
    */
   private boolean mayLearnFrom(Member voter) {
     boolean free = context.phase() == Phase.EMPTY || context.phase() == Phase.LEARNING;
@@ -117,15 +117,17 @@ public final class MemberJoin {
     context.journal.write(new DurableRecord.Joined(context.ensemble()));
   }
 
-  /** Another ensemble reaches this replica, whose own one may have come to nothing. */
+  /**
+   * Handles a message from another ensemble; stops if it shows that our bootstrap was a stray one.
+   */
   public void onForeign(Message message, Envelope e) {
     context.notice(Delivery.Notice.FOREIGN, e.from().id());
     if (message instanceof Message.Status status && status.phase() == Phase.VOTING) {
       boolean named =
           status.membership().flatMap(theirs -> theirs.at(context.self.id())).isPresent();
       boolean nobodyElse = isAlone() && named;
-      // Whoever votes elsewhere has left the record that names it. Where nothing has been chosen
-      // yet, no quorum of that record has begun, or ever will.
+      // A member that votes elsewhere has left our record. If nothing is chosen yet, no quorum of
+      // that record has begun or ever will.
       boolean left =
           bootstrap.begun().filter(it -> it.membership().names(e.from())).isPresent()
               && context.log.chosen().equals(Position.ZERO);
@@ -167,7 +169,7 @@ public final class MemberJoin {
     }
   }
 
-  /** Notes a later membership in which this replica has lost its place. */
+  /** Records a later membership that excludes this replica. */
   private void checkPlace(Membership membership) {
     Position known = context.log.exists() ? context.log.membership().since() : Position.ZERO;
     boolean hadPlace =
@@ -191,7 +193,7 @@ public final class MemberJoin {
     }
   }
 
-  /** Whether nobody filled this place before: no lease rests on what its last holder granted. */
+  /** Whether this id is new, so that no predecessor can have granted a lease. */
   private boolean isGrowth() {
     return context
         .log

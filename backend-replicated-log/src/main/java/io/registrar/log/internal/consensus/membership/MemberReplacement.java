@@ -20,22 +20,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The coordinator's side of autorecovery: puts the new incarnation of a lost disk into the place of
- * the old one.
+ * The coordinator's side of joining: tracks learners, and replaces the incarnation of a lost disk
+ * with the new one.
  *
  * <ol>
- *   <li>An incarnation that still answers is not replaced: the joining replica is refused. Only an
- *       answer to a heartbeat sent after the joining replica was met says so; a late message does
- *       not. It is told when it has just been heard: two processes have one number, and what is
- *       sent to it goes to the one that was heard last.
- *   <li>One is replaced only when it has been silent for {@link Timing#silence} under this
- *       coordinator, and the joining replica has nearly caught up, or keeps pace; and only while a
- *       majority of the other voters answers, whose promises the joining replica needs before its
- *       first vote.
- *   <li>Of two incarnations of a new place that were both heard of late, one may be gone, and none
- *       is added: a member that is gone may be the one that the new quorum lacks.
- *   <li>Nobody is given a place who was heard at one moment alone: a status may be very late, and
- *       its sender gone since. Who is there says so again and again.
+ *   <li>An incarnation that still responds is not replaced; the joining replica is refused. Only a
+ *       reply to a heartbeat sent after the joining replica appeared counts, not a late message.
+ *       The refusal is sent right after hearing the joining replica, because messages to a shared
+ *       id go to the process heard last.
+ *   <li>An incarnation is replaced only if it has been silent for {@link Timing#silence} under this
+ *       coordinator, the joining replica has nearly caught up or keeps pace, and a majority of the
+ *       other voters responds. The joining replica needs their promises before its first vote.
+ *   <li>If two incarnations of a new id were heard recently, neither is added: one may be dead, and
+ *       the new quorum may depend on it.
+ *   <li>A learner heard at only one moment is never admitted: the status may be old and its sender
+ *       dead. A live learner repeats its status.
  * </ol>
  */
 public final class MemberReplacement {
@@ -98,8 +97,8 @@ public final class MemberReplacement {
   }
 
   /**
-   * Whose place is claimed is asked whether it is there, when it has just been heard: otherwise the
-   * question may go to the joining replica, each time.
+   * Probes a member whose id is contested right after hearing it. At other times the probe might
+   * always be routed to the joining replica.
    */
   public void heard(Envelope e) {
     boolean claimed =
@@ -111,7 +110,7 @@ public final class MemberReplacement {
     }
   }
 
-  /** The membership with a learner added, if it is there and has caught up. */
+  /** The membership with the learner added, if it is alive and has caught up. */
   public Optional<Membership> add(MemberId id, Membership now, Position position) {
     boolean room = now.at(id).isEmpty() && now.voters().size() < Membership.MOST;
     return learners.values().stream()
@@ -122,18 +121,18 @@ public final class MemberReplacement {
         .map(learner -> now.with(learner.member, position));
   }
 
-  /** Whether no other incarnation of the place was heard of late. */
+  /** Whether no other incarnation of this id was heard recently. */
   private boolean isAlone(Member member) {
     return Stream.concat(learners.keySet().stream(), empties.keySet().stream())
         .noneMatch(other -> other.id().equals(member.id()) && !other.equals(member));
   }
 
-  /** Messages that were held up together come together: that is one moment, or nearly. */
+  /** Requires an interval, because delayed messages tend to arrive in one burst. */
   private boolean wasHeardAgain(Learner learner, long since) {
     return learner.heard - since >= context.timing().retry();
   }
 
-  /** Who learns, and how far. */
+  /** The last learned position of each learner. */
   public SortedMap<Member, Position> learners() {
     SortedMap<Member, Position> known = new TreeMap<>();
     learners.forEach((member, learner) -> known.put(member, learner.chosen()));
@@ -141,9 +140,9 @@ public final class MemberReplacement {
   }
 
   /**
-   * Whether the learner is but a few positions behind, or keeps pace: what it says of itself is as
-   * old as its status, and thousands may have been chosen since. Its last round, and the present
-   * one so far, must then be shorter than a status and a lease.
+   * Whether the learner is only a few positions behind, or keeps pace. Its status may be thousands
+   * of entries old, so it also qualifies if neither its last nor its current round exceeds a status
+   * interval plus a lease.
    */
   private boolean isNear(Learner learner) {
     long distance = context.log.chosen().value() - learner.chosen.value();

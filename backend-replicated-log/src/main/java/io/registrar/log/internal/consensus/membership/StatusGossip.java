@@ -8,7 +8,7 @@ import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Phase;
 import java.util.Optional;
 
-/** Gossip: how each one stands, told to everybody now and then, and to whoever asks. */
+/** Sends this replica's status to all peers periodically, and to any peer that requests it. */
 public final class StatusGossip {
   private final ReplicaContext context;
   private final Bootstrap bootstrap;
@@ -21,7 +21,7 @@ public final class StatusGossip {
     this.learner = learner;
   }
 
-  /** Introduces itself to everybody when it is time. */
+  /** Broadcasts the status when it is due. */
   public void makeProgress() {
     if (context.now() >= again) {
       boolean young = context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING;

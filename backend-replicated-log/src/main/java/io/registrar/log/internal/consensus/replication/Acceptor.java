@@ -16,17 +16,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises and accepts (Paxos Made Simple, section 2.2, with one promise for all later positions as
+ * The Paxos acceptor (Paxos Made Simple, section 2.2, with one promise for all later positions as
  * in section 3).
  *
  * <ol>
- *   <li>The promise never falls; it is synced before anybody hears of it.
- *   <li>Nothing is accepted under a ballot below the promise, and an accept raises the promise to
- *       its ballot (in Mesos it does not, and a late write can undo a chosen value).
- *   <li>A position is voted on only when every earlier one has been learned, and only if it comes
- *       after the position at which this incarnation was admitted.
- *   <li>A learned position is not voted on again.
- *   <li>Every question is answered, if only by saying that there is no vote.
+ *   <li>The promise never decreases, and is synced before it is reported.
+ *   <li>Nothing is accepted below the promise, and an accept raises the promise to its ballot.
+ *       Otherwise a late accept could overwrite a chosen value.
+ *   <li>It votes on a position only after learning all earlier ones, and only beyond the position
+ *       at which this incarnation was admitted.
+ *   <li>It never votes again on a learned position.
+ *   <li>Every prepare and accept gets a reply, if only an abstention.
  * </ol>
  */
 public final class Acceptor {
@@ -187,7 +187,7 @@ public final class Acceptor {
     }
   }
 
-  /** A promise read after the entry that admitted the asker was chosen. */
+  /** Reports the promise to a learner whose admission has been chosen. */
   public void onAskPromise(Message.AskPromise m, Envelope e) {
     if (votesAt(m.after().next())) {
       context.send(e.from(), new Message.PromiseIs(m.after(), promised));

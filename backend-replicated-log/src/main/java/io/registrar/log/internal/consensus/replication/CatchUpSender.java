@@ -16,20 +16,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Feeds peers that catch up, and deletes what nobody needs any more.
+ * Sends entries to lagging peers, and truncates the log when they no longer need it.
  *
  * <ol>
- *   <li>Only chosen entries are handed out.
- *   <li>One read of the store is open a peer, and one answer of bounded size.
- *   <li>The log is cut only below a snapshot that is synced here in whole, and not while a peer is
- *       being fed what would go, unless that peer has shown that it has all of it by now, or has
- *       been silent for {@link Timing#feedSilence}.
+ *   <li>Only chosen entries are sent.
+ *   <li>Each peer has at most one outstanding store read, and one reply of bounded size.
+ *   <li>The log is truncated only below a snapshot that is fully synced here. Truncation waits for
+ *       a peer that is fetching the affected entries, until it has shown that it has them all or
+ *       has been silent for {@link Timing#feedSilence}.
  * </ol>
  */
 public final class CatchUpSender {
   private static final int MOST_FED = 32;
 
-  /** A peer that is being fed: what it asked for last, and since when it is owed an answer. */
+  /** A peer that is catching up: its next position, last activity, and read deadline. */
   private record Fed(Member peer, Position next, long heard, long readUntil) {}
 
   private final ReplicaContext context;
@@ -92,7 +92,7 @@ public final class CatchUpSender {
     return taken;
   }
 
-  /** Cuts the log where it may be cut. */
+  /** Truncates the log if rule 3 allows it. */
   public void makeProgress() {
     long quiet = context.now() - context.timing().feedSilence();
     fed.values().removeIf(state -> state.heard < quiet);
@@ -103,7 +103,7 @@ public final class CatchUpSender {
         .ifPresent(context.log::truncate);
   }
 
-  /** One that votes on a position has learned all before it, from whomever. */
+  /** A peer that has voted on a position has learned all earlier ones, from whatever source. */
   private boolean isNeeded(Footing footing) {
     Position begin = footing.base().begin();
     return fed.values().stream()

@@ -7,19 +7,18 @@ import io.registrar.log.paxos.Timing;
 import java.util.Optional;
 
 /**
- * The lease that this member has granted. It serves the election alone: nothing that a caller is
- * told as fact rests on it (Gray and Cheriton, Leases, SOSP '89).
+ * The leader lease that this member has granted (Gray and Cheriton, Leases, SOSP '89). It is used
+ * only for elections; no result reported to a caller depends on it.
  *
  * <ol>
- *   <li>While a lease runs, this member helps no other candidate in a campaign.
- *   <li>A resignation gives back what was granted before it was written, and nothing that was
- *       granted since, however late it comes.
- *   <li>After a start, a lease that was granted before may still run: campaigns wait as long. So
- *       does an incarnation that takes another one's place, which may have granted one.
- *   <li>It ends with the process that holds it, where that is known for certain.
- *   <li>A member that takes nobody's place has taken no word over. It helps the coordinator that it
- *       finds at once, so that growth does not move the lead, and others later: a lease that was
- *       granted before it came may rest on a quorum that it was no part of.
+ *   <li>While a lease runs, this member supports no other candidate.
+ *   <li>A resignation releases only grants made before it was sent, however late it arrives.
+ *   <li>After a start, campaigns wait for a full lease, since an earlier grant may still run. The
+ *       same holds for an incarnation that replaces another.
+ *   <li>The lease ends when its holder's process is known for certain to have exited.
+ *   <li>A member with a new id inherits no grant. It supports the current coordinator immediately,
+ *       so that growth does not change the leader. It supports others only later, since an existing
+ *       lease may rest on a quorum that did not include it.
  * </ol>
  */
 public final class GrantedLease {
@@ -50,7 +49,7 @@ public final class GrantedLease {
     until = now + timing.lease() + timing.grace();
   }
 
-  /** It was granted in answer to this heartbeat. */
+  /** Records the heartbeat for which the lease was granted. */
   void answered(Message.Heartbeat heartbeat) {
     boolean older =
         answered.filter(last -> isSince(last, heartbeat.ballot(), heartbeat.round())).isPresent();
@@ -59,12 +58,12 @@ public final class GrantedLease {
     }
   }
 
-  /** Whose it was last, running or not. */
+  /** The latest holder, even if the lease has expired. */
   public Optional<Member> holder() {
     return holder;
   }
 
-  /** A process that has ended holds nothing. */
+  /** Voids the lease if the exited member holds it. */
   public void ended(Member member) {
     if (isHeldBy(member)) {
       until = 0;

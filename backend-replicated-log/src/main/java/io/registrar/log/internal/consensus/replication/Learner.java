@@ -15,24 +15,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns what is chosen: from notices about what was accepted here, and in bulk from a peer that
- * has learned more (Paxos Made Live, section 5.1: catch-up and snapshots).
+ * Learns chosen entries, from commit notices for entries accepted here and in bulk from a peer that
+ * is ahead (Paxos Made Live, section 5.1: catch-up and snapshots).
  *
  * <ol>
- *   <li>Entries are taken where they continue what is known here, however late they come: over a
- *       slow line, every answer may.
- *   <li>One question is open at a time; a peer that does not answer is passed over until it shows
- *       itself again, and the next one is asked for half as much.
- *   <li>A snapshot takes the place of the log only when all of it is written; the record that says
- *       so is synced before anything older may be deleted.
- *   <li>A snapshot takes the place of a log, or of another snapshot, only when the application has
- *       been told to read that one: it may not find in the store what it was told of otherwise.
+ *   <li>Entries that continue the local log are taken however late they arrive; on a slow link
+ *       every reply may be late.
+ *   <li>One fetch is outstanding at a time. A peer that does not reply is skipped until it is heard
+ *       again, and the next fetch asks for half as much.
+ *   <li>A snapshot replaces the log only when fully written. The record that installs it is synced
+ *       before anything older may be deleted.
+ *   <li>A snapshot replaces a log or another snapshot only after the application has been told to
+ *       replay that one. Otherwise the entries to replay might be gone from the store.
  * </ol>
  */
 public final class Learner {
   private record Question(MemberId to, Position from, long until) {}
 
-  /** Ticks: the coordinator tells with its next one at the latest. */
+  /** Ticks to wait for a commit notice, which the coordinator sends by its next tick. */
   private static final int TOLD_WITHIN = 2;
 
   private static final int MOST_AHEAD = 64;
@@ -67,8 +67,8 @@ public final class Learner {
   }
 
   /**
-   * Somebody of this ensemble shows how far it has learned. It may be a member that this replica
-   * has not heard of yet: those who were here before may all be gone.
+   * Records how far a peer of this ensemble has learned. The peer may be unknown here, since all
+   * known members may have been replaced.
    */
   public void hint(MemberId peer, Position chosen) {
     furthest = Position.max(furthest, chosen);
@@ -78,7 +78,7 @@ public final class Learner {
     }
   }
 
-  /** Whether others are known to have come much further, whoever is still there. */
+  /** Whether any peer, alive or not, has reported being far ahead. */
   public boolean isFarBehind() {
     long near = context.log.chosen().value() + context.config.bounds().distance();
     return furthest.value() > near;
@@ -170,10 +170,7 @@ public final class Learner {
     }
   }
 
-  /**
-   * An entry that is accepted here costs no second copy: the next proposal or heartbeat tells that
-   * it is chosen.
-   */
+  /** Whether to wait for a commit notice instead of fetching an entry already accepted here. */
   private boolean isToldSoon() {
     boolean held =
         context.log.exists()
@@ -187,8 +184,8 @@ public final class Learner {
   }
 
   /**
-   * Whether who has learned so far has what is asked for next. While a snapshot is fetched, that
-   * may lie beyond what others know, who would answer with nothing, at once, again and again.
+   * Whether a peer at this position has the entry needed next. During a snapshot fetch even a peer
+   * that is ahead may lack it, and asking would loop on empty replies.
    */
   private boolean isUseful(Position chosen) {
     boolean isAhead = !context.log.exists() || chosen.isAfter(context.log.chosen());

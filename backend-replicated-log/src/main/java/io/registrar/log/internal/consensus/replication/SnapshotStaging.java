@@ -10,12 +10,12 @@ import io.registrar.log.paxos.Position;
 import java.util.Optional;
 
 /**
- * A snapshot that is being fetched, beside the log that the replica stands on until it is whole.
+ * A snapshot being fetched, kept beside the current log until it is complete.
  *
  * <ol>
- *   <li>Entries come in order, from the footing's begin through its cut.
- *   <li>It is whole only if the last entry is the very cut that the footing names, in effect by the
- *       entry rules; a founding record is whole at once.
+ *   <li>Entries arrive in order, from the first position of the {@link Footing} through its cut.
+ *   <li>It is valid only if the last entry is exactly the cut that the footing names. A bootstrap
+ *       record is valid immediately.
  * </ol>
  */
 public final class SnapshotStaging {

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Things that wait, in order, for the records that they rest on.
+ * A FIFO queue that releases each item once the records it depends on are synced.
  *
- * @param <T> what waits
+ * @param <T> the item type
  */
 public final class AwaitingSync<T> {
   private record Waiting<T>(long mark, T item) {}
@@ -30,7 +30,7 @@ public final class AwaitingSync<T> {
     queue.add(new Waiting<>(0, item));
   }
 
-  /** Takes out all that may go. */
+  /** Removes and returns the items that no longer need to wait. */
   public List<T> release() {
     if (queue.isEmpty()) {
       return List.of();

@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this replica knows to be chosen, and the one entry that it has accepted beyond that.
+ * The chosen prefix of the log as known here, and at most one accepted entry after it.
  *
  * <ol>
- *   <li>Every position from the log's begin through {@link #chosen} is chosen, and its entry is
- *       written here; nothing is known to be chosen beyond.
+ *   <li>Every position from the log's start through {@link #chosen} is chosen and written here. No
+ *       later one is known to be chosen.
  *   <li>Nothing is accepted beyond the position after {@link #chosen}.
- *   <li>A position that is learned is never written again (MESOS-1271).
- *   <li>An entry is written once: learning what was accepted costs no second copy.
+ *   <li>A learned position is never rewritten (MESOS-1271).
+ *   <li>An entry is written once: learning an accepted entry writes no second copy.
  * </ol>
  */
 public final class ChosenLog {
@@ -44,7 +44,7 @@ public final class ChosenLog {
     this.deliveries = deliveries;
   }
 
-  /** Takes what a restored or fetched store holds; everything through {@code chosen} is written. */
+  /** Switches to a restored or fetched log, whose entries up to {@code through} are written. */
   public void standOn(
       Footing newFooting, EntryRules newLedger, Position through, Optional<ProposalTag> at) {
     footing = newFooting;
@@ -175,7 +175,7 @@ public final class ChosenLog {
     deliveries.add(new Delivery.Truncated(newFooting));
   }
 
-  /** Writes down how far is chosen, if no record says so yet. Nothing waits for it. */
+  /** Writes the commit index if no record implies it yet. Nothing waits for this write. */
   public void writeChosen() {
     if (!chosenIsWritten) {
       journal.write(new DurableRecord.ChosenThrough(chosen));
@@ -183,7 +183,7 @@ public final class ChosenLog {
     }
   }
 
-  /** What would stand for everything through {@link #chosen}. */
+  /** The base of a snapshot that covers everything through {@link #chosen}. */
   public LogBase base() {
     return new LogBase(
         footing().base().ensemble(), next(), membership(), rules().epoch(), rules().version());

@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules by which every replica reads the log: which entries take effect.
+ * Decides which chosen entries take effect.
  *
  * <ol>
- *   <li>It is a function of the base and of the entries after it, in order: all replicas agree.
- *   <li>The epoch never falls; the version never falls; each version is made by one batch.
- *   <li>A batch of a session that a later epoch has ended applies as nothing, however late it is
- *       chosen: this is the fence.
- *   <li>A cut takes effect only when every chunk of its snapshot stands before it in the log.
- *   <li>A membership differs from the one before in one place at most.
+ *   <li>The result depends only on the base and the entries after it, in order, so all replicas
+ *       agree.
+ *   <li>Epoch and version never decrease, and each version is produced by one batch.
+ *   <li>A batch from a superseded epoch is a no-op, however late it is chosen. This is the fence.
+ *   <li>A cut takes effect only if all chunks of its snapshot precede it in the log.
+ *   <li>A membership differs from its predecessor in at most one member id.
  * </ol>
  */
 public final class EntryRules {
@@ -30,7 +30,7 @@ public final class EntryRules {
   private Position begin;
   private @Nullable Snapshot open;
 
-  /** Begins where the base stands. */
+  /** Starts from the state that the base records. */
   public EntryRules(LogBase base) {
     this.epoch = base.epoch();
     this.version = base.version();

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records of the step at hand, and how far the store has synced.
+ * Collects the current step's records and tracks how far the store has synced.
  *
  * <ol>
- *   <li>The records of one step are one batch, with one sequence number; numbers grow by one.
- *   <li>Whatever is sent or delivered under a {@link #mark} waits until every record written before
- *       the mark was taken is synced.
+ *   <li>The records of one step form one batch. Batches have consecutive sequence numbers.
+ *   <li>A message or delivery with a {@link #mark} waits until all records written before that mark
+ *       are synced.
  * </ol>
  */
 public final class Journal {

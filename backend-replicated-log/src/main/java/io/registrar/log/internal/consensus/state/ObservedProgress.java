@@ -13,16 +13,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What has been seen of the other members' durable state, by this member or by one that told it
- * (protocol-aware recovery asks as much of storage: FAST '18, section 3.3, "a node must know what
- * it has lost").
+ * The durable progress of other members, observed directly or reported by peers. It exposes
+ * rolled-back and copied disks (compare Protocol-Aware Recovery, FAST '18, section 3.3).
  *
  * <ol>
- *   <li>What is remembered of an incarnation never falls.
- *   <li>What is remembered is written with whatever is written next, and passed on with every
- *       message.
- *   <li>A vote of an incarnation that shows less than is remembered of it does not count.
- *   <li>At most {@value #MOST} incarnations are remembered; those that vote are kept.
+ *   <li>The recorded progress of an incarnation never decreases.
+ *   <li>It is persisted with the next write and forwarded with every message.
+ *   <li>A vote does not count if its sender shows less progress than is recorded.
+ *   <li>At most {@value #MOST} incarnations are recorded; voters are always kept.
  * </ol>
  */
 public final class ObservedProgress {
@@ -31,7 +29,7 @@ public final class ObservedProgress {
   private final SortedMap<Member, DurableProgress> seen = new TreeMap<>();
   private final Set<Member> unwritten = new LinkedHashSet<>();
 
-  /** Adds what was seen; its own start stays if it has the same number (first come). */
+  /** Merges an observation. Of two starts with the same number, the first one seen is kept. */
   public void merge(Observation observation) {
     DurableProgress before = seen.getOrDefault(observation.of(), DurableProgress.NONE);
     DurableProgress after = before.merge(observation.progress());
@@ -45,7 +43,7 @@ public final class ObservedProgress {
     return seen.getOrDefault(member, DurableProgress.NONE);
   }
 
-  /** Whether nobody is known to have seen more of this member than it shows. */
+  /** Whether the member shows at least the progress that has been observed of it. */
   public boolean trust(Member member, DurableProgress shown) {
     return !shown.lack(of(member));
   }

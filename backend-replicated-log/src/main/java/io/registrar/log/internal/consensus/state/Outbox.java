@@ -15,14 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The way out. Messages to this replica itself come back without crossing the network, under the
- * same rule.
+ * Outgoing messages. Those addressed to this replica bypass the network but follow the same rules.
  *
  * <ol>
- *   <li>A message leaves only when every record written before it was made is synced.
- *   <li>It shows the progress of the synced state, so that a crash never makes a replica look set
- *       back.
- *   <li>A peer is written to in the highest version that both have shown to speak.
+ *   <li>A message is sent only after all records written before it are synced.
+ *   <li>It reports only synced progress, so that a crash never looks like a rollback.
+ *   <li>It is encoded in the highest protocol version that both sides are known to support.
  * </ol>
  */
 public final class Outbox {
@@ -69,7 +67,7 @@ public final class Outbox {
     return shown != null && shown.has(config.version());
   }
 
-  /** Lets go of what may leave now. */
+  /** Releases the messages whose records are synced. */
   public void release() {
     for (Letter letter : letters.release()) {
       if (letter.to().equals(config.self())) {
@@ -86,7 +84,7 @@ public final class Outbox {
     return taken;
   }
 
-  /** Encodes what leaves with this step; what goes to several peers as it is, once. */
+  /** Encodes this step's messages; a broadcast is encoded only once. */
   public List<Output.Outgoing> takeOutbound(EnvelopeMaker maker) {
     List<Output.Outgoing> frames = new ArrayList<>();
     Optional<Encoded> last = Optional.empty();

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What all roles of a replica share: who it is, its log, and the ways out. */
+/** The state shared by all roles of a replica: identity, log, journal and output queues. */
 public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public final ReplicaConfig config;
   public final RandomSource entropy;
@@ -120,7 +120,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     }
   }
 
-  /** Ends this process: its disk must be set aside. */
+  /** Ends this incarnation; the runtime must set its store aside. */
   public void startAnew(Delivery.StartAnew.Cause cause) {
     if (phase != Phase.STOPPED) {
       quit(() -> deliveries.addAtOnce(new Delivery.StartAnew(cause, ensemble)));
@@ -134,14 +134,14 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   }
 
   /**
-   * Tells that it has ended, once all who wait were told: they need not wait for this disk, least
-   * of all the application that holds a lease.
+   * Reports the stop. Called after all waiting requests are answered, so that they, and above all a
+   * lease holder, need not wait for this disk.
    */
   public void reportStopped() {
     stopReport.run();
   }
 
-  /** A learner that is not a member, but wants to be told how things stand. */
+  /** Adds a learner outside the membership to the peers that receive statuses and heartbeats. */
   public void welcome(MemberId visitor) {
     if (visitors.size() < Membership.MOST) {
       visitors.add(visitor);

@@ -9,15 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts the votes of one question that was put to the voters of one position.
+ * Counts the replies of one position's voters to one request.
  *
  * <ol>
- *   <li>A vote counts only under the incarnation that the membership of the position names: not
- *       that of a stranger, of a removed member, or of a lost disk, however late it comes.
- *   <li>A member counts once.
- *   <li>A vote does not count while anybody is known to have seen more of that incarnation than it
- *       has shown: it comes from a set-back disk, or from a copy. Whoever asks again gets a fresh
- *       one.
+ *   <li>A vote counts only from an incarnation in the position's membership: never from a
+ *       non-member, a removed member or a replaced disk, however late it arrives.
+ *   <li>Each member counts once.
+ *   <li>A vote does not count while its sender shows less progress than has been observed of it,
+ *       which indicates a rolled-back or copied disk. Repeating the request yields a fresh vote.
  * </ol>
  */
 public final class VoteCounter {
@@ -30,14 +29,16 @@ public final class VoteCounter {
     this.observations = observations;
   }
 
-  /** Counts a vote; whether it counts is only known when the tally is taken. */
+  /** Records a vote. Rule 3 is applied later, whenever the votes are tallied. */
   public void count(Envelope vote) {
     if (membership.names(vote.from())) {
       votes.put(vote.from(), vote.progress());
     }
   }
 
-  /** The same process has gone on since it voted: later news of it is no sign of a loss. */
+  /**
+   * Updates a voter's progress, so that advancing after its vote is not mistaken for a rollback.
+   */
   public void refresh(Envelope later) {
     DurableProgress shown = votes.get(later.from());
     if (shown != null && shown.start().equals(later.progress().start())) {
