@@ -6,15 +6,14 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
-import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -25,15 +24,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /** The storage in memory, whose commits can be followed, and which counts the records read. */
-final class FollowedStorage implements Storage {
+final class FollowedStorage extends ForwardingStorage {
   final AtomicInteger handedOut = new AtomicInteger();
   final AtomicInteger reads = new AtomicInteger();
-  private final InMemoryStorage inner = new InMemoryStorage();
+
   private final TreeMap<Long, ChangeEvent.Committed> kept = new TreeMap<>();
   private long forgotten;
   private boolean silent;
   private volatile boolean headersLost;
   private UnaryOperator<Batch> distortion = UnaryOperator.identity();
+
+  FollowedStorage() {
+    super(new InMemoryStorage());
+  }
 
   /** What is told from now on is not what was committed. */
   synchronized void distort(UnaryOperator<Batch> how) {
@@ -59,11 +62,6 @@ final class FollowedStorage implements Storage {
   }
 
   @Override
-  public Limits limits() {
-    return inner.limits();
-  }
-
-  @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.CHANGES);
   }
@@ -71,8 +69,8 @@ final class FollowedStorage implements Storage {
   @Override
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
-    StorageSession session = inner.acquire(owner, floor, timeout);
-    return new PassedOnSession(session) {
+    StorageSession session = super.acquire(owner, floor, timeout);
+    return new ForwardingSession(session) {
       @Override
       public Snapshot snapshot() {
         return counted(session.snapshot());
@@ -93,7 +91,7 @@ final class FollowedStorage implements Storage {
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     reads.incrementAndGet();
-    return counted(inner.read(timeout));
+    return counted(super.read(timeout));
   }
 
   private Snapshot counted(Snapshot snapshot) {
@@ -127,18 +125,8 @@ final class FollowedStorage implements Storage {
   }
 
   @Override
-  public Election election() throws StorageException {
-    return inner.election();
-  }
-
-  @Override
   public ChangeFeed changes(long afterVersion) {
     return new Feed(afterVersion);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 
   private final class Feed implements ChangeFeed {

@@ -4,14 +4,12 @@ import io.registrar.memory.InMemoryStorage;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Capability;
-import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Limits;
-import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,9 +23,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 
 /** The storage in memory, whose commits go wrong as a test asks, in the order in which it asks. */
-final class ScriptedStorage implements Storage {
+final class ScriptedStorage extends ForwardingStorage {
   final List<Batch> committed = Collections.synchronizedList(new ArrayList<>());
-  final InMemoryStorage inner = new InMemoryStorage();
+  final InMemoryStorage inner;
   final List<Integer> upgradedTo = Collections.synchronizedList(new ArrayList<>());
   volatile List<String> olderMembers = List.of();
   final Queue<StorageException> upgradesFail = new ConcurrentLinkedQueue<>();
@@ -41,6 +39,12 @@ final class ScriptedStorage implements Storage {
   private volatile Optional<BatchSize> usual = Optional.empty();
 
   ScriptedStorage(Capability... capabilities) {
+    this(new InMemoryStorage(), capabilities);
+  }
+
+  private ScriptedStorage(InMemoryStorage inner, Capability[] capabilities) {
+    super(inner);
+    this.inner = inner;
     this.capabilities = Set.of(capabilities);
   }
 
@@ -148,7 +152,7 @@ final class ScriptedStorage implements Storage {
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
     StorageSession session = inner.acquire(owner, floor, timeout);
-    return new PassedOnSession(session) {
+    return new ForwardingSession(session) {
       @Override
       public long commit(Batch batch, Duration within) throws StorageException {
         Step step = script.poll();
@@ -172,21 +176,6 @@ final class ScriptedStorage implements Storage {
   }
 
   @Override
-  public Snapshot read(Duration timeout) throws StorageException {
-    return inner.read(timeout);
-  }
-
-  @Override
-  public Election election() throws StorageException {
-    return inner.election();
-  }
-
-  @Override
-  public ChangeFeed changes(long afterVersion) throws StorageException {
-    return inner.changes(afterVersion);
-  }
-
-  @Override
   public List<String> olderMembers() {
     return olderMembers;
   }
@@ -198,10 +187,5 @@ final class ScriptedStorage implements Storage {
       throw failure;
     }
     upgradedTo.add(level);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

@@ -17,11 +17,15 @@ import java.util.List;
  * server holds nothing.
  *
  * <p>What is to be deleted is looked up key by key, which {@code offset 0} keeps from being made a
- * join: a plan lasts as long as the session, and one that was made while the registry was empty
- * compared each deleted key with every record. The places found hold, for whoever changes records
- * moves the head, and then this statement finds none.
+ * join: a plan lasts as long as the session, and one made for an empty registry may otherwise scan
+ * every record. The places found hold, for whoever changes records moves the head, and then this
+ * statement finds none.
  */
 final class CommitStatement implements AutoCloseable {
+  /**
+   * Rule 3.2, the fence, is {@code epoch = ?}. The column named {@code fence} serves rule 5.2:
+   * raising it invalidates a late commit of the same epoch. One statement is atomic (rule 2.1).
+   */
   static final String SQL =
       """
       with head as (

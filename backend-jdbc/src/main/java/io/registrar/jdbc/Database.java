@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import org.jdbi.v3.core.Handle;
 

@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.disk.SavedText;
 import io.registrar.spi.RegistryName;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -80,9 +81,9 @@ final class HostConnector {
     if (settings.passwordFile().isPresent()) {
       PGProperty.PASSWORD.set(properties, readPassword(settings.passwordFile().get()));
     }
-    String seconds = Long.toString(1 + deadline.leftMillis() / 1000);
+    String seconds = Long.toString(1 + deadline.timeoutMillis() / 1000);
     PGProperty.LOGIN_TIMEOUT.set(
-        properties, String.format(Locale.ROOT, "%.3f", deadline.leftMillis() / 1000.0));
+        properties, String.format(Locale.ROOT, "%.3f", deadline.timeoutMillis() / 1000.0));
     PGProperty.CONNECT_TIMEOUT.set(properties, seconds);
     PGProperty.SOCKET_TIMEOUT.set(properties, seconds);
     PGProperty.SOCKET_FACTORY.set(properties, EndableSockets.class.getName());

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;

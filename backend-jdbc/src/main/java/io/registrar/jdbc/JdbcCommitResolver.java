@@ -4,6 +4,7 @@ import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,8 +14,9 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Finds out what became of a commit whose answer was lost. Reading alone could not say that it had
- * no effect, for it may still be on its way: so the head's fence is moved first, on a connection of
- * its own, after which a straggler finds another fence than the one it names (rule 5.2).
+ * no effect, for it may still be on its way: so the head's commit guard is raised first, on a
+ * connection of its own, after which a straggler finds another guard than the one it names (rule
+ * 5.2).
  */
 final class JdbcCommitResolver {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -2,12 +2,13 @@ package io.registrar.jdbc;
 
 import io.registrar.spi.Floor;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Raises the epoch, and so fences every earlier session. */
+/** Raises the epoch, and so fences every earlier session (rules 3.1 and 3.4). */
 final class JdbcFencing {
   private final Database database;
   private final HighWaterMark.Mark least;

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,18 +1,14 @@
 package io.registrar.jdbc;
 
 import io.registrar.spi.Batch;
-import io.registrar.spi.ClosedException;
-import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DamagedException;
-import io.registrar.spi.FencedException;
-import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.SessionState;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSession.class);
 
-  private static final int CLOSE_SECONDS = 10;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final JdbcStorage storage;
   private final Database database;
@@ -30,8 +26,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   private final ReconnectingWriter writer;
   private final SessionHead head;
   private final KeepAlive keepAlive;
-  private volatile boolean closed;
-  private @Nullable StorageException end;
+  private final SessionState state;
 
   /**
    * @param taken the fence, and the connection to write on
@@ -43,6 +38,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     this.writer = new ReconnectingWriter(database, taken.writer());
     this.snapshot = snapshot;
     this.epoch = taken.head().epoch();
+    this.state = new SessionState(epoch, snapshot::isOver);
     this.head = new SessionHead(database, storage.highWater(), writer, taken.head(), floor);
     this.keepAlive = new KeepAlive(database.registry().text(), this::keepAlive);
   }
@@ -60,25 +56,47 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   @Override
   public long commit(Batch batch, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    return exclusively(
-        () -> {
-          if (!snapshot.isOver()) {
-            throw new IllegalStateException(
-                "the snapshot at the fence must be exhausted or closed before the first commit");
-          }
-          JdbcStorage.LIMITS.check(batch);
-          return head.commit(batch, deadline);
-        });
+    calls.lock();
+    try {
+      return state.commit(
+          () -> {
+            JdbcStorage.LIMITS.check(batch);
+            return head.commit(batch, deadline);
+          });
+    } catch (StorageException e) {
+      storage.recordFailure(e);
+      throw e;
+    } finally {
+      finishCall();
+    }
   }
 
   @Override
   public void confirm(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    exclusively(
-        () -> {
-          head.look("confirm", deadline);
-          return epoch;
-        });
+    calls.lock();
+    try {
+      state.confirm(() -> head.look("confirm", deadline));
+    } catch (StorageException e) {
+      storage.recordFailure(e);
+      throw e;
+    } finally {
+      finishCall();
+    }
+  }
+
+  /** Unlocks, and gives up the connection if the call has ended the session. */
+  private void finishCall() {
+    try {
+      // Resolving a lost reply can show both that the commit took effect and that a fence followed.
+      head.successor().ifPresent(state::recordFailure);
+      if (state.hasFailed()) {
+        keepAlive.end();
+        writer.drop();
+      }
+    } finally {
+      calls.unlock();
+    }
   }
 
   /** Looks after the connection, unless a call uses it. */
@@ -93,49 +111,12 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     }
   }
 
-  private long exclusively(Step step) throws StorageException {
-    calls.lock();
-    try {
-      requireAlive();
-      long result = step.run();
-      head.successor().ifPresent(this::over);
-      return result;
-    } catch (FencedException
-        | CommitUnknownException
-        | DamagedException
-        | IncompatibleException e) {
-      over(e);
-      throw e;
-    } finally {
-      calls.unlock();
-    }
-  }
-
-  private void over(StorageException e) {
-    if (end == null) {
-      end = e;
-      keepAlive.end();
-      writer.drop();
-    }
-    storage.recordFailure(e);
-  }
-
-  private void requireAlive() throws StorageException {
-    if (end instanceof FencedException) {
-      throw new FencedException(String.valueOf(end.getMessage()), end);
-    }
-    if (closed || end != null) {
-      throw new ClosedException(
-          "the session of epoch " + epoch + (closed ? " was closed" : " is over"), end);
-    }
-  }
-
   @Override
   public void close() {
-    closed = true;
+    state.close();
     keepAlive.end();
     snapshot.close();
-    if (lockForClose()) {
+    if (Uninterruptibly.await(Deadline.after(CLOSE_TIMEOUT), calls::tryLock)) {
       try {
         writer.close();
       } finally {
@@ -146,19 +127,5 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
       writer.end();
     }
     storage.forget(this);
-  }
-
-  private boolean lockForClose() {
-    try {
-      return calls.tryLock(CLOSE_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return calls.tryLock();
-    }
-  }
-
-  /** What a call does once it is this session's only one. */
-  private interface Step {
-    long run() throws StorageException;
   }
 }

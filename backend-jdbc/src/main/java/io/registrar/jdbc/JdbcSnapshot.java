@@ -4,6 +4,7 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;

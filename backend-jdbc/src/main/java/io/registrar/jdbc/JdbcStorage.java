@@ -14,6 +14,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;

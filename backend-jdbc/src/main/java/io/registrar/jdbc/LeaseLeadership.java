@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.spi.Leadership;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;

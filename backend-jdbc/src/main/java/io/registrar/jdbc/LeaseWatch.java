@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

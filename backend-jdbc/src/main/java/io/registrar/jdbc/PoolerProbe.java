@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -120,7 +121,7 @@ final class PoolerProbe {
     PGConnection quiet = connection.unwrap(PGConnection.class);
     Deadline deadline = Deadline.after(Duration.ofMillis(millis));
     while (!deadline.hasPassed()) {
-      PGNotification[] heard = quiet.getNotifications(Math.toIntExact(deadline.leftMillis()));
+      PGNotification[] heard = quiet.getNotifications(deadline.timeoutMillis());
       if (heard != null && Arrays.stream(heard).anyMatch(one -> one.getParameter().equals(word))) {
         return true;
       }

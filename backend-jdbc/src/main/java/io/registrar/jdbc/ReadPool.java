@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.pool.HikariPool;
 import io.registrar.spi.RegistryName;
+import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -72,7 +73,7 @@ final class ReadPool implements AutoCloseable {
       }
       try {
         // In slices, for one who waits is not woken when the pool is closed.
-        long millis = Math.min(SLICE_MILLIS, Math.max(1, deadline.leftMillis()));
+        long millis = Math.min(SLICE_MILLIS, deadline.timeoutMillis());
         Connection connection = pool.getConnection(millis);
         if (!primary.isReplaced(connection)) {
           return new BoundedConnection(connection, watchdog);

@@ -5,6 +5,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ final class SessionHead {
   long commit(Batch batch, Deadline deadline) throws StorageException {
     long next = Math.max(known.version(), floor) + 1;
     SQLException lost = null;
-    while (deadline.leaves(ATTEMPT_PERCENT)) {
+    while (deadline.leavesPercent(ATTEMPT_PERCENT)) {
       lost = send(batch, next, deadline);
       if (lost == null) {
         return next;
@@ -153,7 +154,7 @@ final class SessionHead {
         return writer(tried, deadline).connection().query(deadline, database::head);
       } catch (SQLException e) {
         writer.drop();
-        if (!SqlFailures.isOutage(e) || !deadline.leaves(REQUEST_PERCENT)) {
+        if (!SqlFailures.isOutage(e) || !deadline.leavesPercent(REQUEST_PERCENT)) {
           throw SqlFailures.of(tried, database.address(), deadline, e);
         }
       }

@@ -4,6 +4,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.Set;

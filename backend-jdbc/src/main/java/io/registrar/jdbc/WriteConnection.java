@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;

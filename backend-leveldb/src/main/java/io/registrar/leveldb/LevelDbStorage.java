@@ -6,11 +6,9 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DamagedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
-import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
 import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.Snapshot;
@@ -18,6 +16,8 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,6 +76,7 @@ public final class LevelDbStorage implements Storage {
     lock(timeout, "acquire");
     try {
       requireOpen();
+      // Rules 3.1 and 4.1: the new epoch is synced, and the snapshot taken, under the write lock.
       head = store.write(head.acquired(floor.epoch()));
       return new LevelDbSession(this, store.snapshot(), floor.version());
     } catch (EngineException e) {
@@ -95,46 +96,38 @@ public final class LevelDbStorage implements Storage {
   long commit(LevelDbSession by, Batch batch, Duration timeout) throws StorageException {
     lock(timeout, "commit");
     try {
+      by.state().requireOpen();
       requireLatest(by);
-      by.requireSnapshotOver();
+      by.state().requireSnapshotOver();
       LIMITS.check(batch);
+      // Rules 2.1 and 2.2: the head and the records are one synced write batch.
       head = store.write(head.committed(by.floorVersion(), batch.header()), batch);
       return head.version();
     } catch (EngineException e) {
-      String message = String.valueOf(e.getMessage());
-      CommitUnknownException unknown = new CommitUnknownException(message, e);
-      by.endBy(unknown);
-      throw unknown;
-    } catch (DamagedException | IncompatibleException e) {
-      by.endBy(e);
-      throw e;
+      // Rule 5.2: a failed write may have reached the disk.
+      throw new CommitUnknownException(String.valueOf(e.getMessage()), e);
     } finally {
       unlock();
     }
   }
 
-  /** Called by a session's driver. */
-  void confirm(LevelDbSession session) throws StorageException {
-    requireLatest(session);
-  }
-
   /** Ends a session once no commit is under way, or if one hangs. */
   void close(LevelDbSession session) {
     boolean locked = lockedWithin(CLOSE_PATIENCE);
-    session.endByClosing();
+    session.state().close();
     if (locked) {
       unlock();
     }
   }
 
-  private void requireLatest(LevelDbSession session) throws StorageException {
-    session.requireGoingOn();
+  /** Rule 3.2, the fence: a commit calls this under the write lock, which acquire takes too. */
+  void requireLatest(LevelDbSession session) throws StorageException {
+
     requireOpen();
     long latest = head.epoch();
     if (session.epoch() != latest) {
-      String message = "the session of epoch " + session.epoch() + " was fenced by epoch " + latest;
-      session.end(() -> new FencedException(message));
-      throw new FencedException(message);
+      throw new FencedException(
+          "the session of epoch " + session.epoch() + " was fenced by epoch " + latest);
     }
     store.requireSound();
   }
@@ -215,20 +208,6 @@ public final class LevelDbStorage implements Storage {
 
   /** Also if interrupted meanwhile: closing is short, and must not be left out. */
   private boolean lockedWithin(Duration patience) {
-    boolean interrupted = Thread.interrupted();
-    long end = System.nanoTime() + patience.toNanos();
-    try {
-      while (true) {
-        try {
-          return writing.tryLock(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return Uninterruptibly.await(Deadline.after(patience), writing::tryLock);
   }
 }

@@ -8,8 +8,10 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +25,7 @@ final class OpenStore {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);
 
   private final Path directory;
-  private final StoreLock lease;
+  private final ProcessLock lease;
   private final GuardedDatabase database;
   private final AcknowledgedMark mark;
   private final DiskSpaceGuard room;
@@ -31,10 +33,11 @@ final class OpenStore {
   /** Held while a snapshot is opened, so that each knows of those before it. */
   private final Object opening = new Object();
 
-  private volatile @Nullable Refusal refusal;
+  private volatile @Nullable Supplier<StorageException> refusal;
 
-  OpenStore(StoreLock lease, GuardedDatabase database, AcknowledgedMark mark, DiskSpaceGuard room) {
-    this.directory = lease.directory();
+  OpenStore(
+      ProcessLock lease, GuardedDatabase database, AcknowledgedMark mark, DiskSpaceGuard room) {
+    this.directory = lease.store();
     this.lease = lease;
     this.database = database;
     this.mark = mark;
@@ -121,13 +124,13 @@ final class OpenStore {
    * @throws DamagedException if damage was found
    */
   void requireSound() throws StorageException {
-    Refusal why = refusal;
+    Supplier<StorageException> why = refusal;
     if (why != null) {
-      throw why.exception();
+      throw why.get();
     }
   }
 
-  private synchronized void refuse(Refusal why) {
+  private synchronized void refuse(Supplier<StorageException> why) {
     if (refusal == null) {
       refusal = why;
     }

@@ -5,6 +5,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,8 @@ record StoreOpener(OpenStore store, HeadEntry head) {
       List.of("IO error: lock ", "Unable to acquire lock on ");
 
   static StoreOpener open(Path directory, Engines.Engine engine) throws StorageException {
-    StoreLock lease = StoreLock.take(directory);
+    // Rule 6.3. Taken before any file is read; LevelDB takes its own LOCK later.
+    ProcessLock lease = ProcessLock.take(directory, directory.resolve("OWNER"), "--leveldb_path");
     boolean opened = false;
     try {
       StoreOpener opening = open(lease, engine);
@@ -44,9 +46,9 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  private static StoreOpener open(StoreLock lease, Engines.Engine engine)
+  private static StoreOpener open(ProcessLock lease, Engines.Engine engine)
       throws IOException, StorageException {
-    Path directory = lease.directory();
+    Path directory = lease.store();
     LocalizedFileNames.rename(directory);
     StoreCheck check = StoreCheck.run(directory);
     DiskSpaceGuard room = new DiskSpaceGuard(directory);

@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.util.List;
 import org.apache.zookeeper.Op;
 

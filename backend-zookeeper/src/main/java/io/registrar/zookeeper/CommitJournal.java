@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

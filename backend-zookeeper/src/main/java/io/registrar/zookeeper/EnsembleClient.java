@@ -1,13 +1,14 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.curator.framework.CuratorFramework;
@@ -106,21 +107,11 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Waits until a server is connected; false if the time ran out. */
   boolean awaitConnected(Deadline deadline) {
-    boolean interrupted = false;
-    try {
-      while (!deadline.passed()) {
-        try {
-          long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline.leftNanos()));
-          return curator.blockUntilConnected(
-              (int) Math.min(millis, Integer.MAX_VALUE), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-      return false;
-    } finally {
-      restore(interrupted);
-    }
+    return !deadline.hasPassed()
+        && Uninterruptibly.await(
+            deadline,
+            (time, unit) ->
+                curator.blockUntilConnected(deadline.timeoutMillis(), TimeUnit.MILLISECONDS));
   }
 
   /** Sends a request, once, and does not wait. */
@@ -169,22 +160,13 @@ final class EnsembleClient implements AutoCloseable {
   /** Waits for the answer to what was sent. */
   static MultiResponse await(CompletableFuture<MultiResponse> answer, Deadline deadline)
       throws NoAnswerException {
-    boolean interrupted = false;
     try {
-      while (true) {
-        try {
-          return answer.get(Math.max(0, deadline.leftNanos()), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
+      return Uninterruptibly.get(deadline, answer);
     } catch (TimeoutException e) {
       throw new NoAnswerException("no answer came in time", e);
     } catch (ExecutionException e) {
       Throwable why = e.getCause() == null ? e : e.getCause();
       throw new NoAnswerException(String.valueOf(why.getMessage()), why);
-    } finally {
-      restore(interrupted);
     }
   }
 
@@ -193,19 +175,7 @@ final class EnsembleClient implements AutoCloseable {
     if (deadline.leftNanos() <= BACK_OFF_NANOS) {
       throw because;
     }
-    boolean interrupted = false;
-    long until = System.nanoTime() + BACK_OFF_NANOS;
-    Semaphore never = new Semaphore(0);
-    for (long left = BACK_OFF_NANOS; left > 0; left = until - System.nanoTime()) {
-      try {
-        if (never.tryAcquire(left, TimeUnit.NANOSECONDS)) {
-          throw new IllegalStateException("nobody has a permit to give");
-        }
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    restore(interrupted);
+    Uninterruptibly.sleep(Duration.ofNanos(BACK_OFF_NANOS));
   }
 
   @Override
@@ -233,12 +203,6 @@ final class EnsembleClient implements AutoCloseable {
       answer.completeExceptionally(NoAnswerException.of(Code.get(code)));
     } else {
       answer.complete(new MultiResponse(results, session));
-    }
-  }
-
-  private static void restore(boolean interrupted) {
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.spi.support.Deadline;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

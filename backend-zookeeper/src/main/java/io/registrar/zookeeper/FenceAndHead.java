@@ -44,7 +44,11 @@ record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCoun
     return replace(layout.fence(), next.encode(), fenceCount);
   }
 
-  /** The operations that write the head if fence and head still stand. */
+  /**
+   * The operations that write the head if fence and head are unchanged. Rule 3.2, the fence: every
+   * acquire rewrites the fence node, so the check fails the whole {@code multi} of an earlier
+   * session, records included (rule 2.1).
+   */
   List<Op> replaceHead(Layout layout, HeadNode next) {
     List<Op> request = new ArrayList<>();
     request.add(Op.check(layout.fence(), fenceCount));

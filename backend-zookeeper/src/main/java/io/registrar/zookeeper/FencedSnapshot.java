@@ -7,6 +7,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException.Code;
@@ -73,7 +74,7 @@ final class HeadReader {
       if (now.session() == checked.session()) {
         return in(now, 0);
       }
-      if (deadline.passed()) {
+      if (deadline.hasPassed()) {
         throw new NoAnswerException(
             "the connection to the ensemble was lost again and again", null);
       }

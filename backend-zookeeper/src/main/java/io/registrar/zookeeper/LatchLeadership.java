@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import io.registrar.spi.Leadership;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

@@ -1,6 +1,8 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 
 /** The calls that are running, so that whoever closes can let them end. */
@@ -35,19 +37,17 @@ final class OpenCalls {
   /** Lets no more calls begin, and waits for those that run; false if they did not end in time. */
   synchronized boolean close(Duration patience) {
     closed = true;
-    boolean interrupted = false;
-    long until = System.nanoTime() + patience.toNanos();
-    while (running > 0 && until - System.nanoTime() > 0) {
-      try {
-        wait(Math.max(1, (until - System.nanoTime()) / 1_000_000));
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
-    return running == 0;
+    return running == 0
+        || Uninterruptibly.await(
+            Deadline.after(patience),
+            (time, unit) -> {
+              unit.timedWait(this, time);
+              return running == 0;
+            });
+  }
+
+  synchronized boolean isClosed() {
+    return closed;
   }
 
   private synchronized void end() {

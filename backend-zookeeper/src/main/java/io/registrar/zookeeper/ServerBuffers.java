@@ -4,6 +4,7 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -69,7 +70,8 @@ final class ServerBuffers {
     Deadline connected = deadline.atMost(CONNECTING);
     server.requireListening(connected);
     // As long as a session may take to begin, its client may take to close.
-    ConnectionSettings brief = connection.withSessionTimeout(connected.left());
+    ConnectionSettings brief =
+        connection.withSessionTimeout(Duration.ofMillis(connected.timeoutMillis()));
     try (EnsembleClient alone = EnsembleClient.toward(server, brief, budget.maxRequestBytes())) {
       if (!alone.awaitConnected(connected)) {
         throw new NoAnswerException("it let no client in within " + connected, null);

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,7 +49,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
    */
   void requireListening(Deadline deadline) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(address, (int) deadline.left().toMillis());
+      socket.connect(address, deadline.timeoutMillis());
     }
   }
 

@@ -4,6 +4,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Words for what went wrong, the same in every call. */

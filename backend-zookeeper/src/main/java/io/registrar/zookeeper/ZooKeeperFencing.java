@@ -2,13 +2,14 @@ package io.registrar.zookeeper;
 
 import io.registrar.spi.Floor;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.zookeeper.data.Stat;
 
 /**
  * Raises the epoch in the fence: from then on, every commit that an earlier session has sent, and
- * every takeover that began before, finds another fence than it expects.
+ * every takeover that began before, finds another fence than it expects (rules 3.1 and 3.4).
  */
 final class ZooKeeperFencing {
   private final EnsembleClient ensemble;

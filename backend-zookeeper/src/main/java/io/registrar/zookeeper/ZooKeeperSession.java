@@ -1,29 +1,30 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.Batch;
-import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
-import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
-import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.SessionState;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.data.Stat;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Commits one request at a time, each on the condition that the head is as this session left it.
  */
 final class ZooKeeperSession implements StorageSession {
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+
+  /** The rest of the time is kept for resolving a lost reply (rule 5.2). */
+  private static final int REQUEST_PERCENT = 50;
 
   /** Requests up to this size no server refuses. */
   private static final int SMALL_REQUEST_BYTES = 64 << 10;
@@ -39,8 +40,8 @@ final class ZooKeeperSession implements StorageSession {
   private final KnownNodes known;
   private final FencedSnapshot snapshot;
   private final ReentrantLock turn = new ReentrantLock();
+  private final SessionState state;
   private FenceAndHead at;
-  private @Nullable StorageException over;
 
   ZooKeeperSession(
       OpenCalls calls,
@@ -61,6 +62,7 @@ final class ZooKeeperSession implements StorageSession {
     this.floorVersion = floorVersion;
     this.known = known;
     this.snapshot = snapshot;
+    this.state = new SessionState(fence.epoch(), snapshot::isOver);
     this.at = fence;
   }
 
@@ -77,15 +79,12 @@ final class ZooKeeperSession implements StorageSession {
   @Override
   public long commit(Batch batch, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    return during(
-        () -> {
-          if (!snapshot.isOver()) {
-            throw new IllegalStateException(
-                "the snapshot at the fence must be exhausted or closed before the first commit");
-          }
-          limits.check(batch);
-          return commit(batch, deadline);
-        });
+    turn.lock();
+    try (OpenCalls.Call call = calls.begin()) {
+      return state.commit(() -> commit(batch, deadline));
+    } finally {
+      turn.unlock();
+    }
   }
 
   /**
@@ -93,16 +92,18 @@ final class ZooKeeperSession implements StorageSession {
    * effect any more, as long as there is time to settle the next doubt, too.
    */
   private long commit(Batch batch, Deadline deadline) throws StorageException {
-    if (!ensemble.awaitConnected(deadline.half())) {
+    limits.check(batch);
+    if (!ensemble.awaitConnected(deadline.share(REQUEST_PERCENT))) {
       throw new UnavailableException(
           "nothing of the commit was sent within " + deadline + ": no connection to " + ensemble);
     }
     while (true) {
       long version = Math.max(at.version(), floorVersion) + 1;
       PlannedCommit plan = known.plan(batch, at, version);
-      buffers.require(plan, batch, deadline.half());
+      buffers.require(plan, batch, deadline.share(REQUEST_PERCENT));
       try {
-        return answered(plan, ensemble.ask(plan.request(), deadline.half()), deadline);
+        return answered(
+            plan, ensemble.ask(plan.request(), deadline.share(REQUEST_PERCENT)), deadline);
       } catch (NoAnswerException doubt) {
         if (settle(plan, deadline, doubt)) {
           return version;
@@ -221,73 +222,32 @@ final class ZooKeeperSession implements StorageSession {
   @Override
   public void confirm(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    during(
-        () -> {
-          try {
-            if (nodes.holds(at.checks(layout), deadline)) {
-              return 0L;
-            }
-          } catch (NoAnswerException e) {
-            throw failures.unanswered("confirming epoch " + epoch(), deadline, e);
-          }
-          throw headMoved(deadline);
-        });
-  }
-
-  /** One call at a time, each only while the session is not over, which some failures end. */
-  private long during(Step step) throws StorageException {
     turn.lock();
     try (OpenCalls.Call call = calls.begin()) {
-      requireLive();
-      return step.run();
-    } catch (FencedException
-        | CommitUnknownException
-        | DamagedException
-        | IncompatibleException e) {
-      if (over == null) {
-        over = e;
-      }
-      throw e;
+      state.confirm(() -> requireLatest(deadline));
     } finally {
       turn.unlock();
     }
   }
 
-  private void requireLive() throws StorageException {
-    StorageException ended = over;
-    if (ended instanceof FencedException) {
-      throw new FencedException(String.valueOf(ended.getMessage()), ended);
+  private void requireLatest(Deadline deadline) throws StorageException {
+    try {
+      if (nodes.holds(at.checks(layout), deadline)) {
+        return;
+      }
+    } catch (NoAnswerException e) {
+      throw failures.unanswered("confirming epoch " + epoch(), deadline, e);
     }
-    if (ended != null) {
-      throw new ClosedException(
-          "the session of epoch " + epoch() + " is over: " + ended.getMessage(), ended);
-    }
+    throw headMoved(deadline);
   }
 
   @Override
   public void close() {
-    boolean interrupted = Thread.interrupted();
-    boolean mine = false;
-    try {
-      mine = turn.tryLock(CLOSE_PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      interrupted = true;
-    } finally {
-      snapshot.close();
-      if (mine) {
-        if (over == null) {
-          over = new ClosedException("the session of epoch " + epoch() + " was closed");
-        }
-        turn.unlock();
-      }
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+    state.close();
+    // Rule 6.1: a commit in flight ends first.
+    if (Uninterruptibly.await(Deadline.after(CLOSE_PATIENCE), turn::tryLock)) {
+      turn.unlock();
     }
-  }
-
-  @FunctionalInterface
-  private interface Step {
-    long run() throws StorageException;
+    snapshot.close();
   }
 }

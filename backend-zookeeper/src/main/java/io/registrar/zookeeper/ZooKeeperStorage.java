@@ -11,6 +11,8 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.support.CopiedSnapshot;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -88,7 +90,13 @@ final class ZooKeeperStorage implements Storage {
     Deadline deadline = Deadline.after(timeout);
     try (OpenCalls.Call call = calls.begin()) {
       ConsistentRead.Image image = new ConsistentRead(ensemble, layout, nodes).take(deadline);
-      return new ReadSnapshot(calls, image.at(), image.records());
+      FenceAndHead at = image.at();
+      return new CopiedSnapshot(
+          at.version(),
+          at.epoch(),
+          at.head().header(),
+          image.records().iterator(),
+          calls::isClosed);
     } catch (NoAnswerException e) {
       throw failures.unanswered("reading " + layout.root(), deadline, e);
     }

@@ -5,6 +5,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.support.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
+import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.TcpProxy;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,6 +14,7 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

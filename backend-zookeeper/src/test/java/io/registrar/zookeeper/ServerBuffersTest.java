@@ -9,6 +9,7 @@ import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;

@@ -16,10 +16,9 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.CopiedSnapshot;
+import io.registrar.spi.support.SessionState;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
@@ -32,7 +31,7 @@ public final class InMemoryStorage implements Storage {
   private static final Limits LIMITS = new Limits(16 << 20, 64 << 20, 1_000_000);
 
   private State state = new State(0, 0, Header.EMPTY, HashTreePMap.empty());
-  private boolean closed;
+  private volatile boolean closed;
 
   @Override
   public Limits limits() {
@@ -56,7 +55,12 @@ public final class InMemoryStorage implements Storage {
   @Override
   public synchronized Snapshot read(Duration timeout) throws StorageException {
     requireOpen();
-    return new View(state);
+    return snapshotOf(state);
+  }
+
+  private CopiedSnapshot snapshotOf(State seen) {
+    return new CopiedSnapshot(
+        seen.version, seen.epoch, seen.header, seen.records.values().iterator(), () -> closed);
   }
 
   @Override
@@ -83,9 +87,9 @@ public final class InMemoryStorage implements Storage {
   private synchronized long commit(Session by, Batch batch) throws StorageException {
     by.requireLatest();
     LIMITS.check(batch);
-    HashPMap<RecordKey, byte[]> records = state.records.minusAll(batch.deletes());
+    HashPMap<RecordKey, StoredRecord> records = state.records.minusAll(batch.deletes());
     for (StoredRecord put : batch.puts()) {
-      records = records.plus(put.key(), put.value().clone());
+      records = records.plus(put.key(), new StoredRecord(put.key(), put.value().clone()));
     }
     long version = Math.max(state.version, by.floor) + 1;
     state = new State(state.epoch, version, batch.header(), records);
@@ -93,18 +97,19 @@ public final class InMemoryStorage implements Storage {
   }
 
   private record State(
-      long epoch, long version, Header header, HashPMap<RecordKey, byte[]> records) {}
+      long epoch, long version, Header header, HashPMap<RecordKey, StoredRecord> records) {}
 
   private final class Session implements StorageSession {
     private final long epoch;
     private final long floor;
-    private final View snapshot;
-    private boolean ended;
+    private final CopiedSnapshot snapshot;
+    private final SessionState sessionState;
 
     Session(State atFence, long floor) {
       this.floor = floor;
       epoch = atFence.epoch;
-      snapshot = new View(atFence);
+      snapshot = snapshotOf(atFence);
+      sessionState = new SessionState(epoch, snapshot::isOver);
     }
 
     @Override
@@ -120,26 +125,21 @@ public final class InMemoryStorage implements Storage {
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
       synchronized (InMemoryStorage.this) {
-        if (!snapshot.isOver()) {
-          throw new IllegalStateException(
-              "the snapshot at the fence must be exhausted or closed before the first commit");
-        }
-        return InMemoryStorage.this.commit(this, batch);
+        return sessionState.commit(() -> InMemoryStorage.this.commit(this, batch));
       }
     }
 
     @Override
     public void confirm(Duration timeout) throws StorageException {
       synchronized (InMemoryStorage.this) {
-        requireLatest();
+        sessionState.confirm(this::requireLatest);
       }
     }
 
+    /** Rule 3.2, the fence: called under the lock that acquire takes too. */
     private void requireLatest() throws StorageException {
       requireOpen();
-      if (ended) {
-        throw new ClosedException("the session of epoch " + epoch + " was closed");
-      }
+
       if (epoch != state.epoch) {
         throw new FencedException(
             "the session of epoch " + epoch + " was fenced by epoch " + state.epoch);
@@ -154,59 +154,9 @@ public final class InMemoryStorage implements Storage {
     @Override
     public void close() {
       synchronized (InMemoryStorage.this) {
-        ended = true;
+        sessionState.close();
         snapshot.close();
       }
-    }
-  }
-
-  private final class View implements Snapshot {
-    private final State seen;
-    private final Iterator<Map.Entry<RecordKey, byte[]>> records;
-    private volatile boolean ended;
-
-    View(State seen) {
-      this.seen = seen;
-      this.records = seen.records.entrySet().iterator();
-    }
-
-    @Override
-    public long version() {
-      return seen.version;
-    }
-
-    @Override
-    public long epoch() {
-      return seen.epoch;
-    }
-
-    @Override
-    public Header header() {
-      return seen.header;
-    }
-
-    @Override
-    public Optional<StoredRecord> next() throws StorageException {
-      synchronized (InMemoryStorage.this) {
-        requireOpen();
-      }
-      if (ended) {
-        throw new ClosedException("the snapshot of version " + seen.version + " was closed");
-      }
-      if (!records.hasNext()) {
-        return Optional.empty();
-      }
-      Map.Entry<RecordKey, byte[]> next = records.next();
-      return Optional.of(new StoredRecord(next.getKey(), next.getValue().clone()));
-    }
-
-    boolean isOver() {
-      return ended || !records.hasNext();
-    }
-
-    @Override
-    public void close() {
-      ended = true;
     }
   }
 }

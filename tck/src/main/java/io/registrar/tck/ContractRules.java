@@ -75,10 +75,10 @@ public final class ContractRules {
 
   private static Map<String, String> untested() {
     Map<String, String> reasons = new TreeMap<>();
-    reasons.put("2.2 loss of a minority", "needs a storage that has members");
-    reasons.put("7.4", "what an engine's settings can break is known to its backend alone");
-    reasons.put("8.2 in the configured time", "how long a lease is, its backend alone knows");
-    reasons.put("8.2 cut off", "a leader that is cut off needs an engine between two networks");
+    reasons.put("2.2 loss of a minority", "needs control over the storage's members");
+    reasons.put("7.4", "only the backend knows which engine settings are unsafe");
+    reasons.put("8.2 in the configured time", "only the backend knows the length of its lease");
+    reasons.put("8.2 cut off", "needs a partition between the leader and its engine");
     return Collections.unmodifiableMap(reasons);
   }
 }

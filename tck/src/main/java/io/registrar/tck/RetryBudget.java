@@ -2,6 +2,7 @@ package io.registrar.tck;
 
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +24,7 @@ final class RetryBudget {
   private static final Map<String, LongAdder> BORNE = new ConcurrentHashMap<>();
 
   private final String call;
-  private final long end;
+  private final Deadline deadline;
   private long pause = FIRST_PAUSE_NANOS;
   private int attempts;
 
@@ -35,7 +36,7 @@ final class RetryBudget {
    */
   RetryBudget(String call, Duration time) {
     this.call = call;
-    end = System.nanoTime() + time.toNanos();
+    deadline = Deadline.after(time);
   }
 
   /** A call on a storage that gives something. */
@@ -59,7 +60,7 @@ final class RetryBudget {
   /** Returns, after a pause, if the call is to be made again; else throws what it had ended in. */
   <E extends StorageException> void bear(E failure) throws E {
     attempts++;
-    if (attempts == ATTEMPTS || System.nanoTime() - end >= 0) {
+    if (attempts == ATTEMPTS || deadline.hasPassed()) {
       throw failure;
     }
     BORNE.computeIfAbsent(call, name -> new LongAdder()).increment();

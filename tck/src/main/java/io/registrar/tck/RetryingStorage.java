@@ -1,29 +1,25 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Batch;
-import io.registrar.spi.BatchSize;
-import io.registrar.spi.Capability;
-import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
-import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
-import java.util.Set;
 
 /**
  * A storage whose {@code acquire}, {@code read} and {@code confirm} are made again where they have
  * failed honestly, for rules that are not about that. Its commits end as they end.
  */
-final class RetryingStorage implements Storage {
-  private final Storage storage;
+final class RetryingStorage extends ForwardingStorage {
+
   private final CommitTrail trail;
 
   RetryingStorage(Storage storage, CommitTrail trail) {
-    this.storage = storage;
+    super(storage);
     this.trail = trail;
   }
 
@@ -34,62 +30,26 @@ final class RetryingStorage implements Storage {
       trail.mayJump();
     }
     return new Session(
-        RetryBudget.with("acquire", timeout, () -> storage.acquire(owner, floor, timeout)), trail);
+        RetryBudget.with("acquire", timeout, () -> super.acquire(owner, floor, timeout)));
   }
 
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     long acknowledged = trail.latest();
-    Snapshot snapshot = RetryBudget.with("read", timeout, () -> storage.read(timeout));
+    Snapshot snapshot = RetryBudget.with("read", timeout, () -> super.read(timeout));
     trail.shown(snapshot.version(), acknowledged);
     return snapshot;
   }
 
-  @Override
-  public Limits limits() {
-    return storage.limits();
-  }
-
-  @Override
-  public BatchSize usualBatch() {
-    return storage.usualBatch();
-  }
-
-  @Override
-  public Set<Capability> capabilities() {
-    return storage.capabilities();
-  }
-
-  @Override
-  public Election election() throws StorageException {
-    return storage.election();
-  }
-
-  @Override
-  public ChangeFeed changes(long afterVersion) throws StorageException {
-    return storage.changes(afterVersion);
-  }
-
-  @Override
-  public void close() {
-    storage.close();
-  }
-
-  private record Session(StorageSession session, CommitTrail trail) implements StorageSession {
-    @Override
-    public long epoch() {
-      return session.epoch();
-    }
-
-    @Override
-    public Snapshot snapshot() {
-      return session.snapshot();
+  private final class Session extends ForwardingSession {
+    Session(StorageSession session) {
+      super(session);
     }
 
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
       try {
-        long version = session.commit(batch, timeout);
+        long version = super.commit(batch, timeout);
         trail.acknowledged(batch, version);
         return version;
       } catch (StorageException e) {
@@ -104,19 +64,9 @@ final class RetryingStorage implements Storage {
           "confirm",
           timeout,
           () -> {
-            session.confirm(timeout);
-            return session;
+            super.confirm(timeout);
+            return this;
           });
-    }
-
-    @Override
-    public boolean ignoresInterrupts() {
-      return session.ignoresInterrupts();
-    }
-
-    @Override
-    public void close() {
-      session.close();
     }
   }
 }

@@ -1,27 +1,25 @@
 package io.registrar.log.ensemble;
 
-import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
-import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.StorageTarget;
+import io.registrar.testing.ForwardingStorage;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * One opening of a member. A process that has all members open already opens one of them again, and
  * what it has in common with the earlier opening is closed with the last.
  */
-final class BorrowedMember implements Storage {
+final class BorrowedMember extends ForwardingStorage {
   /** A member that is open in this process. */
   private static final class Shared {
     private final Storage storage;
@@ -35,13 +33,12 @@ final class BorrowedMember implements Storage {
   private static final Map<StorageTarget, Shared> OPEN = new HashMap<>();
 
   private final StorageTarget target;
-  private final Storage storage;
   private final Socket loan;
   private volatile boolean closed;
 
   private BorrowedMember(StorageTarget target, Storage storage, Socket loan) {
+    super(storage);
     this.target = target;
-    this.storage = storage;
     this.loan = loan;
   }
 
@@ -58,43 +55,28 @@ final class BorrowedMember implements Storage {
   }
 
   @Override
-  public Limits limits() {
-    return storage.limits();
-  }
-
-  @Override
-  public Set<Capability> capabilities() {
-    return storage.capabilities();
-  }
-
-  @Override
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
     requireOpen();
-    return storage.acquire(owner, floor, timeout);
+    return super.acquire(owner, floor, timeout);
   }
 
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     requireOpen();
-    return storage.read(timeout);
+    return super.read(timeout);
   }
 
   @Override
   public Election election() throws StorageException {
     requireOpen();
-    return storage.election();
+    return super.election();
   }
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     requireOpen();
-    return storage.changes(afterVersion);
-  }
-
-  @Override
-  public Map<String, Long> gauges() {
-    return storage.gauges();
+    return super.changes(afterVersion);
   }
 
   private void requireOpen() throws ClosedException {

@@ -23,11 +23,12 @@ import java.util.Optional;
 /** The replicated log for a kit that opens one registry several times: each opens a member. */
 public final class BorrowedMemberProvider implements StorageProvider {
   static final StorageOption<InetSocketAddress> POOL =
-      StorageOption.of("borrowed_pool", "HOST:PORT", "who lends members", MemberAddress::read);
+      StorageOption.of(
+          "replicated_log_ensemble_pool", "HOST:PORT", "who lends members", MemberAddress::read);
 
   @Override
   public String name() {
-    return "borrowed";
+    return "replicated_log_ensemble";
   }
 
   @Override

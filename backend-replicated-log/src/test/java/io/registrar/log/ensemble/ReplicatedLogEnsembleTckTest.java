@@ -32,6 +32,6 @@ class ReplicatedLogEnsembleTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {
     return StorageTarget.of(BorrowedMemberProvider.class, directory)
-        .with("borrowed_pool", MemberAddress.write(pool.address()));
+        .with(BorrowedMemberProvider.POOL.name(), MemberAddress.write(pool.address()));
   }
 }

@@ -7,7 +7,6 @@ import io.registrar.spi.FencedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionState {
   private final long epoch;
-  private final BooleanSupplier snapshotIsOver;
+  private final SnapshotStatus snapshot;
   private final AtomicReference<@Nullable StorageException> firstFailure = new AtomicReference<>();
   private volatile boolean closed;
+
+  /** How far the session's snapshot has been read. */
+  @FunctionalInterface
+  public interface SnapshotStatus {
+    /** Whether it is exhausted or closed. May look ahead in the engine. */
+    boolean isOver() throws StorageException;
+  }
 
   /** The engine's part of a commit. */
   @FunctionalInterface
@@ -47,11 +53,11 @@ public final class SessionState {
   /**
    * The state of a new session.
    *
-   * @param snapshotIsOver whether the session's snapshot has been exhausted or closed
+   * @param snapshot tells whether the session's snapshot has been exhausted or closed
    */
-  public SessionState(long epoch, BooleanSupplier snapshotIsOver) {
+  public SessionState(long epoch, SnapshotStatus snapshot) {
     this.epoch = epoch;
-    this.snapshotIsOver = snapshotIsOver;
+    this.snapshot = snapshot;
   }
 
   /**
@@ -61,11 +67,8 @@ public final class SessionState {
    */
   public long commit(Commit commit) throws StorageException {
     requireOpen();
-    if (!snapshotIsOver.getAsBoolean()) {
-      throw new IllegalStateException(
-          "the snapshot at the fence must be exhausted or closed before the first commit");
-    }
     try {
+      requireSnapshotOver();
       return commit.run();
     } catch (StorageException e) {
       recordFailure(e);
@@ -120,6 +123,18 @@ public final class SessionState {
     }
     if (closed) {
       throw new ClosedException("the session of epoch " + epoch + " was closed");
+    }
+  }
+
+  /**
+   * Returns if the session's snapshot is exhausted or closed (rule 4.3).
+   *
+   * @throws IllegalStateException otherwise
+   */
+  public void requireSnapshotOver() throws StorageException {
+    if (!snapshot.isOver()) {
+      throw new IllegalStateException(
+          "the snapshot at the fence must be exhausted or closed before the first commit");
     }
   }
 

@@ -1,6 +1,10 @@
 package io.registrar.spi.support;
 
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Waiting that an interrupt does not cut short (rule 5.4). The thread's interrupt flag is set again
@@ -55,6 +59,39 @@ public final class Uninterruptibly {
         (time, unit) -> {
           unit.timedJoin(thread, time);
           return !thread.isAlive();
+        });
+  }
+
+  /**
+   * Waits for the result of a future.
+   *
+   * @throws TimeoutException if the deadline passed first
+   */
+  public static <T> T get(Deadline deadline, Future<T> future)
+      throws ExecutionException, TimeoutException {
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          return future.get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Pauses, such as before another attempt. */
+  public static void sleep(Duration pause) {
+    await(
+        Deadline.after(pause),
+        (time, unit) -> {
+          unit.sleep(time);
+          return false;
         });
   }
 }

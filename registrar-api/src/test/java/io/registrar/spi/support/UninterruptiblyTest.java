@@ -1,8 +1,11 @@
 package io.registrar.spi.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
@@ -45,5 +48,17 @@ class UninterruptiblyTest {
     assertThat(Uninterruptibly.join(deadline, Thread.currentThread())).isFalse();
     assertThat(deadline.hasPassed()).isTrue();
     assertThat(Thread.interrupted()).isFalse();
+  }
+
+  @Test
+  void anInterruptedThreadWaitsForAFutureUntilTheDeadline() {
+    Thread.currentThread().interrupt();
+
+    assertThatThrownBy(
+            () ->
+                Uninterruptibly.get(
+                    Deadline.after(Duration.ofMillis(5)), new CompletableFuture<>()))
+        .isInstanceOf(TimeoutException.class);
+    assertThat(Thread.interrupted()).isTrue();
   }
 }

@@ -15,12 +15,10 @@ public final class Deadline {
       Double.parseDouble(System.getProperty("registrar.tck.timeFactor", "1"));
   private static final long LOOK_AGAIN_NANOS = 2_000_000;
 
-  private final Duration length;
-  private final long end;
+  private final io.registrar.spi.support.Deadline end;
 
   private Deadline(Duration length) {
-    this.length = length;
-    this.end = System.nanoTime() + length.toNanos();
+    this.end = io.registrar.spi.support.Deadline.after(length);
   }
 
   /** A deadline this long from now, times the factor. */
@@ -35,11 +33,11 @@ public final class Deadline {
 
   /** The time left; zero if it has passed. */
   public Duration left() {
-    return Duration.ofNanos(Math.max(0, end - System.nanoTime()));
+    return end.left();
   }
 
   public boolean hasPassed() {
-    return end - System.nanoTime() <= 0;
+    return end.hasPassed();
   }
 
   /**
@@ -71,7 +69,7 @@ public final class Deadline {
   public void awaitUninterrupted(String what, BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       if (hasPassed()) {
-        throw new AssertionError("did not happen within " + length + ": " + what);
+        throw new AssertionError("did not happen within " + end.length() + ": " + what);
       }
       LockSupport.parkNanos(LOOK_AGAIN_NANOS);
     }
@@ -79,6 +77,6 @@ public final class Deadline {
 
   @Override
   public String toString() {
-    return left() + " left of " + length;
+    return left() + " left of " + end.length();
   }
 }

@@ -1,11 +1,9 @@
 package io.registrar.tck.plain;
 
-import io.registrar.disk.HeldException;
-import io.registrar.disk.OwnerFile;
 import io.registrar.spi.DamagedException;
-import io.registrar.spi.InUseException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +12,9 @@ import java.nio.file.StandardCopyOption;
 /** The file of a {@link PlainStorage}, replaced whole, and the lock beside it. */
 final class PlainFile implements PlainStore {
   private final Path file;
-  private final OwnerFile lock;
+  private final ProcessLock lock;
 
-  private PlainFile(Path file, OwnerFile lock) {
+  private PlainFile(Path file, ProcessLock lock) {
     this.file = file;
     this.lock = lock;
   }
@@ -25,13 +23,7 @@ final class PlainFile implements PlainStore {
     Path holder = Path.of(file + ".lock");
     try {
       Files.createDirectories(file.getParent());
-      String self = Long.toString(ProcessHandle.current().pid());
-      return new PlainFile(file, OwnerFile.take(holder, self));
-    } catch (HeldException e) {
-      throw new InUseException(
-          e.inThisProcess()
-              ? file + " is open in this process already"
-              : file + " is held by process " + e.holder().orElse("unknown"));
+      return new PlainFile(file, ProcessLock.take(file, holder, "--work_dir"));
     } catch (IOException e) {
       throw new UnavailableException(holder + " cannot be locked", e);
     }
@@ -66,10 +58,6 @@ final class PlainFile implements PlainStore {
 
   @Override
   public void close() {
-    try {
-      lock.close();
-    } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
+    lock.close();
   }
 }

@@ -1,28 +1,30 @@
 package io.registrar.tck.plain;
 
 import io.registrar.spi.Batch;
-import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.support.SessionState;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
-/** A session of a {@link PlainStorage}. */
+/**
+ * A session of a {@link PlainStorage}. The storage decides which failures end it, so that a broken
+ * one can get that wrong.
+ */
 public final class PlainSession implements StorageSession {
   private final PlainStorage storage;
   private final long epoch;
   private final long floor;
   private final PlainSnapshot snapshot;
-  private volatile boolean ended;
-  private volatile @Nullable CommitUnknownException inDoubt;
+  private final SessionState state;
 
   PlainSession(PlainStorage storage, long epoch, long floor, PlainSnapshot snapshot) {
     this.storage = storage;
     this.epoch = epoch;
     this.floor = floor;
     this.snapshot = snapshot;
+    this.state = new SessionState(epoch, snapshot::isOver);
   }
 
   @Override
@@ -41,10 +43,8 @@ public final class PlainSession implements StorageSession {
 
   @Override
   public long commit(Batch batch, Duration timeout) throws StorageException {
-    requireOpen();
-    if (!snapshot.isOver()) {
-      throw new IllegalStateException("the snapshot at the fence is still open");
-    }
+    state.requireOpen();
+    state.requireSnapshotOver();
     try {
       return storage.commit(this, timeout, batch);
     } catch (CommitUnknownException e) {
@@ -55,27 +55,17 @@ public final class PlainSession implements StorageSession {
 
   @Override
   public void confirm(Duration timeout) throws StorageException {
-    requireOpen();
+    state.requireOpen();
     storage.confirm(this);
   }
 
   void end(CommitUnknownException after) {
-    inDoubt = after;
-  }
-
-  private void requireOpen() throws ClosedException {
-    CommitUnknownException first = inDoubt;
-    if (first != null) {
-      throw new ClosedException("the session of epoch " + epoch + " is over", first);
-    }
-    if (ended) {
-      throw new ClosedException("the session of epoch " + epoch + " was closed");
-    }
+    state.recordFailure(after);
   }
 
   @Override
   public void close() {
-    ended = true;
+    state.close();
     snapshot.close();
   }
 }

@@ -1,16 +1,14 @@
 package io.registrar.example.mvstore;
 
-import io.registrar.disk.HeldException;
-import io.registrar.disk.OwnerFile;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Header;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.ProcessLock;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,18 +25,18 @@ final class Engine {
   private static final String FORMAT = "H:2,";
   private static final int BLOCK = 4096;
 
-  final MVStore store;
+  private final MVStore store;
   final MVMap<String, byte[]> records;
   private final MVMap<String, byte[]> heads;
 
   /** MVStore's own lock is lost when a second opening in this process fails. */
-  private final OwnerFile owner;
+  private final ProcessLock lock;
 
   /** The head: what changes with every commit and every acquire. */
   record Head(long version, long epoch, Header header) {}
 
   Engine(Path file) throws StorageException {
-    owner = own(file);
+    lock = ProcessLock.take(file, Path.of(file + ".pid"), "--work_dir");
     boolean opened = false;
     try {
       requireOwnFormat(file);
@@ -61,31 +59,8 @@ final class Engine {
       throw new UnavailableException(file + " cannot be used", e);
     } finally {
       if (!opened) {
-        letGo();
+        lock.close();
       }
-    }
-  }
-
-  private static OwnerFile own(Path file) throws StorageException {
-    Path holder = Path.of(file + ".pid");
-    try {
-      return OwnerFile.take(holder, Long.toString(ProcessHandle.current().pid()));
-    } catch (HeldException e) {
-      throw new InUseException(
-          e.inThisProcess()
-              ? file + " is open in this process already"
-              : file + " is held by process " + e.holder().orElse("unknown"),
-          e);
-    } catch (IOException e) {
-      throw new UnavailableException(holder + " cannot be used", e);
-    }
-  }
-
-  private void letGo() {
-    try {
-      owner.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -108,7 +83,7 @@ final class Engine {
     } catch (RuntimeException e) {
       store.closeImmediately();
     } finally {
-      letGo();
+      lock.close();
     }
   }
 

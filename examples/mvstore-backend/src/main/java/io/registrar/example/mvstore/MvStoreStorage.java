@@ -5,6 +5,7 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.DamagedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
@@ -15,12 +16,17 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.CopiedSnapshot;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,13 +38,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class MvStoreStorage implements Storage {
   private static final Limits LIMITS = new Limits(1 << 20, 4 << 20, 10_000);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Engine engine;
-  private final Set<MvStoreSnapshot> snapshots = new HashSet<>();
+
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> new Thread(task, "mvstore"));
   private @Nullable RuntimeException failure;
-  private boolean closed;
+  private volatile boolean closed;
 
   MvStoreStorage(Path file) throws StorageException {
     engine = new Engine(file);
@@ -73,6 +80,18 @@ final class MvStoreStorage implements Storage {
     }
   }
 
+  /** Waits for a commit in flight (rule 6.1). */
+  void awaitSteps() {
+    CountDownLatch reached = new CountDownLatch(1);
+    Deadline deadline = Deadline.after(CLOSE_TIMEOUT);
+    try {
+      thread.execute(reached::countDown);
+      Uninterruptibly.await(deadline, reached::await);
+    } catch (RejectedExecutionException storageClosed) {
+      Uninterruptibly.await(deadline, thread::awaitTermination);
+    }
+  }
+
   @Override
   public Limits limits() {
     return LIMITS;
@@ -90,7 +109,7 @@ final class MvStoreStorage implements Storage {
   }
 
   private MvStoreSession acquire(Floor floor) throws StorageException {
-    requireWhole();
+    requireUsable();
     Engine.Head head = engine.head();
     long epoch = Math.max(head.epoch(), floor.epoch()) + 1;
     try {
@@ -104,25 +123,24 @@ final class MvStoreStorage implements Storage {
   }
 
   @Override
-  public MvStoreSnapshot read(Duration timeout) throws StorageException {
+  public CopiedSnapshot read(Duration timeout) throws StorageException {
     return take(this::snapshot);
   }
 
-  private MvStoreSnapshot snapshot() throws StorageException {
-    requireWhole();
-    MvStoreSnapshot snapshot = new MvStoreSnapshot(this, engine);
-    snapshots.add(snapshot);
-    return snapshot;
-  }
-
-  /** A step: the engine may let the pages of this snapshot go. */
-  void forget(MvStoreSnapshot snapshot) {
-    if (snapshots.remove(snapshot)) {
-      snapshot.release();
+  private CopiedSnapshot snapshot() throws StorageException {
+    requireUsable();
+    Engine.Head head = engine.head();
+    List<StoredRecord> records = new ArrayList<>();
+    try {
+      engine.records.forEach((name, value) -> records.add(new StoredRecord(key(name), value)));
+    } catch (RuntimeException e) {
+      throw new DamagedException("a record of version " + head.version() + " cannot be read", e);
     }
+    return new CopiedSnapshot(
+        head.version(), head.epoch(), head.header(), records.iterator(), () -> closed);
   }
 
-  /** A step. */
+  /** Rules 2.1 and 2.2: the records and the head are one synced commit of the engine. */
   long commit(MvStoreSession by, Batch batch) throws StorageException {
     Engine.Head head = requireLatest(by);
     LIMITS.check(batch);
@@ -144,9 +162,9 @@ final class MvStoreStorage implements Storage {
     }
   }
 
-  /** A step. */
+  /** Rule 3.2, the fence: a commit checks it in the same step in which it writes. */
   Engine.Head requireLatest(MvStoreSession session) throws StorageException {
-    requireWhole();
+    requireUsable();
     Engine.Head head = engine.head();
     if (head.epoch() != session.epoch()) {
       throw new FencedException(
@@ -155,8 +173,7 @@ final class MvStoreStorage implements Storage {
     return head;
   }
 
-  /** Of a step: the engine may be used. */
-  void requireWhole() throws StorageException {
+  private void requireUsable() throws StorageException {
     if (closed) {
       throw new ClosedException("the storage was closed");
     }
@@ -168,6 +185,11 @@ final class MvStoreStorage implements Storage {
   /** A kind has no slash, so the first one ends it. */
   private static String name(RecordKey key) {
     return key.kind() + "/" + key.id();
+  }
+
+  private static RecordKey key(String name) {
+    int slash = name.indexOf('/');
+    return new RecordKey(name.substring(0, slash), name.substring(slash + 1));
   }
 
   @Override
@@ -187,7 +209,7 @@ final class MvStoreStorage implements Storage {
           () -> {
             if (!closed) {
               closed = true;
-              Set.copyOf(snapshots).forEach(this::forget);
+
               engine.close();
               thread.shutdown();
             }

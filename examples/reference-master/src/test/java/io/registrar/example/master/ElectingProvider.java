@@ -3,11 +3,9 @@ package io.registrar.example.master;
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
-import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Leadership;
-import io.registrar.spi.Limits;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -17,6 +15,7 @@ import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
+import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -92,10 +91,9 @@ final class ElectingProvider implements StorageProvider {
   }
 
   /** One master's way to what all share. */
-  private final class View implements Storage, Election {
-    @Override
-    public Limits limits() {
-      return shared.limits();
+  private final class View extends ForwardingStorage implements Election {
+    View() {
+      super(shared);
     }
 
     @Override
@@ -142,11 +140,6 @@ final class ElectingProvider implements StorageProvider {
     public Optional<Candidate> leader(Duration timeout) throws StorageException {
       reach();
       return throne.holder();
-    }
-
-    @Override
-    public ChangeFeed changes(long afterVersion) throws StorageException {
-      return shared.changes(afterVersion);
     }
 
     @Override

@@ -2,18 +2,18 @@ package io.registrar.example.master;
 
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.spi.Batch;
+import io.registrar.spi.BatchSize;
 import io.registrar.spi.Capability;
-import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Limits;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -65,16 +65,20 @@ final class FaultyProvider implements StorageProvider {
     return new FaultyStorage(memory.open(settings, timeout));
   }
 
-  private final class FaultyStorage implements Storage {
-    private final Storage inner;
+  private final class FaultyStorage extends ForwardingStorage {
 
     FaultyStorage(Storage inner) {
-      this.inner = inner;
+      super(inner);
     }
 
     @Override
     public Limits limits() {
       return LIMITS;
+    }
+
+    @Override
+    public BatchSize usualBatch() {
+      return BatchSize.largest(limits());
     }
 
     @Override
@@ -85,66 +89,31 @@ final class FaultyProvider implements StorageProvider {
     @Override
     public StorageSession acquire(String owner, Floor floor, Duration timeout)
         throws StorageException {
-      return new FaultySession(inner.acquire(owner, floor, timeout));
-    }
-
-    @Override
-    public Snapshot read(Duration timeout) throws StorageException {
-      return inner.read(timeout);
-    }
-
-    @Override
-    public Election election() throws StorageException {
-      return inner.election();
-    }
-
-    @Override
-    public ChangeFeed changes(long afterVersion) throws StorageException {
-      return inner.changes(afterVersion);
+      return new FaultySession(super.acquire(owner, floor, timeout));
     }
 
     @Override
     public void upgrade(int level, Duration timeout) throws StorageException {
       fault.get().strike();
     }
-
-    @Override
-    public void close() {
-      inner.close();
-    }
   }
 
-  private final class FaultySession implements StorageSession {
-    private final StorageSession inner;
+  private final class FaultySession extends ForwardingSession {
 
     FaultySession(StorageSession inner) {
-      this.inner = inner;
-    }
-
-    @Override
-    public long epoch() {
-      return inner.epoch();
-    }
-
-    @Override
-    public Snapshot snapshot() {
-      return inner.snapshot();
+      super(inner);
     }
 
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
       fault.get().strike();
-      return inner.commit(batch, timeout);
+      return super.commit(batch, timeout);
     }
 
+    /** A fault may wait, and react to an interrupt. */
     @Override
-    public void confirm(Duration timeout) throws StorageException {
-      inner.confirm(timeout);
-    }
-
-    @Override
-    public void close() {
-      inner.close();
+    public boolean ignoresInterrupts() {
+      return false;
     }
   }
 }
