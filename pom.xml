@@ -20,6 +20,7 @@
   <modules>
     <module>bom</module>
     <module>registrar-api</module>
+    <module>tck-fault</module>
     <module>tck</module>
     <!-- The longest first, for whoever builds modules beside each other (-T2). -->
     <module>backend-replicated-log</module>
@@ -136,6 +137,11 @@
       <dependency>
         <groupId>io.registrar</groupId>
         <artifactId>tck</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
+        <artifactId>tck-fault</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,6 +32,11 @@
       </dependency>
       <dependency>
         <groupId>io.registrar</groupId>
+        <artifactId>tck-fault</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
         <artifactId>backend-leveldb</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,6 +26,10 @@
       <artifactId>registrar-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.registrar</groupId>
+      <artifactId>tck-fault</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>

@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>io.registrar</groupId>
-      <artifactId>tck</artifactId>
+      <artifactId>tck-fault</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- A real PostgreSQL for masters that elect one of them, and what it is unpacked with. -->

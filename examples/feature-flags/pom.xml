@@ -43,7 +43,7 @@
 
     <dependency>
       <groupId>io.registrar</groupId>
-      <artifactId>tck</artifactId>
+      <artifactId>tck-fault</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -7,6 +7,7 @@ import io.registrar.jdbc.JdbcStorageProvider;
 import io.registrar.leveldb.LevelDbStorageProvider;
 import io.registrar.log.ReplicatedLog;
 import io.registrar.tck.StorageTck;
+import io.registrar.tck.fault.ChildJvm;
 import io.registrar.zookeeper.ZooKeeperStorageProvider;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -39,24 +40,27 @@ class PromisedClassesTest {
 
   static Stream<Arguments> artifacts() {
     return Stream.of(
-        Arguments.of("registrar-api", Registrar.class),
-        Arguments.of("tck", StorageTck.class),
-        Arguments.of("backend-replicated-log", ReplicatedLog.class),
-        Arguments.of("backend-leveldb", LevelDbStorageProvider.class),
-        Arguments.of("backend-zookeeper", ZooKeeperStorageProvider.class),
-        Arguments.of("backend-jdbc", JdbcStorageProvider.class));
+        Arguments.of("registrar-api", List.of(Registrar.class)),
+        // The kit brings tck-fault with it.
+        Arguments.of("tck", List.of(StorageTck.class, ChildJvm.class)),
+        Arguments.of("backend-replicated-log", List.of(ReplicatedLog.class)),
+        Arguments.of("backend-leveldb", List.of(LevelDbStorageProvider.class)),
+        Arguments.of("backend-zookeeper", List.of(ZooKeeperStorageProvider.class)),
+        Arguments.of("backend-jdbc", List.of(JdbcStorageProvider.class)));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("artifacts")
-  void nothingIsMissingOrChanged(String artifact, Class<?> oneOfIt) throws Exception {
+  void nothingIsMissingOrChanged(String artifact, List<Class<?>> oneOfEachJar) throws Exception {
+    List<JApiCmpArchive> today = new ArrayList<>();
+    for (Class<?> one : oneOfEachJar) {
+      today.add(new JApiCmpArchive(today(one).toFile(), "today"));
+    }
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiClass> classes =
         new JarArchiveComparator(options)
-            .compare(
-                new JApiCmpArchive(first(artifact).toFile(), "first"),
-                new JApiCmpArchive(today(oneOfIt).toFile(), "today"));
+            .compare(List.of(new JApiCmpArchive(first(artifact).toFile(), "first")), today);
     List<JApiClass> promised =
         classes.stream().filter(one -> one.getOldClass().isPresent()).toList();
     assertThat(promised).isNotEmpty();
@@ -94,7 +98,7 @@ class PromisedClassesTest {
     if (Files.isRegularFile(place)) {
       return place;
     }
-    Path jar = directory.resolve("today.jar");
+    Path jar = directory.resolve(oneOfIt.getSimpleName() + ".jar");
     try (OutputStream file = Files.newOutputStream(jar);
         ZipOutputStream archive = new ZipOutputStream(file);
         Stream<Path> files = Files.walk(place)) {
