@@ -25,7 +25,7 @@ final class KillMatrix {
     add("1.2", BrokenRecords.TakesEmptyForAbsent.class, "an empty value is read as absent");
     add("1.2", BrokenRecords.CutsLongValues.class, "values are cut at 64 KiB");
     add("1.2", BrokenBatches.LosesLargeValues.class, "values from 200 KiB on are lost silently");
-    add("1.2", BrokenBatches.KeepsValuesAsText.class, "bytes go through a text on their way");
+    add("1.2", BrokenBatches.KeepsValuesAsText.class, "values are converted to text");
     add("1.3", BrokenRecords.WritesBeforeItChecksLimits.class, "limits are checked after a write");
     add("1.3", BrokenOutcomes.BurnsAVersionOnARefusal.class, "a refused batch uses up a version");
     add("1.4", BrokenRecords.KeepsTheCallersArray.class, "the caller's array is stored uncopied");
@@ -34,11 +34,14 @@ final class KillMatrix {
     add("2.1", BrokenRecords.MislabelsTheHeader.class, "long headers are cut");
     add("2.1", BrokenBatches.SplitsLargeBatches.class, "more than 1,000 keys are two transactions");
     add("2.1", BrokenBatches.MovesTheHeadFirst.class, "the head moves before the records do");
-    add("2.2", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "written soon, told at once");
+    add("2.2", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "acknowledges before writing");
     add("2.2", BrokenLives.NeverSyncs.class, "the sync option is never set");
-    add("2.3", BrokenSessions.CountsVersionsInMemory.class, "versions begin anew after a restart");
+    add("2.3", BrokenSessions.CountsVersionsInMemory.class, "a restart resets the version");
     add("2.3", BrokenOutcomes.TakesVersionsFromTheClock.class, "the version is the clock's time");
-    add("2.3", BrokenOutcomes.CallsTheSameBytesNoCommit.class, "same bytes are not a commit");
+    add(
+        "2.3",
+        BrokenOutcomes.CallsTheSameBytesNoCommit.class,
+        "an unchanged value gets no version");
     add("2.3", BrokenFences.KnowsStatesByAnInt.class, "a cache whose key is (int) version");
     add("2.4", BrokenBatches.TakesFewerKeysThanItSays.class, "1,000 keys at most, 4,000 declared");
     add("2.5", BrokenRecords.IgnoresDeletes.class, "deletes are ignored");
@@ -47,49 +50,61 @@ final class KillMatrix {
         "2.5",
         BrokenBatches.OrdersDeletesByTheClock.class,
         "within a tick of the clock a delete wins");
-    add("2.5", BrokenBatches.SweepsLater.class, "what is put again is swept with the deleted");
+    add("2.5", BrokenBatches.SweepsLater.class, "deferred cleanup removes a newer put");
     add("3.1", BrokenSessions.KeepsTheFenceInMemory.class, "the epoch is written with a commit");
     add("3.1", BrokenSessions.IgnoresTheFloor.class, "the floor is ignored");
     add("3.1", BrokenOutcomes.KnowsItsOwnerAgain.class, "the same owner gets the same epoch");
-    add("3.1", BrokenFences.EndsItsTermOnClosing.class, "an ordered close gives the epoch back");
-    add("3.2", BrokenSessions.LetsTheFencedCommit.class, "nobody looks at the epoch");
-    add("3.2", BrokenSessions.ChecksTheFenceBeforeTheWrite.class, "checked, then written later");
-    add("3.2", BrokenSessions.ChecksTheFenceInItsOwnProcess.class, "only its own process counts");
+    add("3.1", BrokenFences.EndsItsTermOnClosing.class, "a clean close lowers the epoch");
+    add("3.2", BrokenSessions.LetsTheFencedCommit.class, "the epoch is never checked");
+    add("3.2", BrokenSessions.ChecksTheFenceBeforeTheWrite.class, "check and write are not atomic");
+    add(
+        "3.2",
+        BrokenSessions.ChecksTheFenceInItsOwnProcess.class,
+        "ignores other processes' epochs");
     add("3.2", BrokenFences.KnowsItsLastBatchAgain.class, "a repeated batch gets its old answer");
-    add("3.2", BrokenFences.AcknowledgesWhatChangesNothing.class, "no change, no check");
-    add("3.2", BrokenFences.WritesTheHeaderUnfenced.class, "the header of an equal batch stays");
+    add("3.2", BrokenFences.AcknowledgesWhatChangesNothing.class, "a no-op skips the epoch check");
+    add("3.2", BrokenFences.WritesTheHeaderUnfenced.class, "a fenced batch writes its header");
     add("3.2", BrokenFences.ComparesEpochsAsInts.class, "epochs 2^32 apart are the same");
     add("3.2", BrokenFences.ComparesEpochsAsDoubles.class, "neighbours beyond 2^53 are the same");
-    add("3.2", BrokenFences.GivesAnUnusedEpochBack.class, "the fence of who wrote nothing goes");
-    add("3.3", BrokenSessions.ForgivesTheFenced.class, "every fourth call of the fenced passes");
+    add("3.2", BrokenFences.GivesAnUnusedEpochBack.class, "an epoch without commits is undone");
+    add("3.3", BrokenSessions.ForgivesTheFenced.class, "every fourth fenced call succeeds");
     add("3.4", BrokenSessions.GivesOneEpochTwice.class, "two acquires read the same epoch");
-    add("3.4", BrokenSessions.ChecksTheFenceInItsOwnProcess.class, "only its own process counts");
+    add(
+        "3.4",
+        BrokenSessions.ChecksTheFenceInItsOwnProcess.class,
+        "ignores other processes' epochs");
     add("3.5", BrokenSessions.ConfirmsByCommitting.class, "confirm uses up a version");
     add("3.5", BrokenOutcomes.ConfirmsWithoutAsking.class, "confirm always says yes");
-    add("3.5", BrokenFences.ConfirmsFromItsLastCommit.class, "for 250 ms a commit is proof enough");
-    add("4.1", BrokenOutcomes.AcquiresOneCommitBehind.class, "the state before the last commit");
+    add("3.5", BrokenFences.ConfirmsFromItsLastCommit.class, "trusts its last commit for 250 ms");
+    add("4.1", BrokenOutcomes.AcquiresOneCommitBehind.class, "the snapshot lacks the last commit");
     add("4.2", BrokenRecords.ReadsFromItsOwnMemory.class, "a cache, stale after another process");
     add("4.2", BrokenSessions.ReadFences.class, "read raises the epoch");
     add("4.2", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("4.2", BrokenRecords.ListsOnePage.class, "listings end at 10,000 records");
     add("4.2", BrokenOutcomes.ReadsUntilNobodyCommits.class, "read waits until nobody commits");
     add("4.3", BrokenRecords.SnapshotsAreLive.class, "a snapshot shows later commits");
-    add("5.2", BrokenSessions.CallsAnInterruptedCommitFailed.class, "applied, but told as failed");
-    add("5.2", BrokenOutcomes.TakesItsOwnCommitForAnothers.class, "repeats, and meets itself");
+    add(
+        "5.2",
+        BrokenSessions.CallsAnInterruptedCommitFailed.class,
+        "applied, but reported as failed");
+    add(
+        "5.2",
+        BrokenOutcomes.TakesItsOwnCommitForAnothers.class,
+        "a retry conflicts with the first try");
     add("5.2", BrokenOutcomes.SwallowsTheInterrupt.class, "the interrupt's flag is lost");
     add("5.3", BrokenOutcomes.GoesOnAfterUnknown.class, "the session goes on after unknown");
-    add("5.3", BrokenOutcomes.LandsAfterTheFence.class, "what was unknown lands after the fence");
-    add("5.3", BrokenErrors.LandsWhereNobodyCommits.class, "in doubt, it lands 150 ms later");
-    add("5.3", BrokenErrors.PlaysWhatWasInDoubt.class, "in doubt, it lands at the next opening");
+    add("5.3", BrokenOutcomes.LandsAfterTheFence.class, "a commit in doubt passes the fence");
+    add("5.3", BrokenErrors.LandsWhereNobodyCommits.class, "a commit in doubt lands 150 ms late");
+    add("5.3", BrokenErrors.PlaysWhatWasInDoubt.class, "reopening applies a commit in doubt");
     add("5.4", BrokenOutcomes.WaitsWithoutATimeout.class, "waits for ever, or for 6 seconds");
-    add("6.1", BrokenSessions.ServesAfterClose.class, "a closed storage goes on");
-    add("6.1", BrokenLives.AcknowledgesAfterClose.class, "told as committed after close");
-    add("6.1", BrokenLives.ClosesTheNextOne.class, "a second close gives up the next one's lock");
-    add("6.1", BrokenChanges.LetsTheWaitingWait.class, "a closed feed waits on for its timeout");
+    add("6.1", BrokenSessions.ServesAfterClose.class, "a closed storage still serves calls");
+    add("6.1", BrokenLives.AcknowledgesAfterClose.class, "acknowledges commits after close");
+    add("6.1", BrokenLives.ClosesTheNextOne.class, "a second close frees another opening's lock");
+    add("6.1", BrokenChanges.LetsTheWaitingWait.class, "closing a feed does not wake its reader");
     add("6.2", BrokenLives.DeletesComeBack.class, "deletes are undone by a restart");
     add("6.2", BrokenLives.ForgetsTheHeader.class, "the header is lost by a restart");
     add("6.3", BrokenLives.TakesNoLock.class, "a second process is let in");
-    add("6.3", BrokenLives.NamesNoHolder.class, "the refusal does not tell who holds it");
+    add("6.3", BrokenLives.NamesNoHolder.class, "the refusal does not name the holder");
     add("6.4", BrokenSessions.LeaksAThread.class, "a thread is left at each close");
     add("6.4", BrokenLives.LeaksAFile.class, "a file is left open at each close");
     add("6.5", BrokenSessions.FoldsRegistryNames.class, "a.b and a_b are one registry");
@@ -97,27 +112,27 @@ final class KillMatrix {
     add("7.1", BrokenLives.CrashesOverDamage.class, "damage is an unchecked exception");
     add("7.1", BrokenLives.MakesRecordsBeforeItChecks.class, "damaged records crash acquire");
     add("7.2", BrokenLives.TakesAnotherFormatForNothing.class, "another format counts as empty");
-    add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "errors of the disk are logged");
-    add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "what failed goes with the next");
+    add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "disk errors are only logged");
+    add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "a failed batch is written later");
     add("7.3", BrokenErrors.TakesBackPutsAlone.class, "a failed commit's deletes stay");
-    add("9.1", BrokenChanges.SkipsAChange.class, "one of seven changes is not told");
-    add("9.1", BrokenChanges.TellsAChangeTwice.class, "one of seven changes is told again");
-    add("9.1", BrokenChanges.TellsTheLatestFirst.class, "of changes that wait, the latest is told");
-    add("9.1", BrokenChanges.TellsBeforeItIsDurable.class, "told first, and written then");
-    add("9.1", BrokenChanges.TellsWhatIsRefused.class, "told before the fence is checked");
+    add("9.1", BrokenChanges.SkipsAChange.class, "every seventh change is skipped");
+    add("9.1", BrokenChanges.TellsAChangeTwice.class, "every seventh change is repeated");
+    add("9.1", BrokenChanges.TellsTheLatestFirst.class, "the newest pending change comes first");
+    add("9.1", BrokenChanges.TellsBeforeItIsDurable.class, "published before it is written");
+    add("9.1", BrokenChanges.TellsWhatIsRefused.class, "published before the fence is checked");
     add("9.2", BrokenChanges.LeavesAGap.class, "begins with the oldest change that is kept");
     add("9.2", BrokenChanges.ForgetsItAllUnsaid.class, "changes of earlier processes are skipped");
     add("9.2", BrokenChanges.WaitsForWhatIsBeyond.class, "waits for a version that is not there");
-    add("9.2", BrokenChanges.GoesOnAfterTheSnapshot.class, "says so once, and goes on with a gap");
-    add("10", BrokenSessions.HasNoElectionAndDoesNotSaySo.class, "an unchecked refusal");
+    add("9.2", BrokenChanges.GoesOnAfterTheSnapshot.class, "continues after StartFromSnapshot");
+    add("10", BrokenSessions.HasNoElectionAndDoesNotSaySo.class, "throws an unchecked exception");
     add(
         "10",
         BrokenLives.LetsItsCapabilitiesBeChanged.class,
         "callers may change what it declares");
-    add("H", BrokenSessions.LetsTheFencedCommit.class, "nobody looks at the epoch");
+    add("H", BrokenSessions.LetsTheFencedCommit.class, "the epoch is never checked");
     add("H", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
-    add("H", BrokenOutcomes.LandsAfterTheFence.class, "what was unknown lands after the fence");
-    add("H", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "written soon, told at once");
+    add("H", BrokenOutcomes.LandsAfterTheFence.class, "a commit in doubt passes the fence");
+    add("H", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "acknowledges before writing");
     add("H", BrokenRecords.IgnoresDeletes.class, "deletes are ignored");
   }
 

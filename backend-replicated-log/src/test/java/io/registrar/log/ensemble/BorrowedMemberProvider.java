@@ -33,7 +33,7 @@ public final class BorrowedMemberProvider implements StorageProvider {
 
   @Override
   public String description() {
-    return "a member of an ensemble of three";
+    return "--registry=replicated_log with three members, each in its own process";
   }
 
   @Override

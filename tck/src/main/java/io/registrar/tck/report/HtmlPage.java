@@ -43,11 +43,11 @@ final class HtmlPage {
   static String of(TckReport report) {
     HtmlPage page = new HtmlPage();
     page.head(report);
-    page.list("What it is", report.facts());
-    page.list("How fast, roughly", report.profile());
+    page.list("Capabilities and limits", report.facts());
+    page.list("Approximate speed", report.profile());
     page.rules(report);
     page.list("Not tested by the kit", report.untested());
-    page.list("Where and how", report.environment());
+    page.list("Environment", report.environment());
     page.html.append("</body></html>\n");
     return page.html.toString();
   }
