@@ -4,7 +4,7 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Records and batches to write. */
 final class Samples {
@@ -49,7 +49,7 @@ final class Samples {
   /** Bytes that no codec expects, and no compression shrinks: the same for the same seed. */
   static byte[] bytes(int length, long seed) {
     byte[] bytes = new byte[length];
-    new Random(seed).nextBytes(bytes);
+    new SplittableRandom(seed).nextBytes(bytes);
     return bytes;
   }
 }

@@ -8,12 +8,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The kit's verdict on a storage is no matter of luck: five runs, one verdict. */
 @Tag("full")
+@Execution(ExecutionMode.CONCURRENT)
 class SameVerdictsTest {
   private static final int RUNS = Integer.getInteger("registrar.tck.verdictRuns", 5);
 

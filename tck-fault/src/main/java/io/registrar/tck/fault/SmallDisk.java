@@ -2,6 +2,7 @@ package io.registrar.tck.fault;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  * FaultNotAvailable}, and so the test is aborted with the reason. Not thread-safe.
  */
 public final class SmallDisk implements AutoCloseable {
+  private static final int PAGE = 4096;
   private static final int MOST_OVERTAKEN = 1_000;
   private static final String BALLAST = "ballast";
 
@@ -54,15 +56,18 @@ public final class SmallDisk implements AutoCloseable {
 
   /** Fills the disk with a file of its own until this much is left, in bytes. */
   public void fillUntilFree(long bytes) throws IOException {
-    byte[] page = new byte[4096];
+    // Looked up once: each lookup parses the mount table.
+    FileStore store = Files.getFileStore(directory);
+    byte[] pages = new byte[256 * PAGE];
     try (var ballast =
         Files.newOutputStream(
             directory.resolve(BALLAST),
             java.nio.file.StandardOpenOption.CREATE,
             java.nio.file.StandardOpenOption.APPEND)) {
-      for (int overtaken = 0; freeBytes() >= bytes + page.length; ) {
+      int overtaken = 0;
+      for (long excess; (excess = store.getUsableSpace() - bytes) >= PAGE; ) {
         try {
-          ballast.write(page);
+          ballast.write(pages, 0, (int) Math.min(pages.length, excess / PAGE * PAGE));
         } catch (IOException e) {
           // Whoever else writes here may have taken the room since it was measured.
           overtaken++;
