@@ -1,8 +1,10 @@
 package io.registrar;
 
+import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,5 +36,22 @@ final class FormatUpgrader {
   /** Why the storage is still in an older format; empty if it is not. */
   Optional<String> waitsFor() {
     return waitsFor;
+  }
+
+  /** The operation that raises the feature level, unless an older program still takes part. */
+  int raiseLevel(RegistryEdit edit, int current, int newest) throws Refusal {
+    if (current < newest) {
+      List<String> older = storage.olderMembers();
+      if (!older.isEmpty()) {
+        throw new Refusal(
+            Refusal.Cause.CONFLICT,
+            "the upgrade is not finished: "
+                + String.join("; ", older)
+                + "; upgrade them, or remove those that do not come back");
+      }
+      edit.raiseLevel(newest);
+      edit.decision("upgrade finished", MasterInfo.TYPE, MasterInfo.LEADING, "level " + newest);
+    }
+    return newest;
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * knows, and completes, with all that was chained to it, on the thread that tells callers.
  *
  * <p>So what is chained never delays the writer, and one who just waits does not pay for two
- * threads to wake up, each of which takes about a quarter of what a sync to a fast disk does.
+ * threads to wake up.
  */
 final class OutcomeFuture<T> extends CompletableFuture<T> {
   private final Patience patience;

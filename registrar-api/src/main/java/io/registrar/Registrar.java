@@ -7,7 +7,6 @@ import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -168,8 +167,8 @@ public final class Registrar implements AutoCloseable {
    *
    * <p>If nothing else waits, and the storage allows it ({@link
    * io.registrar.spi.StorageSession#ignoresInterrupts}), the calling thread itself performs the
-   * operation and writes the commit, which spares it two changes of thread: about a quarter of what
-   * a sync to a fast disk takes. It then takes as long as the disk does, and is not interrupted.
+   * operation and writes the commit, which spares it two changes of thread. It then takes as long
+   * as the disk does, and is not interrupted.
    *
    * @throws RegistrarException as the future of {@link #apply} completes
    * @throws InterruptedException if interrupted before or while it waits; the operation may still
@@ -271,7 +270,9 @@ public final class Registrar implements AutoCloseable {
    */
   public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
       throws RegistrarException, InterruptedException {
-    Outcome<Integer> raised = applyAndWait(this::raiseLevel, principal);
+    Outcome<Integer> raised =
+        applyAndWait(
+            edit -> formats.raiseLevel(edit, loop.level(), options.newestLevel()), principal);
     if (raised instanceof Outcome.Refused<Integer> refused) {
       return new Outcome.Refused<>(refused.cause(), refused.reason());
     }
@@ -279,23 +280,6 @@ public final class Registrar implements AutoCloseable {
     return raised instanceof Outcome.Applied<Integer> applied
         ? new Outcome.Applied<>(upgradeStatus(), applied.version())
         : new Outcome.Unchanged<>(upgradeStatus(), registry.version());
-  }
-
-  private int raiseLevel(RegistryEdit edit) throws Refusal {
-    int newest = options.newestLevel();
-    if (loop.level() < newest) {
-      List<String> older = storage.olderMembers();
-      if (!older.isEmpty()) {
-        throw new Refusal(
-            Refusal.Cause.CONFLICT,
-            "the upgrade is not finished: "
-                + String.join("; ", older)
-                + "; upgrade them, or remove those that do not come back");
-      }
-      edit.raiseLevel(newest);
-      edit.decision("upgrade finished", MasterInfo.TYPE, MasterInfo.LEADING, "level " + newest);
-    }
-    return newest;
   }
 
   /** Completes, with the reason, when the registrar has ended; never exceptionally. */
