@@ -24,11 +24,6 @@ import org.jspecify.annotations.Nullable;
  * and a time as text.
  */
 final class Differences {
-  private final ObjectMapper mapper;
-
-  Differences(ObjectMapper mapper) {
-    this.mapper = mapper;
-  }
 
   /**
    * What would be lost.
@@ -157,6 +152,7 @@ final class Differences {
       return isSameNumber(put.toString(), back.toString());
     }
     try {
+      ObjectMapper mapper = JacksonCodec.MAPPER;
       JsonNode some = mapper.readTree(mapper.writeValueAsBytes(put));
       JsonNode other = mapper.readTree(mapper.writeValueAsBytes(back));
       return some.equals(other) || (put instanceof Set && elements(some).equals(elements(other)));

@@ -1,27 +1,5 @@
 package io.registrar.record;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.type.LogicalType;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import java.io.IOException;
-import java.time.OffsetDateTime;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -39,27 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param <V> a {@code record}
  */
 public final class JsonCodec<V> implements Codec<V> {
-  /** How long a text or a name may be is the storage's to say. */
-  private static final StreamReadConstraints ANY_LENGTH =
-      StreamReadConstraints.builder()
-          .maxStringLength(Integer.MAX_VALUE)
-          .maxNameLength(Integer.MAX_VALUE)
-          .build();
-
-  private static final ObjectMapper MAPPER = strict();
-  private static final ObjectMapper LISTING =
-      MAPPER.copy().registerModule(FieldAliases.listing(MAPPER));
-
-  private final ObjectReader reader;
-  private final ObjectWriter writer;
-  private final ObjectWriter listing;
+  private final Class<V> type;
+  private final @Nullable FastJson<V> fast;
   private final RoundTripCheck roundTripCheck;
+  private volatile @Nullable JacksonCodec<V> general;
 
   private JsonCodec(Class<V> type) {
-    reader = MAPPER.readerFor(type);
-    writer = MAPPER.writerFor(type);
-    listing = LISTING.writerFor(type);
-    roundTripCheck = new RoundTripCheck(MAPPER, type);
+    this.type = type;
+    fast = FastJson.CLASSES.contains(type.getName()) ? new FastJson<>(type) : null;
+    roundTripCheck = new RoundTripCheck(type);
+    // Where Jackson is sure to be needed, the first operation should not wait for it to load.
+    general = fast == null ? new JacksonCodec<>(type) : null;
   }
 
   /** A codec for values of this class. */
@@ -69,29 +37,17 @@ public final class JsonCodec<V> implements Codec<V> {
 
   @Override
   public V decode(byte[] bytes) {
-    try {
-      V value = reader.readValue(bytes);
-      if (value == null) {
-        throw new IllegalArgumentException("null is no record");
-      }
-      return value;
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
+    V value = decodeFast(bytes);
+    return value != null ? value : general().decode(bytes);
   }
 
   @Override
   public byte[] encode(V value, byte @Nullable [] previous) {
-    try {
-      byte[] known = writer.writeValueAsBytes(value);
-      return previous == null ? known : addUnknown(known, previous);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+    byte[] known = encodeFast(value);
+    if (known == null) {
+      return general().encode(value, previous);
     }
+    return previous == null ? known : keepUnknown(known, previous);
   }
 
   /**
@@ -100,24 +56,9 @@ public final class JsonCodec<V> implements Codec<V> {
    * @param known what it was encoded to, without previous bytes
    */
   byte[] keepUnknown(byte[] known, byte[] previous) {
-    try {
-      return addUnknown(known, previous);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
-  }
-
-  private byte[] addUnknown(byte[] known, byte[] previous) throws IOException {
-    byte[] knownBefore = listing.writeValueAsBytes(reader.readValue(previous));
-    if (Arrays.equals(knownBefore, previous)) {
-      return known;
-    }
-    JsonNode before = MAPPER.readTree(previous);
-    JsonNode read = MAPPER.readTree(knownBefore);
-    FieldAliases.resolve(before, read);
-    return MAPPER.writeValueAsBytes(UnknownFields.keep(MAPPER.readTree(known), before, read));
+    V before = decodeFast(previous);
+    boolean allKnown = before != null && Arrays.equals(encodeFast(before), previous);
+    return allKnown ? known : general().keepUnknown(known, previous);
   }
 
   /**
@@ -128,58 +69,26 @@ public final class JsonCodec<V> implements Codec<V> {
     return roundTripCheck.isSure(value);
   }
 
-  /**
-   * Reads what is to be stored, and compares.
-   *
-   * @throws IllegalArgumentException if it cannot be read, or a component would be lost; the
-   *     message names it, and what to do
-   */
+  /** See {@link JacksonCodec#requireRoundTrip}. */
   V requireRoundTrip(V value, byte[] bytes) {
-    V back;
-    try {
-      back = reader.readValue(bytes);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(roundTripCheck.explain(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
-    }
-    roundTripCheck.requireSame(value, back);
-    return back;
+    V back = decodeFast(bytes);
+    return back != null && back.equals(value) ? back : general().requireRoundTrip(value, bytes);
   }
 
-  private static ObjectMapper strict() {
-    ObjectMapper mapper =
-        JsonMapper.builder(JsonFactory.builder().streamReadConstraints(ANY_LENGTH).build())
-            .addModule(new JavaTimeModule())
-            .addModule(new Jdk8Module())
-            .addModule(new StorableText())
-            .addModule(FieldAliases.reading())
-            .defaultPropertyInclusion(
-                JsonInclude.Value.construct(
-                    JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
-            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-            // A record is its components; what it can tell of itself beside them is not kept.
-            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-            .build();
-    mapper
-        .configOverride(OffsetDateTime.class)
-        .setFormat(
-            JsonFormat.Value.empty()
-                .withoutFeature(JsonFormat.Feature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE));
-    mapper
-        .coercionConfigFor(LogicalType.Textual)
-        .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-        .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-        .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail);
-    return mapper;
+  private @Nullable V decodeFast(byte[] bytes) {
+    return fast == null ? null : fast.decode(bytes);
+  }
+
+  private byte @Nullable [] encodeFast(V value) {
+    return fast == null ? null : fast.encode(value);
+  }
+
+  private JacksonCodec<V> general() {
+    JacksonCodec<V> codec = general;
+    if (codec == null) {
+      codec = new JacksonCodec<>(type);
+      general = codec;
+    }
+    return codec;
   }
 }

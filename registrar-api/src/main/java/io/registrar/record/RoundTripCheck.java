@@ -2,7 +2,6 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
@@ -12,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether the values of one class come back from their JSON, and what to do if they do not. */
 final class RoundTripCheck {
-  private final ObjectMapper mapper;
+
   private final Class<?> type;
   private final Differences differences;
 
   // Judged on first use, for it looks at every class that a value may hold.
   private volatile @Nullable Optional<RoundTripShape> sure;
 
-  RoundTripCheck(ObjectMapper mapper, Class<?> type) {
-    this.mapper = mapper;
+  RoundTripCheck(Class<?> type) {
+
     this.type = type;
-    this.differences = new Differences(mapper);
+    this.differences = new Differences();
   }
 
   /** False if it must be tried; see {@link RoundTripShape}. */
@@ -52,7 +51,7 @@ final class RoundTripCheck {
       return what + JsonText.explain(e) + "; have " + name(type) + " accept what it gives out";
     }
     Class<?> culprit = definition.getType().getRawClass();
-    Use use = find(mapper.constructType(type), culprit, "", new HashSet<>());
+    Use use = find(JacksonCodec.MAPPER.constructType(type), culprit, "", new HashSet<>());
     String component =
         use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
     String cure;
@@ -105,7 +104,7 @@ final class RoundTripCheck {
     if (in.getRawClass().isRecord() && seen.add(in.getRawClass())) {
       for (RecordComponent component : in.getRawClass().getRecordComponents()) {
         String deeper = (path.isEmpty() ? "" : path + ".") + component.getName();
-        JavaType of = mapper.constructType(component.getGenericType());
+        JavaType of = JacksonCodec.MAPPER.constructType(component.getGenericType());
         Use use = find(of, culprit, deeper, seen);
         if (use != null) {
           return use;

@@ -1,0 +1,74 @@
+package io.registrar.record;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the usual JSON of the built-in records without Jackson, whose class loading and
+ * compilation would be most of a cold start. Thread-safe.
+ *
+ * <p>Jackson defines the format. This class gives exactly Jackson's result or none: it declines
+ * white space, escapes, text outside ASCII, unknown or reordered fields, and every invalid value.
+ */
+final class FastJson<V> {
+  /**
+   * The classes that {@code FastJsonTest} compares with Jackson. Others may use any of Jackson's
+   * features. By name, because some are not visible from this package.
+   */
+  static final Set<String> CLASSES =
+      Set.of(
+          "io.registrar.RegistryHeader",
+          "io.registrar.Witness$Sighting",
+          "io.registrar.record.Agent",
+          "io.registrar.record.AuditEntry",
+          "io.registrar.record.Framework",
+          "io.registrar.record.Machine",
+          "io.registrar.record.MasterInfo",
+          "io.registrar.record.Quota",
+          "io.registrar.record.Reservation",
+          "io.registrar.record.ResourceProvider",
+          "io.registrar.record.Weight");
+
+  private final Class<V> type;
+
+  // Built on first use: most registries hold only some of the kinds.
+  private volatile @Nullable JsonBinding binding;
+
+  FastJson(Class<V> type) {
+    this.type = type;
+  }
+
+  /** The value, or null if Jackson has to read these bytes. */
+  @Nullable V decode(byte[] bytes) {
+    try {
+      AsciiJsonReader in = new AsciiJsonReader(bytes);
+      Object value = binding().read(in);
+      return in.isAtEnd() ? type.cast(value) : null;
+    } catch (UnusualJsonException e) {
+      return null;
+    }
+  }
+
+  /** The bytes, or null if Jackson has to write this value. */
+  byte @Nullable [] encode(V value) {
+    if (!type.isInstance(value)) {
+      return null;
+    }
+    try {
+      AsciiJsonWriter out = new AsciiJsonWriter();
+      binding().write(value, out);
+      return out.toBytes();
+    } catch (UnusualJsonException e) {
+      return null;
+    }
+  }
+
+  private JsonBinding binding() {
+    JsonBinding known = binding;
+    if (known == null) {
+      known = JsonBinding.of(type);
+      binding = known;
+    }
+    return known;
+  }
+}

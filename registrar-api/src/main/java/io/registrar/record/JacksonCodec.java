@@ -1,0 +1,160 @@
+package io.registrar.record;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** The definition of what {@link JsonCodec} reads and writes, for any class and any text. */
+final class JacksonCodec<V> implements Codec<V> {
+  /** How long a text or a name may be is the storage's to say. */
+  private static final StreamReadConstraints ANY_LENGTH =
+      StreamReadConstraints.builder()
+          .maxStringLength(Integer.MAX_VALUE)
+          .maxNameLength(Integer.MAX_VALUE)
+          .build();
+
+  static final ObjectMapper MAPPER = strict();
+  private static final ObjectMapper LISTING =
+      MAPPER.copy().registerModule(FieldAliases.listing(MAPPER));
+
+  private final ObjectReader reader;
+  private final ObjectWriter writer;
+  private final ObjectWriter listing;
+  private final RoundTripCheck roundTripCheck;
+
+  JacksonCodec(Class<V> type) {
+    reader = MAPPER.readerFor(type);
+    writer = MAPPER.writerFor(type);
+    listing = LISTING.writerFor(type);
+    roundTripCheck = new RoundTripCheck(type);
+  }
+
+  @Override
+  public V decode(byte[] bytes) {
+    try {
+      V value = reader.readValue(bytes);
+      if (value == null) {
+        throw new IllegalArgumentException("null is no record");
+      }
+      return value;
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(JsonText.explain(e), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public byte[] encode(V value, byte @Nullable [] previous) {
+    try {
+      byte[] known = writer.writeValueAsBytes(value);
+      return previous == null ? known : addUnknown(known, previous);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(JsonText.explain(e), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * As {@link #encode}, for a value that is encoded already.
+   *
+   * @param known what it was encoded to, without previous bytes
+   */
+  byte[] keepUnknown(byte[] known, byte[] previous) {
+    try {
+      return addUnknown(known, previous);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(JsonText.explain(e), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  private byte[] addUnknown(byte[] known, byte[] previous) throws IOException {
+    byte[] knownBefore = listing.writeValueAsBytes(reader.readValue(previous));
+    if (Arrays.equals(knownBefore, previous)) {
+      return known;
+    }
+    JsonNode before = MAPPER.readTree(previous);
+    JsonNode read = MAPPER.readTree(knownBefore);
+    FieldAliases.resolve(before, read);
+    return MAPPER.writeValueAsBytes(UnknownFields.keep(MAPPER.readTree(known), before, read));
+  }
+
+  /**
+   * Reads what is to be stored, and compares.
+   *
+   * @throws IllegalArgumentException if it cannot be read, or a component would be lost; the
+   *     message names it, and what to do
+   */
+  V requireRoundTrip(V value, byte[] bytes) {
+    V back;
+    try {
+      back = reader.readValue(bytes);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(roundTripCheck.explain(e), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    roundTripCheck.requireSame(value, back);
+    return back;
+  }
+
+  private static ObjectMapper strict() {
+    ObjectMapper mapper =
+        JsonMapper.builder(JsonFactory.builder().streamReadConstraints(ANY_LENGTH).build())
+            .addModule(new JavaTimeModule())
+            .addModule(new Jdk8Module())
+            .addModule(new StorableText())
+            .addModule(FieldAliases.reading())
+            .defaultPropertyInclusion(
+                JsonInclude.Value.construct(
+                    JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            // A record is its components; what it can tell of itself beside them is not kept.
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .build();
+    mapper
+        .configOverride(OffsetDateTime.class)
+        .setFormat(
+            JsonFormat.Value.empty()
+                .withoutFeature(JsonFormat.Feature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE));
+    mapper
+        .coercionConfigFor(LogicalType.Textual)
+        .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+        .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+        .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail);
+    return mapper;
+  }
+}
