@@ -28,7 +28,8 @@ public record Agent(
     boolean deactivated,
     Optional<Drain> drain) {
   /** Agents, under their ids. */
-  public static final RecordType<Agent> TYPE = RecordType.json("agent", Agent.class, Agent::id);
+  public static final RecordType<Agent> TYPE =
+      RecordType.compactJson("agent", Agent.class, Agent::id);
 
   /**
    * @throws IllegalArgumentException if a component is missing or out of its range

@@ -54,6 +54,10 @@ public record AuditEntry(
 
   /** The id under which the entry of this number is kept. */
   public static String idOf(long sequence) {
-    return String.format(Locale.ROOT, "%019d", sequence);
+    // Called several times for each audited operation, and String.format is slow.
+    String digits = Long.toString(sequence);
+    return sequence < 0
+        ? String.format(Locale.ROOT, "%019d", sequence)
+        : "0".repeat(19 - digits.length()) + digits;
   }
 }

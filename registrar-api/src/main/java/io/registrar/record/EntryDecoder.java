@@ -2,12 +2,12 @@ package io.registrar.record;
 
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Makes entries of stored records, decoded where this program knows the kind. Thread-safe. */
 final class EntryDecoder {
-  private final Map<String, RecordType<?>> types = new TreeMap<>();
+  private final Map<String, RecordType<?>> types = new HashMap<>();
 
   EntryDecoder(Collection<RecordType<?>> types) {
     types.forEach(type -> this.types.put(type.kind(), type));
@@ -19,11 +19,14 @@ final class EntryDecoder {
    * @throws IllegalArgumentException if it cannot be decoded; the message names it
    */
   RecordEntry decode(StoredRecord record) {
-    RecordEntry entry = RecordEntry.of(record);
     RecordType<?> type = types.get(record.key().kind());
-    if (type != null) {
-      Records.valueOf(entry, type);
+    if (type == null) {
+      return RecordEntry.of(record);
     }
+    // The type's key, so that all records share one string for their kind.
+    RecordEntry entry =
+        RecordEntry.of(new StoredRecord(type.key(record.key().id()), record.value()));
+    Records.valueOf(entry, type);
     return entry;
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  * @param ip an IPv4 or IPv6 address as text
  */
 public record MachineId(Optional<String> hostname, Optional<String> ip) {
+  private static final Pattern IPV4 = Pattern.compile("[0-9]+([.][0-9]+){3}");
+
   /**
    * @throws IllegalArgumentException if neither is given, or one is empty or too long
    */
@@ -92,7 +95,7 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
 
   /** Whether a text is an address rather than a host name. */
   public static boolean isAddress(String host) {
-    return host.contains(":") || host.matches("[0-9]+([.][0-9]+){3}");
+    return host.contains(":") || IPV4.matcher(host).matches();
   }
 
   private static void requireLength(String name, Optional<String> text, int most) {

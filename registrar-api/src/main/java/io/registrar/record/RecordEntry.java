@@ -19,16 +19,20 @@ final class RecordEntry {
 
   private final RecordKey key;
   private final byte[] bytes;
-  private final Digest digest;
+  // The halves of the digest: an object of its own would cost heap and a cache miss.
+  private final long digestHigh;
+  private final long digestLow;
   private final Unknown unknown;
 
-  // Decoded on first use: two threads may both do it, and either result will do.
+  // Set on first use, if the type retains values. Two threads may both do it; either will do.
   private @Nullable Object value;
 
   private RecordEntry(RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown) {
     this.key = key;
     this.bytes = bytes;
-    this.digest = Digest.of(key, bytes);
+    Digest digest = Digest.of(key, bytes);
+    this.digestHigh = digest.high();
+    this.digestLow = digest.low();
     this.value = value;
     this.unknown = unknown;
   }
@@ -46,6 +50,7 @@ final class RecordEntry {
    */
   static <V> RecordEntry of(
       RecordKey key, RecordType<V> type, V value, @Nullable RecordEntry before) {
+    V retained = type.retainsValues() ? value : null;
     byte[] known = type.codec().encode(value, null);
     if (before != null && before.unknown == Unknown.POSSIBLE) {
       byte[] kept =
@@ -54,13 +59,13 @@ final class RecordEntry {
               : type.codec().encode(value, before.bytes);
       if (!Arrays.equals(kept, known)) {
         type.requireRoundTrip(key, value, kept);
-        return new RecordEntry(key, kept, value, Unknown.POSSIBLE);
+        return new RecordEntry(key, kept, retained, Unknown.POSSIBLE);
       }
     }
     if (!type.isSure(value)) {
       type.requireRoundTrip(key, value, known);
     }
-    return new RecordEntry(key, known, value, Unknown.NONE);
+    return new RecordEntry(key, known, retained, Unknown.NONE);
   }
 
   RecordKey key() {
@@ -85,11 +90,12 @@ final class RecordEntry {
 
   /** Whether the other has the same key and bytes. */
   boolean isSame(@Nullable RecordEntry other) {
-    return this == other || (other != null && digest.equals(other.digest));
+    return this == other
+        || (other != null && digestHigh == other.digestHigh && digestLow == other.digestLow);
   }
 
   Digest digest() {
-    return digest;
+    return new Digest(digestHigh, digestLow);
   }
 
   /**
@@ -97,7 +103,7 @@ final class RecordEntry {
    * difference comes from.
    */
   Digest located() {
-    return digest.times(weight());
+    return digest().times(weight());
   }
 
   /** An odd number that only the key decides: its FNV-1a hash. */
@@ -121,11 +127,12 @@ final class RecordEntry {
     V decoded = (V) value;
     if (decoded == null) {
       decoded = type.codec().decode(bytes);
-      RecordKey claimed = type.keyOf(decoded);
-      if (!claimed.equals(key)) {
-        throw new IllegalArgumentException("it says that it is " + claimed);
+      if (!type.isKeyOf(decoded, key)) {
+        throw new IllegalArgumentException("it says that it is " + type.keyOf(decoded));
       }
-      value = decoded;
+      if (type.retainsValues()) {
+        value = decoded;
+      }
     }
     return decoded;
   }

@@ -11,17 +11,25 @@ import java.util.function.Function;
  * @param <V> the immutable value, with {@code equals} by content; best a Java {@code record}
  */
 public final class RecordType<V> {
+  /** What is held in memory of a record. */
+  private enum Retained {
+    BYTES,
+    BYTES_AND_VALUE
+  }
+
   private final String kind;
   private final Codec<V> codec;
   private final Function<V, String> id;
+  private final Retained retained;
 
   // What a class makes of its JSON is seen at the first value; see isSure.
   private volatile boolean tried;
 
-  private RecordType(String kind, Codec<V> codec, Function<V, String> id) {
+  private RecordType(String kind, Codec<V> codec, Function<V, String> id, Retained retained) {
     this.kind = RecordKey.requireKind(kind);
     this.codec = codec;
     this.id = id;
+    this.retained = retained;
   }
 
   /**
@@ -33,12 +41,30 @@ public final class RecordType<V> {
    * @throws IllegalArgumentException if the kind is malformed
    */
   public static <V> RecordType<V> of(String kind, Codec<V> codec, Function<V, String> id) {
-    return new RecordType<>(kind, codec, id);
+    return new RecordType<>(kind, codec, id, Retained.BYTES_AND_VALUE);
   }
 
   /** A type stored as JSON; see {@link JsonCodec}. */
   public static <V> RecordType<V> json(String kind, Class<V> type, Function<V, String> id) {
     return of(kind, JsonCodec.of(type), id);
+  }
+
+  /**
+   * As {@link #json}, for records that are many and quick to decode. They are decoded at each read,
+   * because a value takes twice the heap of its bytes.
+   */
+  static <V> RecordType<V> compactJson(String kind, Class<V> type, Function<V, String> id) {
+    return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES);
+  }
+
+  /** Whether a decoded value stays in memory beside its bytes. */
+  boolean retainsValues() {
+    return retained == Retained.BYTES_AND_VALUE;
+  }
+
+  /** Whether this is the key of the value. */
+  boolean isKeyOf(V value, RecordKey key) {
+    return kind.equals(key.kind()) && key.id().equals(id.apply(value));
   }
 
   /** The kind in every {@link RecordKey} of this type. */

@@ -29,7 +29,7 @@ import org.pcollections.TreePMap;
 public final class Records {
   /** No records. */
   public static final Records EMPTY =
-      new Records(TreePMap.empty(), 0, 0, Digest.EMPTY, Digest.EMPTY, null);
+      new Records(TreePMap.empty(), 0, 0, Digest.EMPTY, Digest.EMPTY);
 
   private static final Comparator<String> BY_ID = RecordKey::compareIds;
 
@@ -39,17 +39,18 @@ public final class Records {
   private final Digest digest;
   private final Digest locator;
 
-  // What is looked up first after a change, as a rule: found without a search.
-  private final @Nullable RecordEntry newest;
+  // An operation asks for one record several times: it is searched and decoded once. Threads may
+  // overwrite each other here, since every Decoded is immutable and true of this set.
+  private @Nullable Decoded recent;
+
+  private record Decoded(RecordEntry entry, RecordType<?> type, Object value) {}
 
   private Records(
       TreePMap<String, TreePMap<String, RecordEntry>> kinds,
       int size,
       long sizeBytes,
       Digest digest,
-      Digest locator,
-      @Nullable RecordEntry newest) {
-    this.newest = newest;
+      Digest locator) {
     this.kinds = kinds;
     this.size = size;
     this.sizeBytes = sizeBytes;
@@ -92,7 +93,7 @@ public final class Records {
     for (Map.Entry<String, TreeMap<String, RecordEntry>> kind : loaded.entrySet()) {
       kinds = kinds.plus(kind.getKey(), TreePMap.fromSortedMap(kind.getValue()));
     }
-    return new Records(kinds, entries.size(), sizeBytes, digest, locator, null);
+    return new Records(kinds, entries.size(), sizeBytes, digest, locator);
   }
 
   static <V> V valueOf(RecordEntry entry, RecordType<V> type) {
@@ -116,7 +117,8 @@ public final class Records {
    * @throws IllegalArgumentException if the id is malformed, or the bytes are no such value
    */
   public <V> Optional<V> get(RecordType<V> type, String id) {
-    return Optional.ofNullable(find(type.key(id))).map(entry -> valueOf(entry, type));
+    RecordEntry entry = find(type.key(id));
+    return entry == null ? Optional.empty() : Optional.of(decodeOnce(entry, type));
   }
 
   /** A copy of the stored bytes of a record. */
@@ -261,10 +263,13 @@ public final class Records {
   public <V> Records with(RecordType<V> type, V value) {
     RecordKey key = type.keyOf(value);
     RecordEntry before = find(key);
-    if (before != null && valueOf(before, type).equals(value)) {
+    if (before != null && decodeOnce(before, type).equals(value)) {
       return this;
     }
-    return replace(key, before, RecordEntry.of(key, type, value, before));
+    RecordEntry after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
+    Records changed = replace(key, before, after);
+    changed.recent = new Decoded(after, type, value);
+    return changed;
   }
 
   /** These records with one put as it is stored. */
@@ -316,13 +321,23 @@ public final class Records {
         newSize,
         newBytes,
         newDigest,
-        newLocator,
-        after);
+        newLocator);
+  }
+
+  @SuppressWarnings("unchecked") // the value came from this very type
+  private <V> V decodeOnce(RecordEntry entry, RecordType<V> type) {
+    Decoded known = recent;
+    if (known == null || known.entry != entry || known.type != type) {
+      known = new Decoded(entry, type, valueOf(entry, type));
+      recent = known;
+    }
+    return (V) known.value;
   }
 
   private @Nullable RecordEntry find(RecordKey key) {
-    if (newest != null && newest.key().equals(key)) {
-      return newest;
+    Decoded known = recent;
+    if (known != null && known.entry.key().equals(key)) {
+      return known.entry;
     }
     TreePMap<String, RecordEntry> ofKind = kinds.get(key.kind());
     return ofKind == null ? null : ofKind.get(key.id());
