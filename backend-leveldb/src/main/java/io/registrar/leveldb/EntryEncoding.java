@@ -32,12 +32,13 @@ final class EntryEncoding {
     if (kindEnd == key.length) {
       throw new IllegalArgumentException("a key without a kind");
     }
+    String id = new String(key, kindEnd + 1, key.length - kindEnd - 1, StandardCharsets.UTF_8);
     try {
-      String id =
-          StandardCharsets.UTF_8
-              .newDecoder()
-              .decode(ByteBuffer.wrap(key, kindEnd + 1, key.length - kindEnd - 1))
-              .toString();
+      // Malformed bytes have become U+FFFD. Only the slower, strict decoder tells them from a real
+      // one.
+      if (id.indexOf('\uFFFD') >= 0) {
+        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(key));
+      }
       return new RecordKey(new String(key, 0, kindEnd, StandardCharsets.US_ASCII), id);
     } catch (CharacterCodingException e) {
       throw new IllegalArgumentException("a key that is not UTF-8", e);

@@ -2,9 +2,10 @@ package io.registrar.record;
 
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,7 @@ public final class Records {
   public static final Records EMPTY =
       new Records(TreePMap.empty(), 0, 0, Digest.EMPTY, Digest.EMPTY);
 
-  private static final Comparator<String> BY_ID = RecordKey::compareIds;
-
-  private final TreePMap<String, TreePMap<String, RecordEntry>> kinds;
+  private final TreePMap<String, EntryTree> kinds;
   private final int size;
   private final long sizeBytes;
   private final Digest digest;
@@ -46,11 +44,7 @@ public final class Records {
   private record Decoded(RecordEntry entry, RecordType<?> type, Object value) {}
 
   private Records(
-      TreePMap<String, TreePMap<String, RecordEntry>> kinds,
-      int size,
-      long sizeBytes,
-      Digest digest,
-      Digest locator) {
+      TreePMap<String, EntryTree> kinds, int size, long sizeBytes, Digest digest, Digest locator) {
     this.kinds = kinds;
     this.size = size;
     this.sizeBytes = sizeBytes;
@@ -74,24 +68,20 @@ public final class Records {
 
   /** The set of entries whose keys differ. */
   static Records of(Collection<RecordEntry> entries) {
-    Map<String, TreeMap<String, RecordEntry>> loaded = new TreeMap<>();
+    Map<String, List<RecordEntry>> loaded = new HashMap<>();
     long sizeBytes = 0;
     Digest digest = Digest.EMPTY;
     Digest locator = Digest.EMPTY;
     for (RecordEntry entry : entries) {
-      RecordKey key = entry.key();
-      TreeMap<String, RecordEntry> ofKind =
-          loaded.computeIfAbsent(key.kind(), kind -> new TreeMap<>(BY_ID));
-      if (ofKind.put(key.id(), entry) != null) {
-        throw new IllegalArgumentException("the record " + key + " came twice");
-      }
+
+      loaded.computeIfAbsent(entry.key().kind(), kind -> new ArrayList<>()).add(entry);
       sizeBytes += entry.bytes().length;
       digest = digest.plus(entry.digest());
       locator = locator.plus(entry.located());
     }
-    TreePMap<String, TreePMap<String, RecordEntry>> kinds = TreePMap.empty();
-    for (Map.Entry<String, TreeMap<String, RecordEntry>> kind : loaded.entrySet()) {
-      kinds = kinds.plus(kind.getKey(), TreePMap.fromSortedMap(kind.getValue()));
+    TreePMap<String, EntryTree> kinds = TreePMap.empty();
+    for (Map.Entry<String, List<RecordEntry>> kind : loaded.entrySet()) {
+      kinds = kinds.plus(kind.getKey(), EntryTree.of(kind.getValue()));
     }
     return new Records(kinds, entries.size(), sizeBytes, digest, locator);
   }
@@ -134,13 +124,12 @@ public final class Records {
 
   /** All values of a type, in the order of their ids' bytes, computed as they are asked for. */
   public <V> Stream<V> all(RecordType<V> type) {
-    return ofKind(type.kind()).values().stream().map(entry -> valueOf(entry, type));
+    return ofKind(type.kind()).stream().map(entry -> valueOf(entry, type));
   }
 
   /** The values of a type whose ids come after this one, in the order of their ids' bytes. */
   public <V> Stream<V> after(RecordType<V> type, String id) {
-    return ofKind(type.kind()).tailMap(id, false).values().stream()
-        .map(entry -> valueOf(entry, type));
+    return ofKind(type.kind()).after(id).map(entry -> valueOf(entry, type));
   }
 
   /** How many records of this kind there are. */
@@ -183,23 +172,22 @@ public final class Records {
    * Those of one kind as they are stored, by id; each array is a copy, made when it is asked for.
    */
   public Stream<StoredRecord> stored(String kind) {
-    return ofKind(kind).values().stream()
-        .map(entry -> new StoredRecord(entry.key(), entry.bytes().clone()));
+    return ofKind(kind).stream().map(entry -> new StoredRecord(entry.key(), entry.bytes().clone()));
   }
 
   /** One by one: the iterator of a flat map would hold all records of a kind at once. */
   private static final class EntriesInOrder implements Iterator<RecordEntry> {
-    private final Iterator<TreePMap<String, RecordEntry>> kinds;
+    private final Iterator<EntryTree> kinds;
     private Iterator<RecordEntry> ofKind = Collections.emptyIterator();
 
-    EntriesInOrder(Iterator<TreePMap<String, RecordEntry>> kinds) {
+    EntriesInOrder(Iterator<EntryTree> kinds) {
       this.kinds = kinds;
     }
 
     @Override
     public boolean hasNext() {
       while (!ofKind.hasNext() && kinds.hasNext()) {
-        ofKind = kinds.next().values().iterator();
+        ofKind = kinds.next().iterator();
       }
       return ofKind.hasNext();
     }
@@ -247,8 +235,7 @@ public final class Records {
   public Optional<RecordKey> suspect(Digest expected, Digest expectedLocator) {
     Digest difference = digest.minus(expected);
     Digest located = locator.minus(expectedLocator);
-    return kinds.values().stream()
-        .flatMap(ofKind -> ofKind.values().stream())
+    return entries()
         .filter(entry -> difference.times(entry.weight()).equals(located))
         .map(RecordEntry::key)
         .findFirst();
@@ -298,8 +285,8 @@ public final class Records {
 
   private Records replace(
       RecordKey key, @Nullable RecordEntry before, @Nullable RecordEntry after) {
-    TreePMap<String, RecordEntry> ofKind = ofKind(key.kind());
-    ofKind = after == null ? ofKind.minus(key.id()) : ofKind.plus(key.id(), after);
+    EntryTree ofKind = ofKind(key.kind());
+    ofKind = after == null ? ofKind.without(key.id()) : ofKind.with(after);
     int newSize = size;
     long newBytes = sizeBytes;
     Digest newDigest = digest;
@@ -317,7 +304,7 @@ public final class Records {
       newLocator = newLocator.plus(after.located());
     }
     return new Records(
-        ofKind.isEmpty() ? kinds.minus(key.kind()) : kinds.plus(key.kind(), ofKind),
+        ofKind.size() == 0 ? kinds.minus(key.kind()) : kinds.plus(key.kind(), ofKind),
         newSize,
         newBytes,
         newDigest,
@@ -339,12 +326,12 @@ public final class Records {
     if (known != null && known.entry.key().equals(key)) {
       return known.entry;
     }
-    TreePMap<String, RecordEntry> ofKind = kinds.get(key.kind());
+    EntryTree ofKind = kinds.get(key.kind());
     return ofKind == null ? null : ofKind.get(key.id());
   }
 
-  private TreePMap<String, RecordEntry> ofKind(String kind) {
-    TreePMap<String, RecordEntry> ofKind = kinds.get(kind);
-    return ofKind == null ? TreePMap.empty(BY_ID) : ofKind;
+  private EntryTree ofKind(String kind) {
+    EntryTree ofKind = kinds.get(kind);
+    return ofKind == null ? EntryTree.EMPTY : ofKind;
   }
 }
