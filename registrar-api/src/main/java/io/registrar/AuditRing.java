@@ -62,6 +62,9 @@ final class AuditRing {
 
   /** The edit's records with what it wants remembered, and the keys that changed by it. */
   Added with(RegistryEdit edit) {
+    if (edit.notes().isEmpty()) {
+      return new Added(this, edit.records(), Set.of());
+    }
     Set<RecordKey> changed = new LinkedHashSet<>();
     Records records = edit.records();
     long first = oldest;
@@ -86,9 +89,7 @@ final class AuditRing {
         first++;
       }
     }
-    if (edit.notes().isEmpty()) {
-      return new Added(this, records, changed);
-    }
+
     DecisionPruner.Removed without = decisions.remove(records, ages);
     changed.addAll(without.keys());
     return new Added(

@@ -50,8 +50,12 @@ final class Machines {
       return edit.all(Machine.TYPE).filter(machine -> machine.id().names().contains(address));
     }
     String name = MachineId.named(hostname).text();
+    Optional<Machine> exact = edit.get(Machine.TYPE, name);
+    if (edit.count(Machine.TYPE) == 0) {
+      return Stream.empty(); // every registration asks, and mostly no machine is in maintenance
+    }
     return Stream.concat(
-        edit.get(Machine.TYPE, name).stream(),
+        exact.stream(),
         edit.after(Machine.TYPE, name + "@")
             .takeWhile(machine -> machine.id().text().startsWith(name + "@")));
   }

@@ -95,7 +95,8 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
 
   /** Whether a text is an address rather than a host name. */
   public static boolean isAddress(String host) {
-    return host.contains(":") || IPV4.matcher(host).matches();
+    boolean startsWithDigit = !host.isEmpty() && Character.isDigit(host.charAt(0));
+    return host.contains(":") || (startsWithDigit && IPV4.matcher(host).matches());
   }
 
   private static void requireLength(String name, Optional<String> text, int most) {

@@ -23,7 +23,10 @@ public record Registry(long version, long epoch, Records records) {
     return records.get(type, id);
   }
 
-  /** All records of a type, in the order of their ids' bytes; read lazily. */
+  /**
+   * All records of a type, in the order of their ids' bytes; read lazily. Agents are decoded anew
+   * at each read.
+   */
   public <V> Stream<V> all(RecordType<V> type) {
     return records.all(type);
   }
