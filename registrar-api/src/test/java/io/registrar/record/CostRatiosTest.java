@@ -1,0 +1,144 @@
+package io.registrar.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.registrar.operation.RegisterAgent;
+import io.registrar.spi.StoredRecord;
+import io.registrar.testing.TestRegistrar;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Fails when an operation or a recovery becomes about twice as expensive. Each check is a ratio
+ * within one run, of the bytes that this thread allocates or of its processor time, so other load
+ * does not count.
+ */
+class CostRatiosTest {
+  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private static final int ROUNDS = 101;
+  private static final int FEW = 100;
+  private static final int MANY = 30_000;
+
+  private final JacksonCodec<Agent> jackson = new JacksonCodec<>(Agent.class);
+
+  @Test
+  void anOperationCostsTheSameAmongManyRecords() {
+    try (TestRegistrar small = withAgents(FEW);
+        TestRegistrar large = withAgents(MANY)) {
+      Cost ratio = ratio(round -> update(large, round), round -> update(small, round));
+      assertThat(ratio.bytes).isLessThan(1.5);
+      assertThat(ratio.time).isLessThan(2);
+    }
+  }
+
+  @Test
+  void anOperationCostsAFewRoundTripsThroughJackson() {
+    try (TestRegistrar registrar = withAgents(FEW)) {
+      Cost ratio =
+          ratio(
+              round -> update(registrar, round),
+              round -> agents(FEW).forEach(agent -> jackson.decode(jackson.encode(agent, null))));
+      assertThat(ratio.bytes).isLessThan(3); // about 1.9
+      assertThat(ratio.time).isLessThan(4); // 1.3 to 2.1, depending on the compiler
+    }
+  }
+
+  @Test
+  void recoveringARecordAllocatesAboutWhatJacksonDoesToDecodeIt() {
+    List<StoredRecord> stored = agents(FEW).map(CostRatiosTest::stored).toList();
+    EntryDecoder decoder = new EntryDecoder(List.of(Agent.TYPE));
+    Cost ratio =
+        ratio(
+            round -> Records.of(stored.stream().map(decoder::decode).toList()),
+            round -> stored.forEach(record -> jackson.decode(record.value())));
+    assertThat(ratio.bytes).isLessThan(1.3); // about 0.8
+  }
+
+  @Test
+  void anAgentIsHeldAsItsBytesOnly() {
+    List<Agent> agents = agents(2).toList();
+    Records records =
+        Records.load(List.of(stored(agents.get(0))), List.of(Agent.TYPE))
+            .with(Agent.TYPE, agents.get(1));
+    assertThat(records.all(Agent.TYPE).toList())
+        .isEqualTo(agents)
+        .zipSatisfy(
+            records.all(Agent.TYPE).toList(),
+            (first, again) -> assertThat(first).isNotSameAs(again));
+  }
+
+  /** Medians over rounds that run both sides back to back, so both meet the same machine. */
+  private static Cost ratio(IntConsumer work, IntConsumer baseline) {
+    double[] times = new double[ROUNDS];
+    double[] bytes = new double[ROUNDS];
+    for (int round = 0; round < ROUNDS; round++) {
+      Cost measured = cost(work, round);
+      Cost base = cost(baseline, round);
+      times[round] = measured.time / base.time;
+      bytes[round] = measured.bytes / base.bytes;
+    }
+    Arrays.sort(times);
+    Arrays.sort(bytes);
+    return new Cost(times[ROUNDS / 2], bytes[ROUNDS / 2]);
+  }
+
+  private static Cost cost(IntConsumer work, int round) {
+    long bytes = THREADS.getCurrentThreadAllocatedBytes();
+    long time = THREADS.getCurrentThreadCpuTime();
+    work.accept(round);
+    return new Cost(
+        Math.max(1, THREADS.getCurrentThreadCpuTime() - time), // a coarse clock may not have ticked
+        THREADS.getCurrentThreadAllocatedBytes() - bytes);
+  }
+
+  /** A lone caller commits on its own thread, so the whole commit is measured. */
+  private static void update(TestRegistrar registrar, int round) {
+    int stride = registrar.registry().count(Agent.TYPE) / FEW;
+    Thread decidedOn = registrar.apply(edit -> Thread.currentThread());
+    assertThat(decidedOn).isSameAs(Thread.currentThread());
+    for (int i = 0; i < FEW; i++) {
+      registrar.apply(new RegisterAgent("agent-" + i * stride, info(MANY + round)));
+    }
+  }
+
+  private static TestRegistrar withAgents(int count) {
+    TestRegistrar registrar = TestRegistrar.of();
+    List<Agent> agents = agents(count).toList();
+    for (int from = 0; from < count; from += FEW) {
+      List<Agent> some = agents.subList(from, from + FEW);
+      registrar.apply(
+          edit -> {
+            for (Agent agent : some) {
+              edit.put(Agent.TYPE, agent);
+            }
+            return some.size();
+          });
+    }
+    return registrar;
+  }
+
+  private static Stream<Agent> agents(int count) {
+    return IntStream.range(0, count).mapToObj(i -> Agent.registered("agent-" + i, info(i)));
+  }
+
+  private static AgentInfo info(int number) {
+    return new AgentInfo(
+        "host-" + number + ".example.org",
+        5051,
+        Map.of("rack", "r" + number % 97, "zone", "z1", "image", "x".repeat(80)),
+        Map.of("cpus", 32.0, "mem", 131_072.0, "disk", 2e6));
+  }
+
+  private static StoredRecord stored(Agent agent) {
+    return new StoredRecord(Agent.TYPE.keyOf(agent), Agent.TYPE.codec().encode(agent, null));
+  }
+
+  private record Cost(double time, double bytes) {}
+}
