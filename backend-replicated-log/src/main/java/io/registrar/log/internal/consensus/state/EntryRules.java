@@ -66,7 +66,7 @@ public final class EntryRules {
     return true;
   }
 
-  /** Before the first epoch nobody has a session, so nobody writes. */
+  /** Rule 3.2, the fence: only the latest epoch writes, and before the first one nobody does. */
   private boolean isCurrent(Content.OfApplication it) {
     return epoch > 0 && it.epoch() == epoch;
   }
