@@ -80,11 +80,11 @@ final class AddressGossip {
         return;
       }
       String master = in.readUTF();
-      Map<MemberId, AddressBook.Word> words = new TreeMap<>();
+      Map<MemberId, AddressBook.DatedAddress> words = new TreeMap<>();
       for (int left = Math.min(MOST, in.readUnsignedShort()); left > 0; left--) {
         MemberId about = new MemberId(in.readUnsignedShort());
         long since = in.readLong();
-        words.put(about, new AddressBook.Word(MemberAddress.read(in.readUTF()), since));
+        words.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
       if (masters.size() < MOST || masters.containsKey(from)) {
         masters.put(from, master);
@@ -96,14 +96,14 @@ final class AddressGossip {
   }
 
   private byte[] encode() {
-    Map<MemberId, AddressBook.Word> said = book.said();
+    Map<MemberId, AddressBook.DatedAddress> said = book.said();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(KIND);
       out.writeShort(NO_TEXT);
       out.writeUTF(own);
       out.writeShort(said.size());
-      for (Map.Entry<MemberId, AddressBook.Word> word : said.entrySet()) {
+      for (Map.Entry<MemberId, AddressBook.DatedAddress> word : said.entrySet()) {
         out.writeShort(word.getKey().value());
         out.writeLong(word.getValue().since());
         out.writeUTF(MemberAddress.write(word.getValue().address()));

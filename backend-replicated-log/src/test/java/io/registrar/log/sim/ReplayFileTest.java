@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Plays the list of decisions in the file that {@code -Dsim.replay} names, prints the end of its
  * trace, and fails as the run does.
  */
 @Tag("replay")
+@EnabledIfSystemProperty(named = "sim.replay", matches = ".+")
 class ReplayFileTest {
   @Test
   void theReplayBreaksNothing() throws IOException {

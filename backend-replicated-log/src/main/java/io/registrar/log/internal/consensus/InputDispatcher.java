@@ -46,11 +46,11 @@ final class InputDispatcher {
   /** Takes what a caller asks for; anything else is ignored. */
   void takeRequest(Input input) {
     if (input instanceof Input.Acquire it) {
-      proposal(it.request(), new EpochProposal(it), it.owner().size(), Content.LONGEST_OWNER);
+      enqueue(it.request(), new EpochProposal(it), it.owner().size(), Content.LONGEST_OWNER);
     } else if (input instanceof Input.Propose it) {
 
       int limit = context.config.bounds().entryBytes();
-      proposal(it.request(), new EntryProposal(it), it.content().encodedSize(), limit);
+      enqueue(it.request(), new EntryProposal(it), it.content().encodedSize(), limit);
     } else if (input instanceof Input.Reconfigure it) {
       roles.proposals.add(
           new MembershipProposal(
@@ -69,7 +69,7 @@ final class InputDispatcher {
     }
   }
 
-  private void proposal(RequestId request, PendingProposal proposal, int size, int limit) {
+  private void enqueue(RequestId request, PendingProposal proposal, int size, int limit) {
     if (size <= limit) {
       roles.proposals.add(proposal);
     } else {

@@ -31,7 +31,7 @@ public final class AddressBook {
 
   private static final long NEVER_SAID = 0;
 
-  private final Map<MemberId, Word> known = new ConcurrentHashMap<>();
+  private final Map<MemberId, DatedAddress> known = new ConcurrentHashMap<>();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
   /**
@@ -40,7 +40,7 @@ public final class AddressBook {
    * @param since when that was said, in milliseconds since 1970 or a little more, so that it is
    *     later than what was known; 0 if it has no time
    */
-  public record Word(InetSocketAddress address, long since) {}
+  public record DatedAddress(InetSocketAddress address, long since) {}
 
   /** Whether an address is every one of a machine, which leads nobody there from elsewhere. */
   public static boolean isEverywhere(InetSocketAddress address) {
@@ -53,7 +53,7 @@ public final class AddressBook {
     synchronized (this) {
       news = !isSame(address, known.get(member));
       if (news) {
-        known.put(member, new Word(address, NEVER_SAID));
+        known.put(member, new DatedAddress(address, NEVER_SAID));
       }
     }
     tell(news);
@@ -63,19 +63,19 @@ public final class AddressBook {
   public void say(MemberId member, InetSocketAddress address) {
     boolean news;
     synchronized (this) {
-      Word before = known.get(member);
+      DatedAddress before = known.get(member);
       long later = before == null ? 1 : before.since + 1;
-      known.put(member, new Word(address, Math.max(System.currentTimeMillis(), later)));
+      known.put(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
       news = !isSame(address, before);
     }
     tell(news);
   }
 
   /** Takes a word that has gone round, or was kept, if it is later than what is known. */
-  public void hear(MemberId member, Word word) {
+  public void hear(MemberId member, DatedAddress word) {
     boolean news = false;
     synchronized (this) {
-      Word before = known.get(member);
+      DatedAddress before = known.get(member);
       boolean later = before == null ? known.size() < MOST_LEARNED : word.since > before.since;
       if (later && !isEverywhere(word.address)) {
         known.put(member, word);
@@ -93,7 +93,7 @@ public final class AddressBook {
 
   /** The address of a member, if one was told. */
   public Optional<InetSocketAddress> find(MemberId member) {
-    return Optional.ofNullable(known.get(member)).map(Word::address);
+    return Optional.ofNullable(known.get(member)).map(DatedAddress::address);
   }
 
   /** A copy of all that is known. */
@@ -104,8 +104,8 @@ public final class AddressBook {
   }
 
   /** What is to go round: all that was said. */
-  public SortedMap<MemberId, Word> said() {
-    SortedMap<MemberId, Word> said = new TreeMap<>(known);
+  public SortedMap<MemberId, DatedAddress> said() {
+    SortedMap<MemberId, DatedAddress> said = new TreeMap<>(known);
     said.values().removeIf(word -> word.since == NEVER_SAID);
     return said;
   }
@@ -116,13 +116,13 @@ public final class AddressBook {
     synchronized (this) {
       for (Map.Entry<MemberId, InetSocketAddress> line : told.entrySet()) {
         MemberId about = line.getKey();
-        Word before = known.get(about);
+        DatedAddress before = known.get(about);
         boolean counts =
             before == null
                 ? known.size() < MOST_LEARNED
                 : about.equals(peer) && before.since == NEVER_SAID;
         if (counts && !isEverywhere(line.getValue())) {
-          known.put(about, new Word(line.getValue(), NEVER_SAID));
+          known.put(about, new DatedAddress(line.getValue(), NEVER_SAID));
           news |= !isSame(line.getValue(), before);
         }
       }
@@ -131,7 +131,7 @@ public final class AddressBook {
   }
 
   /** Resolved or not makes no difference. */
-  private static boolean isSame(InetSocketAddress one, @Nullable Word other) {
+  private static boolean isSame(InetSocketAddress one, @Nullable DatedAddress other) {
     return other != null
         && one.getHostString().equals(other.address.getHostString())
         && one.getPort() == other.address.getPort();

@@ -45,7 +45,7 @@ final class EnsembleFile implements EnsembleMemory {
   private final LogOptions.Beginning beginning;
   private String written;
   private final Optional<EnsembleId> ensemble;
-  private final Map<MemberId, Optional<AddressBook.Word>> members;
+  private final Map<MemberId, Optional<AddressBook.DatedAddress>> members;
   private final Map<MemberId, InetSocketAddress> givenBefore;
   private final Optional<InetSocketAddress> listenedBefore;
   private volatile Map<MemberId, InetSocketAddress> given = Map.of();
@@ -94,8 +94,8 @@ final class EnsembleFile implements EnsembleMemory {
         Long.parseUnsignedLong(text.substring(16), 16));
   }
 
-  private static Map<MemberId, Optional<AddressBook.Word>> members(Properties read) {
-    Map<MemberId, Optional<AddressBook.Word>> members = new TreeMap<>();
+  private static Map<MemberId, Optional<AddressBook.DatedAddress>> members(Properties read) {
+    Map<MemberId, Optional<AddressBook.DatedAddress>> members = new TreeMap<>();
     for (String name : read.stringPropertyNames()) {
       if (name.startsWith(MEMBER)) {
         String place = name.substring(MEMBER.length());
@@ -105,7 +105,7 @@ final class EnsembleFile implements EnsembleMemory {
             new MemberId(Integer.parseInt(place)),
             text.equals(NOT_KNOWN)
                 ? Optional.empty()
-                : Optional.of(new AddressBook.Word(MemberAddress.read(text), since)));
+                : Optional.of(new AddressBook.DatedAddress(MemberAddress.read(text), since)));
       }
     }
     return members;
@@ -129,7 +129,7 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   /** The members that were there when it was last written, with the addresses that were known. */
-  Map<MemberId, Optional<AddressBook.Word>> members() {
+  Map<MemberId, Optional<AddressBook.DatedAddress>> members() {
     return members;
   }
 
@@ -174,11 +174,11 @@ final class EnsembleFile implements EnsembleMemory {
             .append("ensemble=")
             .append(now)
             .append('\n');
-    Map<MemberId, AddressBook.Word> said = addresses.said();
+    Map<MemberId, AddressBook.DatedAddress> said = addresses.said();
     for (MemberId id : membership.voters().keySet()) {
       String address = addresses.find(id).map(MemberAddress::write).orElse(NOT_KNOWN);
       line(text, MEMBER, id, address);
-      AddressBook.Word word = said.get(id);
+      AddressBook.DatedAddress word = said.get(id);
       if (word != null) {
         line(text, SINCE, id, Long.toString(word.since()));
       }

@@ -308,7 +308,7 @@ public final class ReplicaLoop implements AutoCloseable {
       if (!driver.hasToSync()) {
         mailbox.await(ticks.nanosLeft(System.nanoTime()));
       }
-      int due = ticks.due(System.nanoTime(), company());
+      int due = ticks.due(System.nanoTime(), voters());
       for (int left = due; left > 0; left--) {
         driver.step(new Input.Tick());
       }
@@ -336,10 +336,10 @@ public final class ReplicaLoop implements AutoCloseable {
     }
   }
 
-  private TickClock.Company company() {
+  private TickClock.Voters voters() {
     boolean alone =
         published.now().base().filter(it -> it.membership().voters().size() == 1).isPresent();
-    return alone ? TickClock.Company.ALONE : TickClock.Company.OTHERS;
+    return alone ? TickClock.Voters.ALONE : TickClock.Voters.OTHERS;
   }
 
   private void publish() throws IOException {

@@ -11,7 +11,7 @@ final class TickClock {
   private static final int MOST = 100_000;
 
   /** Who else might have acted during a pause. */
-  enum Company {
+  enum Voters {
     /** Nobody: a pause means nothing. */
     ALONE,
     /** Other members. */
@@ -30,12 +30,12 @@ final class TickClock {
     return Math.max(0, next - now);
   }
 
-  int due(long now, Company company) {
+  int due(long now, Voters voters) {
     if (now - next < 0) {
       return 0;
     }
     long missed = (now - next) / tick + 1;
     next += missed * tick;
-    return company == Company.ALONE ? 1 : (int) Math.min(missed, MOST);
+    return voters == Voters.ALONE ? 1 : (int) Math.min(missed, MOST);
   }
 }

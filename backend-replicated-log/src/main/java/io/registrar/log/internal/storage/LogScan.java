@@ -50,7 +50,7 @@ final class LogScan {
   private final TreeMap<Long, String> segments;
   private Tail tail = new Tail(SegmentHeader.SIZE, SegmentHeader.SIZE, 1, true, Optional.empty());
   private Optional<Unclosed> unclosed = Optional.empty();
-  private final Deque<SegmentReader.Sighted> unproven = new ArrayDeque<>();
+  private final Deque<SegmentReader.LocatedFrame> unproven = new ArrayDeque<>();
   private long expected;
 
   private LogScan(Directory directory, Visitor visitor) throws IOException {
@@ -139,7 +139,7 @@ final class LogScan {
         && unproven.getFirst().frame().sequence() <= whole.frame().synced()) {
       unproven.removeFirst();
     }
-    unproven.add(new SegmentReader.Sighted(whole.place(), whole.frame()));
+    unproven.add(new SegmentReader.LocatedFrame(whole.place(), whole.frame()));
   }
 
   private void end(SegmentReader reader, long at) throws IOException {
@@ -181,9 +181,9 @@ final class LogScan {
   }
 
   private long goOnBehind(SegmentReader reader, long place) throws IOException {
-    Optional<SegmentReader.Sighted> next = reader.next(place + 1);
+    Optional<SegmentReader.LocatedFrame> next = reader.next(place + 1);
     expected = next.map(sighted -> sighted.frame().sequence()).orElse(0L);
-    return next.map(SegmentReader.Sighted::place).orElse(-1L);
+    return next.map(SegmentReader.LocatedFrame::place).orElse(-1L);
   }
 
   private void damaged(long number, long offset, String what) {

@@ -109,10 +109,10 @@ final class SegmentReader implements Closeable {
   }
 
   /** A header that is whole, and where. */
-  record Sighted(long place, Frame frame) {}
+  record LocatedFrame(long place, Frame frame) {}
 
   /** The first frame at or after a place that has a whole header. */
-  Optional<Sighted> next(long from) throws IOException {
+  Optional<LocatedFrame> next(long from) throws IOException {
     for (long place = Frame.place(from);
         place + Frame.HEADER <= size();
         place = Frame.place(place + 1)) {
@@ -120,7 +120,7 @@ final class SegmentReader implements Closeable {
       if (!Frame.isHeaderCutOff(head)) {
         Optional<Frame> frame = Frame.header(head, header.salt(), place);
         if (frame.isPresent()) {
-          return Optional.of(new Sighted(place, frame.get()));
+          return Optional.of(new LocatedFrame(place, frame.get()));
         }
       }
     }
@@ -130,7 +130,7 @@ final class SegmentReader implements Closeable {
   /** The highest sequence that any frame after a place says was synced; 0 if there is none. */
   long syncedAfter(long place) throws IOException {
     long synced = 0;
-    Optional<Sighted> later = next(place + 1);
+    Optional<LocatedFrame> later = next(place + 1);
     while (later.isPresent()) {
       synced = Math.max(synced, later.get().frame().synced());
       later = next(later.get().place() + 1);

@@ -36,12 +36,12 @@ class AddressBookTest {
   @Test
   void aLaterWordCountsWhereverItComesFrom() {
     book.say(ONE, HERE);
-    AddressBook.Word first = book.said().get(ONE);
+    AddressBook.DatedAddress first = book.said().get(ONE);
     book.learn(ONE, Map.of(ONE, THERE));
     assertThat(book.find(ONE)).as("what has no time is older").contains(HERE);
-    book.hear(ONE, new AddressBook.Word(THERE, first.since()));
+    book.hear(ONE, new AddressBook.DatedAddress(THERE, first.since()));
     assertThat(book.find(ONE)).as("no later").contains(HERE);
-    book.hear(ONE, new AddressBook.Word(THERE, first.since() + 1));
+    book.hear(ONE, new AddressBook.DatedAddress(THERE, first.since() + 1));
     assertThat(book.find(ONE)).contains(THERE);
     book.say(ONE, HERE);
     assertThat(book.said().get(ONE).since()).isGreaterThan(first.since() + 1);
@@ -51,9 +51,9 @@ class AddressBookTest {
   @Test
   void whatIsSaidIsLaterThanWhatWasKnown() {
     long ahead = System.currentTimeMillis() + 1_000_000_000;
-    book.hear(ONE, new AddressBook.Word(HERE, ahead));
+    book.hear(ONE, new AddressBook.DatedAddress(HERE, ahead));
     book.say(ONE, THERE);
-    assertThat(book.said().get(ONE)).isEqualTo(new AddressBook.Word(THERE, ahead + 1));
+    assertThat(book.said().get(ONE)).isEqualTo(new AddressBook.DatedAddress(THERE, ahead + 1));
   }
 
   @Test
@@ -61,7 +61,7 @@ class AddressBookTest {
     InetSocketAddress everywhere = InetSocketAddress.createUnresolved("0.0.0.0", 1);
     book.put(ONE, HERE);
     book.learn(ONE, Map.of(ONE, everywhere));
-    book.hear(ONE, new AddressBook.Word(everywhere, 9));
+    book.hear(ONE, new AddressBook.DatedAddress(everywhere, 9));
     assertThat(book.find(ONE)).contains(HERE);
   }
 

@@ -42,7 +42,7 @@ public final class LeaderIdentityCheck {
 
   private final ReplicaContext context;
   private final Acceptor acceptor;
-  private final Map<Member, Claim> identityCheck = new TreeMap<>();
+  private final Map<Member, Claim> claims = new TreeMap<>();
 
   public LeaderIdentityCheck(ReplicaContext context, Acceptor acceptor) {
     this.context = context;
@@ -51,12 +51,12 @@ public final class LeaderIdentityCheck {
 
   public void onStatus(Message.Status m, Envelope e) {
     boolean ours = context.ensemble().isPresent() && context.ensemble().equals(e.ensemble());
-    Member memberJoin = e.from();
-    Optional<Member> holder = coordinator().filter(it -> it.id().equals(memberJoin.id()));
-    if (!ours || m.phase() != Phase.LEARNING || holder.filter(memberJoin::equals).isPresent()) {
+    Member joining = e.from();
+    Optional<Member> holder = coordinator().filter(it -> it.id().equals(joining.id()));
+    if (!ours || m.phase() != Phase.LEARNING || holder.filter(joining::equals).isPresent()) {
       return;
     }
-    holder.ifPresent(it -> claim(memberJoin, it));
+    holder.ifPresent(it -> claim(joining, it));
   }
 
   /** The proposer of the promised ballot, if it is another voter. */
@@ -69,16 +69,16 @@ public final class LeaderIdentityCheck {
     return follows ? Optional.of(proposer) : Optional.empty();
   }
 
-  private void claim(Member memberJoin, Member holder) {
-    Claim claim = identityCheck.get(memberJoin);
+  private void claim(Member joining, Member holder) {
+    Claim claim = claims.get(joining);
     if (claim != null && claim.answered) {
-      context.notice(Delivery.Notice.TWIN, memberJoin.id());
-      context.send(memberJoin, new Message.NotAdmitted(memberJoin, claim.holder));
+      context.notice(Delivery.Notice.TWIN, joining.id());
+      context.send(joining, new Message.NotAdmitted(joining, claim.holder));
     }
     boolean fresh = claim == null || claim.answered || !claim.holder.equals(holder);
-    if (fresh && (claim != null || identityCheck.size() < MOST)) {
+    if (fresh && (claim != null || claims.size() < MOST)) {
       claim = new Claim(holder, context.entropy.nextLong() >>> 2);
-      identityCheck.put(memberJoin, claim);
+      claims.put(joining, claim);
     }
     if (claim != null) {
       claim.heard = context.now();
@@ -86,7 +86,7 @@ public final class LeaderIdentityCheck {
   }
 
   public void heard(Envelope e) {
-    for (Claim claim : identityCheck.values()) {
+    for (Claim claim : claims.values()) {
       boolean due = !claim.answered && context.now() >= claim.askAgain;
       if (due && claim.holder.equals(e.from())) {
         claim.askAgain = context.now() + context.timing().retry();
@@ -96,7 +96,7 @@ public final class LeaderIdentityCheck {
   }
 
   public void onEndIs(Message.EndIs m, Envelope e) {
-    for (Claim claim : identityCheck.values()) {
+    for (Claim claim : claims.values()) {
       boolean answers = claim.question == m.round() && claim.holder.equals(e.from());
       claim.answered = claim.answered || answers;
     }
@@ -104,6 +104,6 @@ public final class LeaderIdentityCheck {
 
   public void makeProgress() {
     long quiet = context.now() - 4L * context.timing().status();
-    identityCheck.values().removeIf(claim -> claim.heard < quiet);
+    claims.values().removeIf(claim -> claim.heard < quiet);
   }
 }

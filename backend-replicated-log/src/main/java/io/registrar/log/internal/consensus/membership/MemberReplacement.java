@@ -164,44 +164,46 @@ public final class MemberReplacement {
     watches.keySet().retainAll(learners.keySet());
     coordinator
         .leading()
-        .ifPresent(leading -> learners.values().forEach(it -> judge(it, leading, heardNow)));
+        .ifPresent(
+            leading -> learners.values().forEach(it -> considerReplacement(it, leading, heardNow)));
   }
 
-  private void judge(Learner learner, AcceptPhase leading, Optional<Member> heardNow) {
-    Member memberJoin = learner.member;
-    Optional<Member> before = context.log.membership().at(memberJoin.id());
-    if (before.isEmpty() || before.get().equals(memberJoin)) {
+  private void considerReplacement(
+      Learner learner, AcceptPhase leading, Optional<Member> heardNow) {
+    Member joining = learner.member;
+    Optional<Member> before = context.log.membership().at(joining.id());
+    if (before.isEmpty() || before.get().equals(joining)) {
       return;
     }
-    Watch watch = watches.get(memberJoin);
+    Watch watch = watches.get(joining);
     if (watch == null || watch.under != leading) {
       watch = new Watch(leading, leading.round(), context.now());
-      watches.put(memberJoin, watch);
+      watches.put(joining, watch);
     }
     boolean answers = leading.followed(before.get()) > watch.round;
-    if (answers && heardNow.filter(memberJoin::equals).isPresent()) {
-      refuse(memberJoin, before.get());
-      watches.put(memberJoin, new Watch(leading, leading.round(), context.now()));
+    if (answers && heardNow.filter(joining::equals).isPresent()) {
+      refuse(joining, before.get());
+      watches.put(joining, new Watch(leading, leading.round(), context.now()));
     } else if (!answers
         && context.now() - watch.since >= context.timing().silence()
         && isNear(learner)
         && wasHeardAgain(learner, watch.since)
         && leading.hasQuorumWithout(before.get())
         && !coordinator.proposals.changesMembership()) {
-      coordinator.proposals.add(replace(before.get(), memberJoin));
+      coordinator.proposals.add(replace(before.get(), joining));
     }
   }
 
-  private void refuse(Member memberJoin, Member answering) {
-    context.notice(Delivery.Notice.TWIN, memberJoin.id());
-    context.send(memberJoin, new Message.NotAdmitted(memberJoin, answering));
+  private void refuse(Member joining, Member answering) {
+    context.notice(Delivery.Notice.TWIN, joining.id());
+    context.send(joining, new Message.NotAdmitted(joining, answering));
   }
 
-  private MembershipProposal replace(Member before, Member memberJoin) {
+  private MembershipProposal replace(Member before, Member joining) {
     return new MembershipProposal(
         Optional.empty(),
         (now, position) ->
-            now.names(before) ? Optional.of(now.with(memberJoin, position)) : Optional.empty(),
+            now.names(before) ? Optional.of(now.with(joining, position)) : Optional.empty(),
         () -> false);
   }
 }

@@ -26,7 +26,7 @@ public final class StatusGossip {
     if (context.now() >= again) {
       boolean young = context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING;
       again = context.now() + (young ? context.timing().retry() : context.timing().status());
-      Message status = status(Message.Status.Wish.ANSWER);
+      Message status = status(Message.Status.Reply.ANSWER);
       context.peers().forEach(peer -> context.send(peer, status));
     }
   }
@@ -35,15 +35,15 @@ public final class StatusGossip {
     if (context.ensemble().isPresent() && context.ensemble().equals(e.ensemble())) {
       learner.hint(e.from().id(), m.chosen());
     }
-    if (m.proposal() == Message.Status.Wish.ANSWER) {
-      context.send(e.from(), status(Message.Status.Wish.NOTHING));
+    if (m.reply() == Message.Status.Reply.ANSWER) {
+      context.send(e.from(), status(Message.Status.Reply.NOTHING));
     }
   }
 
-  private Message status(Message.Status.Wish proposal) {
+  private Message status(Message.Status.Reply reply) {
     Optional<Membership> membership =
         context.log.exists() ? Optional.of(context.log.membership()) : Optional.empty();
     return new Message.Status(
-        context.phase(), bootstrap.attempt(), context.log.chosen(), membership, proposal);
+        context.phase(), bootstrap.attempt(), context.log.chosen(), membership, reply);
   }
 }

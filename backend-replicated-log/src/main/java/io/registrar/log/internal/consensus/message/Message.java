@@ -320,10 +320,10 @@ public sealed interface Message {
    * @param membership the membership in force after {@code chosen}, if it has a log
    */
   record Status(
-      Phase phase, long attempt, Position chosen, Optional<Membership> membership, Wish proposal)
+      Phase phase, long attempt, Position chosen, Optional<Membership> membership, Reply reply)
       implements Standing {
     /** Whether the sender waits for an answer. */
-    public enum Wish implements Coded {
+    public enum Reply implements Coded {
       /** An answer is wanted. */
       ANSWER(0),
       /** This is one. */
@@ -331,7 +331,7 @@ public sealed interface Message {
 
       private final int code;
 
-      Wish(int code) {
+      Reply(int code) {
         this.code = code;
       }
 

@@ -102,7 +102,7 @@ final class MessageCodec {
               in.natural(),
               ValueCodec.readPosition(in),
               in.optional(ValueCodec::readMembership),
-              in.choice(Status.Wish.values()));
+              in.choice(Status.Reply.values()));
       case 21 -> new AskPromise(ValueCodec.readPosition(in));
       case 22 -> new PromiseIs(ValueCodec.readPosition(in), Ballot.read(in));
       case 23 -> new SetBack(Observation.read(in));

@@ -154,7 +154,7 @@ final class MessageWriter implements MessageHandler {
     out.u8(20).choice(m.phase()).i64(m.attempt());
     ValueCodec.write(m.chosen(), out);
     out.optional(m.membership(), ValueCodec::write);
-    out.choice(m.proposal());
+    out.choice(m.reply());
   }
 
   @Override

@@ -46,9 +46,9 @@ public final class ChosenLog {
 
   /** Switches to a restored or fetched log, whose entries up to {@code through} are written. */
   public void standOn(
-      Footing newFooting, EntryRules newLedger, Position through, Optional<ProposalTag> at) {
+      Footing newFooting, EntryRules newRules, Position through, Optional<ProposalTag> at) {
     footing = newFooting;
-    rules = newLedger;
+    rules = newRules;
     chosen = through;
     tag = at;
     accepted = Optional.empty();

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param kind what happened
  * @param ensemble the ensemble that the log belonged to, where that is still known (from a damaged
- *     store, or from the registry's witness): one that had begun, not one of a record that was only
+ *     store, or from the ensemble file): one that had begun, not one of a record that was only
  *     held, for whoever holds its record begins on this word. Such a replica founds no other
  */
 public record Damage(Kind kind, Optional<EnsembleId> ensemble) {
@@ -17,9 +17,9 @@ public record Damage(Kind kind, Optional<EnsembleId> ensemble) {
     /** Nothing: what is handed over is what was written, or there was never anything. */
     NONE,
     /**
-     * Synced records are lost, altered or set back, or the log has vanished beside its witness. To
-     * be said at every start until the store holds a record of its own again: a crash may come
-     * before the first ones are synced.
+     * Synced records are lost, altered or set back, or the log has vanished beside its ensemble
+     * file. To be said at every start until the store holds a record of its own again: a crash may
+     * come before the first ones are synced.
      */
     LOST
   }

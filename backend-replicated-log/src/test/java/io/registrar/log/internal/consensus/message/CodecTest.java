@@ -90,7 +90,7 @@ class CodecTest {
         new Message.Holding(ENSEMBLE, 4),
         new Message.Begin(FOUNDING),
         new Message.Status(
-            Phase.HOLDING, 3, AT, Optional.of(MEMBERSHIP), Message.Status.Wish.NOTHING),
+            Phase.HOLDING, 3, AT, Optional.of(MEMBERSHIP), Message.Status.Reply.NOTHING),
         new Message.AskPromise(AT),
         new Message.PromiseIs(AT, BALLOT),
         new Message.SetBack(OBSERVATION),

@@ -123,11 +123,11 @@ class StoredFormsTest {
     messages.put("found", new Message.Found(FOUNDING));
     messages.put("holding", new Message.Holding(ENSEMBLE, 4));
     messages.put("begin", new Message.Begin(FOUNDING));
-    messages.put("status-empty", status(Phase.EMPTY, Status.Wish.ANSWER));
-    messages.put("status-holding", status(Phase.HOLDING, Status.Wish.NOTHING));
-    messages.put("status-learning", status(Phase.LEARNING, Status.Wish.ANSWER));
-    messages.put("status-voting", status(Phase.VOTING, Status.Wish.ANSWER));
-    messages.put("status-stopped", status(Phase.STOPPED, Status.Wish.ANSWER));
+    messages.put("status-empty", status(Phase.EMPTY, Status.Reply.ANSWER));
+    messages.put("status-holding", status(Phase.HOLDING, Status.Reply.NOTHING));
+    messages.put("status-learning", status(Phase.LEARNING, Status.Reply.ANSWER));
+    messages.put("status-voting", status(Phase.VOTING, Status.Reply.ANSWER));
+    messages.put("status-stopped", status(Phase.STOPPED, Status.Reply.ANSWER));
     messages.put("ask-promise", new Message.AskPromise(AT));
     messages.put("promise-is", new Message.PromiseIs(AT, BALLOT));
     messages.put("set-back", new Message.SetBack(OBSERVATION));
@@ -139,8 +139,8 @@ class StoredFormsTest {
     return new Abstained(BALLOT, AT, AT, reason);
   }
 
-  private static Message status(Phase phase, Status.Wish proposal) {
-    return new Status(phase, 3, AT, Optional.of(MEMBERSHIP), proposal);
+  private static Message status(Phase phase, Status.Reply reply) {
+    return new Status(phase, 3, AT, Optional.of(MEMBERSHIP), reply);
   }
 
   private static byte[] frame(Message message, ProtocolVersion version) {
