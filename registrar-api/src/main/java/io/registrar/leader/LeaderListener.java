@@ -45,5 +45,5 @@ public interface LeaderListener {
    *
    * @throws Exception is logged, and does no harm
    */
-  default void warmUp(Registrar registrar) throws Exception {}
+  default void rehearse(Registrar registrar) throws Exception {}
 }

@@ -43,7 +43,7 @@ final class RegistrarWarmUp {
             return edit.get(MasterInfo.TYPE, MasterInfo.LEADING);
           },
           Principal.MASTER);
-      listener.warmUp(registrar);
+      listener.rehearse(registrar);
     }
   }
 }

@@ -353,7 +353,7 @@ class LeaderElectorTest {
         "m2",
         new RecordedMaster() {
           @Override
-          public void warmUp(Registrar registrar) throws Exception {
+          public void rehearse(Registrar registrar) throws Exception {
             admit(registrar, "in play");
             played.countDown();
             throw new IllegalStateException("harmless");

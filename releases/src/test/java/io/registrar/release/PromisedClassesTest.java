@@ -32,26 +32,30 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What was compiled against the first release, or was written against it, still fits. {@code
- * /first/api} holds that release's classes that are promised, and no others.
+ * What was compiled against an earlier release, or was written against it, still fits. {@code
+ * /RELEASE/api} holds that release's classes that are promised, and no others.
  */
 class PromisedClassesTest {
   @TempDir private Path directory;
 
   static Stream<Arguments> artifacts() {
     return Stream.of(
-        Arguments.of("registrar-api", List.of(Registrar.class)),
+        Arguments.of("first", "registrar-api", List.of(Registrar.class)),
         // The kit brings tck-fault with it.
-        Arguments.of("tck", List.of(StorageTck.class, ChildJvm.class)),
-        Arguments.of("backend-replicated-log", List.of(ReplicatedLog.class)),
-        Arguments.of("backend-leveldb", List.of(LevelDbStorageProvider.class)),
-        Arguments.of("backend-zookeeper", List.of(ZooKeeperStorageProvider.class)),
-        Arguments.of("backend-jdbc", List.of(JdbcStorageProvider.class)));
+        Arguments.of("first", "tck", List.of(StorageTck.class, ChildJvm.class)),
+        Arguments.of("first", "backend-replicated-log", List.of(ReplicatedLog.class)),
+        Arguments.of("first", "backend-leveldb", List.of(LevelDbStorageProvider.class)),
+        Arguments.of("first", "backend-zookeeper", List.of(ZooKeeperStorageProvider.class)),
+        Arguments.of("first", "backend-jdbc", List.of(JdbcStorageProvider.class)),
+        Arguments.of("second", "registrar-api", List.of(Registrar.class)),
+        Arguments.of("second", "tck", List.of(StorageTck.class, ChildJvm.class)),
+        Arguments.of("second", "backend-replicated-log", List.of(ReplicatedLog.class)));
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest(name = "{1} of the {0} release")
   @MethodSource("artifacts")
-  void nothingIsMissingOrChanged(String artifact, List<Class<?>> oneOfEachJar) throws Exception {
+  void nothingIsMissingOrChanged(String release, String artifact, List<Class<?>> oneOfEachJar)
+      throws Exception {
     List<JApiCmpArchive> today = new ArrayList<>();
     for (Class<?> one : oneOfEachJar) {
       today.add(new JApiCmpArchive(today(one).toFile(), "today"));
@@ -60,7 +64,8 @@ class PromisedClassesTest {
     options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
     List<JApiClass> classes =
         new JarArchiveComparator(options)
-            .compare(List.of(new JApiCmpArchive(first(artifact).toFile(), "first")), today);
+            .compare(
+                List.of(new JApiCmpArchive(released(release, artifact).toFile(), release)), today);
     List<JApiClass> promised =
         classes.stream().filter(one -> one.getOldClass().isPresent()).toList();
     assertThat(promised).isNotEmpty();
@@ -83,9 +88,9 @@ class PromisedClassesTest {
     }
   }
 
-  private Path first(String artifact) throws IOException {
-    Path jar = directory.resolve(artifact + "-first.jar");
-    String name = "/first/api/" + artifact + ".jar";
+  private Path released(String release, String artifact) throws IOException {
+    Path jar = directory.resolve(artifact + "-released.jar");
+    String name = "/" + release + "/api/" + artifact + ".jar";
     try (InputStream stored = PromisedClassesTest.class.getResourceAsStream(name)) {
       Files.copy(Objects.requireNonNull(stored, name), jar);
     }

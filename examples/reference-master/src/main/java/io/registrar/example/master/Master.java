@@ -185,7 +185,7 @@ final class Master implements AutoCloseable {
     }
 
     @Override
-    public void warmUp(Registrar registrar) throws Exception {
+    public void rehearse(Registrar registrar) throws Exception {
       HttpWarmUp.play(flags, registrar);
     }
   }
