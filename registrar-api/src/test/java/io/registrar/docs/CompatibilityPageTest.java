@@ -52,7 +52,7 @@ class CompatibilityPageTest {
   void everyTestOfApacheMesosIsAnsweredAndCounted() throws IOException {
     int held = 0;
     int withoutMeaning = 0;
-    int toCome = 0;
+
     Set<String> seen = new HashSet<>();
     for (String[] row : rows) {
       List<String> theirs =
@@ -61,8 +61,6 @@ class CompatibilityPageTest {
       String ours = row[1].toLowerCase(Locale.ROOT);
       if (ours.startsWith("none: ")) {
         withoutMeaning += theirs.size();
-      } else if (ours.startsWith("to come")) {
-        toCome += theirs.size();
       } else {
         held += theirs.size();
         assertThat(theirs.isEmpty() || quoted(row[1]).anyMatch(METHOD.asMatchPredicate()))
@@ -72,16 +70,15 @@ class CompatibilityPageTest {
     }
     System.out.printf(
         "of %d tests of Apache Mesos %d do not apply here%n",
-        held + withoutMeaning + toCome, withoutMeaning);
+        held + withoutMeaning, withoutMeaning);
     assertThat(Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("Of ")))
         .containsExactly(
             String.format(
                 Locale.ROOT,
-                "Of %d Apache Mesos tests, %d have a counterpart, %d do not apply and %d are to come.",
-                held + withoutMeaning + toCome,
+                "Of %d Apache Mesos tests, %d have a counterpart and %d do not apply.",
+                held + withoutMeaning,
                 held,
-                withoutMeaning,
-                toCome));
+                withoutMeaning));
   }
 
   private static Stream<String> quoted(String cell) {
