@@ -51,14 +51,14 @@ class CostRatiosTest {
   }
 
   @Test
-  void recoveringARecordAllocatesAboutWhatJacksonDoesToDecodeIt() {
+  void recoveringARecordAllocatesLessThanJacksonDoesToDecodeIt() {
     List<StoredRecord> stored = agents(FEW).map(CostRatiosTest::stored).toList();
     EntryDecoder decoder = new EntryDecoder(List.of(Agent.TYPE));
     Cost ratio =
         ratio(
             round -> Records.of(stored.stream().map(decoder::decode).toList()),
             round -> stored.forEach(record -> jackson.decode(record.value())));
-    assertThat(ratio.bytes).isLessThan(1.3); // about 0.8
+    assertThat(ratio.bytes).isLessThan(1); // about 0.8
   }
 
   @Test
