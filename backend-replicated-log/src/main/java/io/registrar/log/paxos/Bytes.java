@@ -56,6 +56,18 @@ public final class Bytes {
     return content[offset + Objects.checkIndex(index, size)];
   }
 
+  /** The four bytes from an index on, as a big-endian number. */
+  public int intAt(int index) {
+    if (index < 0 || index > size - Integer.BYTES) {
+      throw new IndexOutOfBoundsException(index);
+    }
+    int at = offset + index;
+    return content[at] << 24
+        | (content[at + 1] & 0xff) << 16
+        | (content[at + 2] & 0xff) << 8
+        | content[at + 3] & 0xff;
+  }
+
   /** A copy, which is the caller's own. */
   public byte[] toArray() {
     return toArray(0, size);

@@ -26,4 +26,11 @@ class BytesTest {
           .isInstanceOf(IndexOutOfBoundsException.class);
     }
   }
+
+  @Test
+  void aNumberIsReadWithinTheSlice() {
+    Bytes slice = Bytes.of(new byte[] {9, -1, 2, -3, 4, 9}).slice(1, 4);
+    assertThat(slice.intAt(0)).isEqualTo(0xff02fd04);
+    assertThatThrownBy(() -> slice.intAt(1)).isInstanceOf(IndexOutOfBoundsException.class);
+  }
 }

@@ -36,11 +36,7 @@ public final class WireReader {
 
   public int i32() throws MalformedException {
     need(4);
-    int value =
-        input.at(at) << 24
-            | (input.at(at + 1) & 0xff) << 16
-            | (input.at(at + 2) & 0xff) << 8
-            | input.at(at + 3) & 0xff;
+    int value = input.intAt(at);
     at += 4;
     return value;
   }
