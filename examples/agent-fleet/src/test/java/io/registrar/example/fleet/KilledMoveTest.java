@@ -63,7 +63,7 @@ import picocli.CommandLine;
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KilledMoveTest {
   private static final int AGENTS = 5_000;
-  private static final int KILLS = Integer.getInteger("registrar.kills", 12);
+  private static final int KILLS = Integer.getInteger("registrar.kills", 13);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LIFE = Duration.ofMinutes(5);
   private static final int SYNC_LIMIT_TICKS = 40;
@@ -217,7 +217,7 @@ class KilledMoveTest {
       master.kill();
       agents.get();
       move.get();
-      millis = hadEnded ? Math.min(millis, took) * 9 / 10 : millis * 21 / 20;
+      millis = hadEnded ? Math.min(millis, took) * 9 / 10 : millis * 11 / 10;
     }
     return acknowledged;
   }
@@ -242,9 +242,13 @@ class KilledMoveTest {
     }
   }
 
-  private static void moveAgain(MovingPlace old, MovingPlace target) throws Exception {
+  private void moveAgain(MovingPlace old, MovingPlace target) throws Exception {
     try (ChildJvm master = master(old)) {
-      LogMasters.Result again = target.migrateTo("--master=" + leads(master));
+      URI address = leads(master);
+      long began = System.nanoTime();
+      LogMasters.Result again = target.migrateTo("--master=" + address);
+      // On a slow machine the first estimate would put every kill at the beginning of the move.
+      millis = Math.max(millis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
       assertThat(again.status()).as(again.text()).isZero();
       assertThat(master.awaitExit()).isEqualTo(8);
     }

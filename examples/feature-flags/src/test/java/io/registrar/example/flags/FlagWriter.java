@@ -60,7 +60,8 @@ final class FlagWriter implements AutoCloseable {
     int place = 0;
     for (int number = 1; !closed; number++) {
       String name = "flag-" + number;
-      while (!closed && !set(place, name, "value " + number)) {
+      // The value names the server, so a late write by a deposed leader shows as a wrong value.
+      while (!closed && !set(place, name, "set at server " + place)) {
         place = (place + 1) % ports.size();
         LockSupport.parkNanos(5_000_000); // none may lead for a moment
       }
