@@ -15,7 +15,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The master answers what the first release answered: routes, statuses, fields and metrics. */
+/** The master answers what earlier releases answered: routes, statuses, fields and metrics. */
 class PromisedHttpTest {
   private static final String LEADS = "reference-master leads at ";
 

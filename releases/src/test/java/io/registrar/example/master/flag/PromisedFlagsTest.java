@@ -41,8 +41,9 @@ class PromisedFlagsTest {
                 ExitCode.LOST_LEADERSHIP,
                 ExitCode.OUTCOME_UNKNOWN,
                 ExitCode.STORAGE_FAILED,
-                ExitCode.TOO_MANY_MISSING))
+                ExitCode.TOO_MANY_MISSING,
+                ExitCode.MOVED))
         .extracting(ExitCode::status)
-        .containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+        .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8);
   }
 }
