@@ -185,12 +185,14 @@ final class ElectorLoop {
     if (storage.election().isEmpty()) {
       return Optional.empty();
     }
+    Election election = storage.election().get();
+    election.announce(standby.self());
     warning.isTriedAgain();
     storage.keepWarm(known);
     known = Optional.empty();
     standBy();
     warmUp();
-    Election election = storage.election().get();
+
     Leadership won = candidacy.campaign(storage, election);
     ElectionLease lease =
         new ElectionLease(

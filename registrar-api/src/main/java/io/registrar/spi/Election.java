@@ -19,6 +19,12 @@ public interface Election {
   Optional<Leadership> campaign(Candidate candidate, Duration timeout) throws StorageException;
 
   /**
+   * Says that this process has a candidate, which may campaign only later. For elections that show
+   * operators who stands by. Does not block, and has no effect on who is elected.
+   */
+  default void announce(Candidate candidate) {}
+
+  /**
    * Who leads now, as far as this process can tell; empty if nobody holds an unexpired lease.
    *
    * @param timeout within which the call ends, more than zero

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -67,6 +68,16 @@ class LeaderElectorTest {
     assertThat(standby.lastCopy().orElseThrow().age()).isPositive();
     assertThat(standby.registrar()).isEmpty();
     assertThat(leader.registrar()).isPresent();
+  }
+
+  @Test
+  void aMasterIsAnnouncedBeforeItReadsTheRegistryOrCampaigns() throws Exception {
+    start("m1", first);
+    first.awaitLead();
+
+    assertThat(storage.calls)
+        .filteredOn(Set.of("announce", "read", "campaign")::contains)
+        .startsWith("announce");
   }
 
   @Test

@@ -1,11 +1,14 @@
 package io.registrar.leader;
 
+import io.registrar.spi.Election;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens a storage whose next call of one name fails as the test wishes. */
 final class StruckStorage implements StorageSource {
   final AtomicInteger opened = new AtomicInteger();
+  final Queue<String> calls = new ConcurrentLinkedQueue<>();
   private final StorageSource inner;
   private final AtomicReference<@Nullable Blow> next = new AtomicReference<>();
 
@@ -36,6 +40,7 @@ final class StruckStorage implements StorageSource {
   private <T> T struck(Class<T> type, T target) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
+          calls.add(method.getName());
           Blow blow = next.get();
           if (blow != null
               && blow.method().equals(method.getName())
@@ -44,6 +49,9 @@ final class StruckStorage implements StorageSource {
           }
           try {
             Object result = method.invoke(target, arguments);
+            if (result instanceof Election election) {
+              return struck(Election.class, election);
+            }
             return result instanceof StorageSession session
                 ? struck(StorageSession.class, session)
                 : result;

@@ -92,12 +92,28 @@ final class ClusterCheck {
     String state = member.path("state").asText(HEALTHY);
     if (!state.equals(HEALTHY)) {
       found.add("member " + member.path("id").asInt() + " is " + state + ": " + meaning(state));
+    } else if (!member.has("master") && isAnyMasterMissing()) {
+      found.add(
+          "the master of member "
+              + member.path("id").asInt()
+              + " has not announced its address, so it was not checked; read its log, or add it to --master");
     }
+  }
+
+  /** A master that announces no address, such as a single one, may have been asked directly. */
+  private boolean isAnyMasterMissing() {
+    long answered =
+        cluster.masters().stream()
+            .filter(MasterReport::isThere)
+            .map(MasterReport::address)
+            .distinct()
+            .count();
+    return answered < cluster.members().size();
   }
 
   private static String meaning(String state) {
     return state.equals("behind")
-        ? "it fetches what it lacks; stop no other one meanwhile"
+        ? "it is catching up, or cannot write to its disk; stop no other one meanwhile"
         : "it was not heard of late; stop no other one before it is back";
   }
 

@@ -71,6 +71,21 @@ class StatusVerbTest {
   }
 
   @Test
+  void aMemberWhoseMasterIsUnknownIsReportedUnlessAllWereAsked() throws Exception {
+    String first = masters.start(leader);
+    String second = masters.start(standby);
+    leader.to(
+        "GET /status",
+        leading(first, "", "healthy", 88, 50, Duration.ZERO).replace(",'master':''", ""));
+    standby.to("GET /status", standingBy(first, second, Instant.now()));
+
+    assertThat(masters.run(new StatusVerb(), "--master=" + first))
+        .isEqualTo(ExitStatus.NOT_KEPT.status());
+    assertThat(masters.printed()).contains("the master of member 2 has not announced its address");
+    assertThat(masters.run(new StatusVerb(), "--master=" + first + "," + second)).isZero();
+  }
+
+  @Test
   void nobodyLeadsOrNobodyAnswers() throws Exception {
     String alone = masters.start(standby);
     standby.to("GET /status", standingBy("", alone, Instant.now()));
