@@ -10,6 +10,7 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.FileDamage;
@@ -17,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -93,6 +96,25 @@ public final class RegistryLocation {
     return place;
   }
 
+  /** To be called before the storage is opened, and closed after it. */
+  public FileOwnership preserveOwnership() throws CannotRunException {
+    List<Path> directories = new ArrayList<>();
+    if (workDirectory != null) {
+      directories.add(workDirectory);
+    }
+    for (StorageOption<?> option : storage.provider().options()) {
+      String text = storage.options().get(option.name());
+      try {
+        if (text != null && option.read(text) instanceof Path path) {
+          directories.add(path);
+        }
+      } catch (IllegalArgumentException e) {
+        throw cannotOpen(storage.provider(), e);
+      }
+    }
+    return FileOwnership.preserve(directories);
+  }
+
   /** Whether a storage was given. */
   boolean isGiven() {
     return storage.areGiven();
@@ -141,11 +163,15 @@ public final class RegistryLocation {
               + "; a running master is asked by --master=URL",
           e);
     } catch (StorageException | IllegalArgumentException e) {
-      throw new CannotRunException(
-          "the storage --registry=" + provider.name() + " cannot be opened: " + e.getMessage(), e);
+      throw cannotOpen(provider, e);
     } catch (IOException e) {
       throw new CannotRunException("there is no place for temporary files (" + e + ")", e);
     }
+  }
+
+  private static CannotRunException cannotOpen(StorageProvider provider, Exception e) {
+    return new CannotRunException(
+        "the storage --registry=" + provider.name() + " cannot be opened: " + e.getMessage(), e);
   }
 
   /** One that keeps files in the work directory needs to be told which. */

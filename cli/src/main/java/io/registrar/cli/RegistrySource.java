@@ -66,9 +66,18 @@ public final class RegistrySource {
               .collect(Collectors.joining("&", "?", ""));
       return SnapshotFile.open("the master's answer", download("/snapshot" + query));
     }
-    Storage storage = place.open();
+    FileOwnership owner = place.preserveOwnership();
     try {
-      return new Opened(storage, storage.read(RegistryLocation.TIMEOUT));
+      return read(place.open(), owner);
+    } catch (CannotRunException | StorageException | RuntimeException e) {
+      owner.close();
+      throw e;
+    }
+  }
+
+  private static Snapshot read(Storage storage, FileOwnership owner) throws StorageException {
+    try {
+      return new Opened(owner, storage, storage.read(RegistryLocation.TIMEOUT));
     } catch (StorageException | RuntimeException e) {
       storage.close();
       throw e;
@@ -83,7 +92,8 @@ public final class RegistrySource {
     return new ParameterException(verb.commandLine(), why);
   }
 
-  private record Opened(Storage storage, Snapshot snapshot) implements Snapshot {
+  private record Opened(FileOwnership owner, Storage storage, Snapshot snapshot)
+      implements Snapshot {
     @Override
     public long version() {
       return snapshot.version();
@@ -106,8 +116,10 @@ public final class RegistrySource {
 
     @Override
     public void close() {
-      snapshot.close();
-      storage.close();
+      try (owner;
+          storage) {
+        snapshot.close();
+      }
     }
   }
 }

@@ -9,6 +9,7 @@ import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.cli.member.ConnectionFlags;
@@ -102,7 +103,9 @@ public final class MigrateVerb implements Callable<Integer> {
   }
 
   private void withoutMaster(RegistryLocation old) throws CannotRunException, InterruptedException {
-    try (Storage source = old.open();
+    try (FileOwnership oldOwner = old.preserveOwnership();
+        FileOwnership newOwner = target.preserveOwnership();
+        Storage source = old.open();
         Storage there = target.make()) {
       requireNobodyLeads(source);
       MovedRegistry both = new MovedRegistry(source, there, RegistryLocation.TIMEOUT);

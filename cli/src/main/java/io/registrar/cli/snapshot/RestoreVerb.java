@@ -5,6 +5,7 @@ import io.registrar.RegistryImport.Imported;
 import io.registrar.RegistryOrigin.Role;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.snapshot.SnapshotFile;
@@ -61,7 +62,8 @@ final class RestoreVerb implements Callable<Integer> {
     Path from = Objects.requireNonNull(file);
     PrintWriter err = spec.commandLine().getErr();
     verify(from, err);
-    try (Storage target = place.make()) {
+    try (FileOwnership owner = place.preserveOwnership();
+        Storage target = place.make()) {
       if (!target.capabilities().contains(Capability.DURABLE)) {
         throw new CannotRunException("the storage forgets all when this command ends", null);
       }
