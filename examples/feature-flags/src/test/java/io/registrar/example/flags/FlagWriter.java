@@ -12,6 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -99,7 +102,11 @@ final class FlagWriter implements AutoCloseable {
             .method(method, BodyPublishers.ofString(body))
             .build();
     try {
-      return http.send(request, BodyHandlers.ofString());
+      // A request's own timeout ends with the headers, and a server may be stopped before the body.
+      return http.sendAsync(request, BodyHandlers.ofString())
+          .get(2 * ANSWERS_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("no answer", e);
     } catch (InterruptedException e) {
       throw new IOException("interrupted", e);
     }
