@@ -1,12 +1,22 @@
 package io.registrar.cli;
 
+import static io.registrar.cli.RegistryLocation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.spi.Floor;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageCatalog;
+import io.registrar.spi.StorageProvider;
+import io.registrar.spi.StorageSettings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +56,28 @@ class FileOwnershipTest {
   }
 
   @Test
+  void logRecoverKeepsTheOwner() throws Exception {
+    String members = "1@127.0.0.1:" + freePort() + ",2@127.0.0.1:" + freePort();
+    try (Storage one = member(1, members, work);
+        Storage two = member(2, members, serviceDirectory("lost"))) {
+      one.acquire("test", Floor.NONE, TIMEOUT).close();
+    }
+    try (Stream<Path> files = Files.walk(work)) {
+      for (Path file : files.toList()) {
+        giveToService(file);
+      }
+    }
+
+    terminal.succeed(
+        "log",
+        "recover",
+        "--the-others-are-lost-for-good",
+        work.resolve("replicated_log/registry.log").toString());
+
+    assertOwnedByService(work);
+  }
+
+  @Test
   void leftoversOfAKilledRunAreHandedOverToo() throws Exception {
     Path store = Files.createDirectory(work.resolve("store"));
     Files.createFile(store.resolve("old"));
@@ -77,9 +109,25 @@ class FileOwnershipTest {
   }
 
   private Path serviceDirectory(String name) throws IOException {
-    Path directory = Files.createDirectory(home.resolve(name));
-    Files.setAttribute(directory, "unix:gid", SERVICE);
-    return Files.setAttribute(directory, "unix:uid", SERVICE);
+    return giveToService(Files.createDirectory(home.resolve(name)));
+  }
+
+  private static Path giveToService(Path file) throws IOException {
+    Files.setAttribute(file, "unix:gid", SERVICE);
+    return Files.setAttribute(file, "unix:uid", SERVICE);
+  }
+
+  private static Storage member(int id, String members, Path directory) throws Exception {
+    StorageProvider log = StorageCatalog.discover().named("replicated_log");
+    Map<String, String> options =
+        Map.of("log_replica_id", String.valueOf(id), "log_members", members);
+    return log.open(StorageSettings.read(log, RegistryName.DEFAULT, directory, options), TIMEOUT);
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return free.getLocalPort();
+    }
   }
 
   private static void assertOwnedByService(Path directory) throws IOException {

@@ -2,11 +2,13 @@ package io.registrar.cli.log;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.FileOwnership;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.OfflineLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -50,7 +52,7 @@ public final class RecoverVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException {
-    try {
+    try (FileOwnership owner = FileOwnership.preserve(List.of(directory))) {
       OfflineLog.RecoveryPlan log = Logs.offline(directory).planRecovery();
       log.findings().forEach(out()::println);
       if (mode.decided) {
