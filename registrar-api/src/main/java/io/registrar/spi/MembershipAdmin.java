@@ -26,7 +26,7 @@ public interface MembershipAdmin {
   enum State {
     /** It was heard a moment ago, and has what the others have. */
     HEALTHY,
-    /** It was heard, and fetches what it lacks: while it does, do not stop another one. */
+    /** It was heard, but is catching up or cannot write to its disk: do not stop another one. */
     BEHIND,
     /** It was not heard for a while, or never since this process began: it may be dead. */
     SILENT

@@ -10,7 +10,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +24,6 @@ import java.util.function.Supplier;
  * it is back. No fact of the log rests on it. Thread-safe.
  */
 final class AddressGossip {
-  /** Said at once when it changes, and again after so many rounds: a note may be lost. */
-  private static final int ROUNDS = 5;
 
   /** More than an ensemble has. */
   private static final int MOST = 64;
@@ -42,8 +39,6 @@ final class AddressGossip {
   private final BiConsumer<MemberId, byte[]> send;
   private final Map<MemberId, String> masters = new ConcurrentHashMap<>();
   private volatile String own = "";
-  private byte[] last = {};
-  private int quiet;
 
   AddressGossip(
       AddressBook book, Supplier<Collection<MemberId>> others, BiConsumer<MemberId, byte[]> send) {
@@ -63,14 +58,10 @@ final class AddressGossip {
     return Optional.ofNullable(masters.get(member)).filter(address -> !address.isEmpty());
   }
 
-  /** Called each second. */
-  synchronized void tell() {
+  /** Called each second. Sends even what has not changed: a member may have just restarted. */
+  void tell() {
     byte[] gossip = encode();
-    if (!Arrays.equals(gossip, last) || ++quiet >= ROUNDS) {
-      last = gossip;
-      quiet = 0;
-      others.get().forEach(member -> send.accept(member, gossip));
-    }
+    others.get().forEach(member -> send.accept(member, gossip));
   }
 
   /** A note has come from another member of this log. */
@@ -86,7 +77,8 @@ final class AddressGossip {
         long since = in.readLong();
         words.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
-      if (masters.size() < MOST || masters.containsKey(from)) {
+      // A restarting member names no master yet; its last address is where to ask why.
+      if (!master.isEmpty() && (masters.size() < MOST || masters.containsKey(from))) {
         masters.put(from, master);
       }
       words.forEach(book::hear);

@@ -66,10 +66,15 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   @Override
+  public void announce(Candidate candidate) {
+    gossip.masterIs(log.status().member().id(), candidate.address());
+  }
+
+  @Override
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    gossip.masterIs(log.status().member().id(), candidate.address());
+    announce(candidate);
     boolean won = false;
     boolean mine = false;
     try {

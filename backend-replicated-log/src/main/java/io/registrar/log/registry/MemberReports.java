@@ -15,7 +15,9 @@ import io.registrar.spi.MembershipAdmin.Role;
 import io.registrar.spi.MembershipAdmin.State;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +40,26 @@ final class MemberReports {
   private final LogMember log;
   private final Function<MemberId, Optional<String>> masters;
 
+  /** The chosen position at each of the last seconds, oldest first. Used by {@link #tick} only. */
+  private final Deque<Position> recent = new ArrayDeque<>();
+
+  /** Chosen so long ago that every working member has stored it. */
+  private volatile Position overdue = Position.ZERO;
+
   /**
    * @param masters knows where the master of a member is
    */
   MemberReports(LogMember log, Function<MemberId, Optional<String>> masters) {
     this.log = log;
     this.masters = masters;
+  }
+
+  /** Called each second, by one thread. */
+  void tick() {
+    recent.addLast(log.status().chosen());
+    if (recent.size() > log.peers().silence().toSeconds()) {
+      overdue = recent.removeFirst();
+    }
   }
 
   /** How far each incarnation has come, as last seen here; those that are gone, too. */
@@ -100,7 +116,11 @@ final class MemberReports {
 
   /** The members and learners; whoever was removed is none. */
   List<MemberReport> list() {
-    Map<Member, Position> peers = peers();
+    return list(peers());
+  }
+
+  /** The same, given the position of each incarnation. */
+  List<MemberReport> list(Map<Member, Position> peers) {
     ReplicaStatus status = log.status();
     SortedSet<MemberId> ids = new TreeSet<>(log.peers().known());
     status.base().ifPresent(base -> ids.addAll(base.membership().voters().keySet()));
@@ -149,7 +169,8 @@ final class MemberReports {
       return new Health(State.SILENT, heard, lag);
     }
     boolean votes = voter.isPresent() && isThere(voter.get(), base, status);
-    boolean keepsPace = lag <= KEEPS_PACE && (votes || voter.isEmpty());
+    // A small lag is not enough: a member with a full disk is heard, and stores nothing.
+    boolean keepsPace = lag <= KEEPS_PACE && !overdue.isAfter(end) && (votes || voter.isEmpty());
     return new Health(keepsPace ? State.HEALTHY : State.BEHIND, heard, lag);
   }
 
@@ -164,7 +185,7 @@ final class MemberReports {
   private Optional<Duration> sinceHeard(
       MemberId id, LogBase base, ReplicaStatus status, Map<Member, Position> peers) {
     if (id.equals(status.member().id())) {
-      return Optional.of(Duration.ZERO);
+      return status.hasEnded() ? Optional.empty() : Optional.of(Duration.ZERO);
     }
     return peers.keySet().stream()
         .filter(peer -> peer.id().equals(id))

@@ -138,6 +138,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     MemberReports memberReports = new MemberReports(log, gossip::masterOf);
     stateMachine.addNoteReader(gossip::noted);
     log.peers().eachSecond(gossip::tell);
+    log.peers().eachSecond(memberReports::tick);
     Set<Capability> capabilities = EnumSet.of(Capability.DURABLE, Capability.CHANGES);
     if (options.listen().isPresent()) {
       // Alone and without a port, it is one process's: nobody is there to share or to elect.

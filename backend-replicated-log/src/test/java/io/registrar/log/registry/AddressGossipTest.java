@@ -27,22 +27,33 @@ class AddressGossipTest {
   }
 
   @Test
-  void whatIsToldIsSaidAtOnceAndThenSeldom() {
+  void addressesAreSentEveryRound() {
     teller.masterIs(ONE, "http://one");
     there.say(ONE, MemberAddress.read("one:1"));
     teller.tell();
     teller.tell();
-    assertThat(sent).hasSize(1);
+    assertThat(sent).as("a member may have restarted in between").hasSize(2);
     there.say(TWO, MemberAddress.read("two:2"));
     teller.tell();
-    assertThat(sent).hasSize(2);
 
     AddressBook here = new AddressBook();
     AddressGossip reader = news(here);
-    reader.noted(ONE, Bytes.of(sent.get(1)));
+    reader.noted(ONE, Bytes.of(sent.get(2)));
     assertThat(here.said()).isEqualTo(there.said());
     assertThat(reader.masterOf(ONE)).contains("http://one");
     assertThat(reader.masterOf(TWO)).isEmpty();
+  }
+
+  @Test
+  void aMasterStaysKnownWhileItsMemberRestarts() {
+    teller.masterIs(ONE, "http://one");
+    teller.tell();
+    news(there).tell();
+
+    AddressGossip reader = news(new AddressBook());
+    sent.forEach(note -> reader.noted(ONE, Bytes.of(note)));
+
+    assertThat(reader.masterOf(ONE)).contains("http://one");
   }
 
   @Test

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Position;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin.Health;
@@ -17,7 +19,9 @@ import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +57,54 @@ class MemberReportsTest {
       one.removeMember(3, CALL, sentence -> {});
       Deadline.after(CALL).await("it has left the list", () -> one.members().size() == 2);
     }
+  }
+
+  /** A member with a full disk is heard each time it reopens its log, but stores nothing. */
+  @Test
+  void aVoterThatIsHeardButStoresNothingIsBehind() throws Exception {
+    try (TestEnsemble ensemble = three()) {
+      LogStorage one = ensemble.member(1);
+      StorageSession session = EnsembleTest.lead(one);
+      awaitStates(one, State.HEALTHY, State.HEALTHY, State.HEALTHY);
+      Map<Member, Position> seen = new HashMap<>(one.log().peers().positions(CALL.toNanos()));
+      MemberReports reports = new MemberReports(one.log(), id -> Optional.empty());
+      long before = one.log().status().chosen().value();
+      EnsembleTest.put(session, "a", "1");
+      Deadline.after(CALL)
+          .await("the commit shows", () -> one.log().status().chosen().value() > before);
+      seen.replaceAll(
+          (member, end) ->
+              member.id().value() == 3 ? new Position(before) : one.log().status().chosen());
+
+      assertThat(states(reports.list(seen)))
+          .as("a short lag is normal")
+          .containsOnly(State.HEALTHY);
+      for (int second = 0; second <= one.log().peers().silence().toSeconds(); second++) {
+        reports.tick();
+      }
+      assertThat(states(reports.list(seen)))
+          .containsExactly(State.HEALTHY, State.HEALTHY, State.BEHIND);
+
+      one.log().close();
+      assertThat(states(reports.list(seen)))
+          .as("its own replica has ended")
+          .startsWith(State.SILENT);
+    }
+  }
+
+  @Test
+  void aMasterIsKnownBeforeItCampaigns() throws Exception {
+    try (TestEnsemble ensemble = three()) {
+      ensemble.member(2).election().announce(new Candidate("m2", "http://m2"));
+
+      Deadline.after(CALL).await("it is known", () -> isKnown(ensemble.member(1), 2, "http://m2"));
+    }
+  }
+
+  private static List<State> states(List<MemberReport> members) {
+    return members.stream()
+        .map(member -> member.health().map(Health::state).orElse(State.SILENT))
+        .toList();
   }
 
   @Test
@@ -145,13 +197,7 @@ class MemberReportsTest {
   private static void awaitStates(LogStorage member, State... states) {
     Deadline.after(CALL)
         .await(
-            "they are " + List.of(states),
-            () ->
-                member.members().stream()
-                    .map(MemberReport::health)
-                    .map(health -> health.map(Health::state).orElse(State.SILENT))
-                    .toList()
-                    .equals(List.of(states)));
+            "they are " + List.of(states), () -> states(member.members()).equals(List.of(states)));
   }
 
   private TestEnsemble three() throws Exception {

@@ -33,7 +33,7 @@ public final class MemberVerb extends MasterVerb {
       name = "list",
       description = {
         "Lists the members: who votes, who only learns, and whether each can be counted on:",
-        "healthy, behind (it fetches what it lacks) or silent (not heard of late)."
+        "healthy, behind (catching up, or unable to write) or silent (not heard of late)."
       })
   int list(
       @Option(
