@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,18 @@ class AccessTest {
     assertThat(nobody.status()).isEqualTo(401);
     assertThat(nobody.headers().get("WWW-Authenticate").get(0)).startsWith("Basic realm=");
     assertThat(master.get("/agents/agent").status()).as("reading is open").isEqualTo(200);
+  }
+
+  @Test
+  void aSecretInAnotherCaseIsRefusedOnAConnectionThatSentTheRightOne() throws Exception {
+    start("--authenticate_agents=true");
+    // Jetty begins to cache the headers of a connection with its second request.
+    for (int n = 0; n < 5; n++) {
+      assertThat(send("PUT", "/agents/agent", AGENT, "agent").status()).isIn(200, 201);
+    }
+    String wrong = "Bearer " + keys.secret("agent").toUpperCase(Locale.ROOT);
+    assertThat(master.send("/agents/agent", "PUT", AGENT, "Authorization", wrong).status())
+        .isEqualTo(401);
   }
 
   /** The stage in which a cluster is: nobody is locked out, and it is seen who would be. */

@@ -11,11 +11,13 @@ import io.registrar.record.RecordType;
 record ChangeResponse(int status, JsonResponses.Content content) {
   /** A record as it is now, under its name. */
   static <V> ChangeResponse of(int status, String name, RecordType<V> type, V value) {
+    // Before the answer's generator is open: a nested one cannot reuse the thread's buffers.
+    byte[] encoded = type.codec().encode(value, null);
     return new ChangeResponse(
         status,
         json -> {
           json.writeFieldName(name);
-          JsonResponses.writeRaw(json, type.codec().encode(value, null));
+          JsonResponses.writeRaw(json, encoded);
         });
   }
 }

@@ -5,7 +5,6 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.util.JavalinBindException;
 import io.javalin.util.JavalinException;
 import io.registrar.example.master.access.AccessRules;
-import io.registrar.example.master.access.TlsFiles;
 import io.registrar.example.master.flag.MasterFlags;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -18,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
@@ -27,6 +27,15 @@ import org.eclipse.jetty.server.handler.GracefulHandler;
 public final class HttpServer implements AutoCloseable {
   /** Longer than a commit may take by default, so that what is in flight is answered. */
   private static final long STOP_MILLIS = 30_000;
+
+  /** After a failover all agents connect at once. Linux lowers this to net.core.somaxconn. */
+  private static final int ACCEPT_BACKLOG = 65_535;
+
+  /**
+   * Javalin allocates such a buffer for every answer, 32 KiB by default. It must not be less than
+   * 1,500 bytes: the size of the first write decides whether an answer is compressed.
+   */
+  private static final int COPY_BUFFER_BYTES = 2048;
 
   private final MasterFlags flags;
   private final Javalin javalin;
@@ -45,7 +54,7 @@ public final class HttpServer implements AutoCloseable {
             config -> {
               configure(config, threads);
               config.jetty.modifyServer(server -> server.insertHandler(origins));
-              flags.door().tls().ifPresent(tls -> speakTls(config, tls));
+              config.jetty.addConnector(this::connector);
               Routes routes =
                   new Routes(
                       config.routes,
@@ -100,14 +109,17 @@ public final class HttpServer implements AutoCloseable {
     javalin.stop();
   }
 
-  private void speakTls(JavalinConfig config, TlsFiles files) {
-    config.jetty.addConnector(
-        (server, http) -> {
-          ServerConnector port = TlsPort.at(server, http, files, flags.door().plain());
-          port.setHost(flags.ip().getHostAddress());
-          port.setPort(flags.port());
-          return port;
-        });
+  ServerConnector connector(Server server, HttpConfiguration http) {
+    ServerConnector connector =
+        flags
+            .door()
+            .tls()
+            .map(files -> TlsPort.at(server, http, files, flags.door().plain()))
+            .orElseGet(() -> new ServerConnector(server, new HttpConnectionFactory(http)));
+    connector.setHost(flags.ip().getHostAddress());
+    connector.setPort(flags.port());
+    connector.setAcceptQueueSize(ACCEPT_BACKLOG);
+    return connector;
   }
 
   private static void configure(JavalinConfig config, HttpThreads threads) {
@@ -117,6 +129,7 @@ public final class HttpServer implements AutoCloseable {
     config.router.ignoreTrailingSlashes = false;
     config.http.prefer405over404 = true;
     config.http.asyncTimeout = 0; // each commit has its own timeout
+    config.http.responseBufferSize = COPY_BUFFER_BYTES;
     config.jetty.threadPool = threads.pool();
     config.jetty.modifyServer(HttpServer::gracefully);
     config.jetty.modifyHttpConfiguration(HttpServer::verbatim);
@@ -133,5 +146,7 @@ public final class HttpServer implements AutoCloseable {
   private static void verbatim(HttpConfiguration http) {
     http.setUriCompliance(UriCompliance.UNSAFE);
     http.setSendServerVersion(false);
+    // The cache takes 100 KB for each connection, and matches values regardless of case.
+    http.setHeaderCacheSize(0);
   }
 }

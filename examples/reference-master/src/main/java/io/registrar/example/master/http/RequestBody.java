@@ -18,12 +18,15 @@ final class RequestBody {
               415, "the body is encoded as '" + encoding + "'; send it as it is, not compressed")
           .with("Accept-Encoding", "identity");
     }
-    if (ctx.req().getContentLengthLong() > MAX_BYTES) {
+    long announced = ctx.req().getContentLengthLong();
+    if (announced > MAX_BYTES) {
       throw tooLarge();
     }
+    // The limit also sizes the buffer. One byte more finds the end of the body, or its excess.
+    int limit = (announced < 0 ? MAX_BYTES : (int) announced) + 1;
     byte[] body;
     try {
-      body = ctx.req().getInputStream().readNBytes(MAX_BYTES + 1);
+      body = ctx.req().getInputStream().readNBytes(limit);
     } catch (IOException e) {
       throw RequestException.malformed("the body did not come whole; send it again");
     }

@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.inject.Guice;
-import io.registrar.example.master.flag.FlagReader;
-import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.spi.StorageCatalog;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +30,7 @@ class OpenApiTest {
     }
     // Those that end in / only refuse an empty id, but for the page at the top.
     Set<String> served =
-        server().routes().stream()
+        HttpServerTest.server().routes().stream()
             .filter(route -> !route.endsWith("/") || route.equals("GET /"))
             .filter(route -> !route.startsWith("HEAD "))
             .map(route -> route.replace('<', '{').replace('>', '}'))
@@ -60,14 +56,5 @@ class OpenApiTest {
           .forEachRemaining(name -> components.add("#/components/" + kind.getKey() + "/" + name));
     }
     assertThat(components).isEqualTo(references);
-  }
-
-  private static HttpServer server() throws Exception {
-    String[] flags = {"--registry=in_memory"};
-    MasterFlags read =
-        new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
-    return Guice.createInjector(
-            new HttpModule(), binder -> binder.bind(MasterFlags.class).toInstance(read))
-        .getInstance(HttpServer.class);
   }
 }
