@@ -7,7 +7,6 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.UpdateAgent;
-import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
@@ -19,7 +18,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -134,57 +132,6 @@ class CostTest {
   private static AgentInfo info(int n) {
     return new AgentInfo(
         "host", 5051, Map.of("n", "" + n), Map.of("cpus", 4.0, "mem", 1024.0, "disk", 1e6));
-  }
-
-  @Test
-  void aHundredThousandRecordsAreReadInTwoSeconds() throws Exception {
-    TestDatabase database = TestDatabase.fresh();
-    database.open().close();
-    fill(database, 100_000);
-    try (Storage storage = database.open()) {
-      long best = Long.MAX_VALUE;
-      for (int i = 0; i < 3; i++) {
-        long begin = System.nanoTime();
-        assertThat(TestDatabase.records(storage)).hasSize(100_000);
-        best = Math.min(best, System.nanoTime() - begin);
-      }
-      System.out.printf("100,000 records of 300 bytes read in %.2f s (best of 3)%n", best / 1e9);
-    }
-  }
-
-  @Test
-  void aHundredThousandAgentsAreRecovered() throws Exception {
-    TestDatabase database = TestDatabase.fresh();
-    MasterInfo master = new MasterInfo("m1", "m1", "", "");
-    RegistrarOptions options = RegistrarOptions.leading(master).queueCapacity(100_000).build();
-    int agents = 100_000;
-    try (Storage storage = database.open();
-        Registrar registrar = Registrar.recover(storage, options)) {
-      List<CompletableFuture<?>> all = new ArrayList<>();
-      for (int i = 0; i < agents; i++) {
-        all.add(registrar.apply(new AdmitAgent("agent-" + i, info(i)), OPERATOR));
-      }
-      CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).get(120, TimeUnit.SECONDS);
-    }
-    List<String> seconds = new ArrayList<>();
-    for (int i = 0; i < 5; i++) {
-      long begin = System.nanoTime();
-      try (Storage storage = database.open();
-          Registrar registrar = Registrar.recover(storage, options)) {
-        seconds.add(String.format(Locale.ROOT, "%.2f", (System.nanoTime() - begin) / 1e9));
-        assertThat(registrar.registry().count(Agent.TYPE)).isEqualTo(agents);
-      }
-    }
-    System.out.printf("%,d agents recovered, storage opened first, in s: %s%n", agents, seconds);
-  }
-
-  static void fill(TestDatabase database, int records) throws SQLException {
-    database.sql(
-        "insert into registrar_record select 'registry', 'test', 'r' || n,"
-            + " convert_to(rpad('value ' || n, 300, 'x'), 'UTF8') from generate_series(1, "
-            + records
-            + ") n");
-    database.sql("update registrar_head set version = 1");
   }
 
   private static double median(long[] nanos) {

@@ -30,7 +30,7 @@ class PlansTest {
   void everyStatementGoesByThePrimaryKeyAtAMillionRecords() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     database.open().close();
-    CostTest.fill(database, 1_000_000);
+    fill(database, 1_000_000);
     database.sql("analyze registrar_record");
     mustGoByThePrimaryKey(database);
   }
@@ -75,5 +75,14 @@ class PlansTest {
       }
     }
     return plan.toString();
+  }
+
+  private static void fill(TestDatabase database, int records) throws SQLException {
+    database.sql(
+        "insert into registrar_record select 'registry', 'test', 'r' || n,"
+            + " convert_to(rpad('value ' || n, 300, 'x'), 'UTF8') from generate_series(1, "
+            + records
+            + ") n");
+    database.sql("update registrar_head set version = 1");
   }
 }

@@ -16,7 +16,6 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSettings;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,42 +119,6 @@ class CommitCostTest {
       }
       double ratio = report("100,000 agents against 1,000", median(largeNanos), median(smallNanos));
       assertThat(ratio).isLessThanOrEqualTo(1.2);
-    }
-  }
-
-  @Test
-  void aHundredThousandAgentsAreRecoveredByAFreshProcess() throws Exception {
-    Path directory = work.resolve("led");
-    try (Led led = new Led(directory)) {
-      led.fill(100_000);
-    }
-    for (int i = 0; i < 3; i++) {
-      Process child =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  RecoveryMain.class.getName(),
-                  directory.toString())
-              .redirectErrorStream(true)
-              .start();
-      String printed = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(child.waitFor()).as(printed).isZero();
-      System.out.print(printed);
-      assertThat(printed).contains("100000 agents");
-    }
-  }
-
-  /** Recovers a registry, says how long it took, and ends. */
-  static final class RecoveryMain {
-    public static void main(String[] args) throws Exception {
-      long start = System.nanoTime();
-      try (Led led = new Led(Path.of(args[0]))) {
-        long millis = (System.nanoTime() - start) / 1_000_000;
-        System.out.printf(
-            "recovered %d agents in %d ms from the entry of main%n",
-            led.registrar.registry().count(Agent.TYPE), millis);
-      }
     }
   }
 

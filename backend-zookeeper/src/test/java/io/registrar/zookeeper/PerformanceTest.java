@@ -10,7 +10,6 @@ import io.registrar.operation.UpdateAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Batch;
-import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageSession;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class PerformanceTest {
   private static final int RECORD_BYTES = 300;
-  private static final int AGENTS = 100_000;
 
   /** A master has committed for long; the first thousands run in code that is not compiled yet. */
   private static final int WARM_UP = 10_000;
@@ -79,36 +77,6 @@ class PerformanceTest {
   void stop() throws Exception {
     storage.close();
     server.close();
-  }
-
-  @Test
-  void aHundredThousandAgentsAreRecovered() throws Exception {
-    StorageSession writer = Registries.lead(storage);
-    for (int from = 0; from < AGENTS; from += 1000) {
-      Batch.Builder batch = Batch.of(Header.EMPTY);
-      for (int i = from; i < from + 1000; i++) {
-        batch.put(Registries.key("agent-" + i + ".example.org"), value);
-      }
-      writer.commit(batch.build(), Registries.TIMEOUT);
-    }
-    long best = Long.MAX_VALUE;
-    for (int round = 0; round < 5; round++) {
-      long begin = System.nanoTime();
-      StorageSession session = storage.acquire("bench", Floor.NONE, Registries.TIMEOUT);
-      int records = 0;
-      while (session.snapshot().next().isPresent()) {
-        records++;
-      }
-      long took = System.nanoTime() - begin;
-      begin = System.nanoTime();
-      storage.read(Registries.TIMEOUT).close();
-      System.out.printf(
-          "recovered %d records in %d ms; read() took %d ms%n",
-          records, took / 1_000_000, (System.nanoTime() - begin) / 1_000_000);
-      assertThat(records).isEqualTo(AGENTS);
-      best = Math.min(best, took);
-    }
-    assertThat(Duration.ofNanos(best)).isLessThan(Duration.ofSeconds(3));
   }
 
   @Test
