@@ -1,8 +1,8 @@
 package io.registrar.benchmark;
 
 import io.registrar.benchmark.harness.BenchmarkOptions;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
-import io.registrar.benchmark.harness.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -67,7 +67,10 @@ public final class BenchmarkMain {
         () -> {
           runner.stop();
           System.out.printf(
-              Locale.ROOT, "%s The run took %.0f s.%n%n", heading, Samples.secondsSince(start));
+              Locale.ROOT,
+              "%s The run took %.0f s.%n%n",
+              heading,
+              Measurements.secondsSince(start));
           System.out.println(table.render(options.names, runner.figures()));
           runner
               .failures()

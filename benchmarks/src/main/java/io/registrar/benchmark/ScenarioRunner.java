@@ -1,8 +1,8 @@
 package io.registrar.benchmark;
 
 import io.registrar.benchmark.harness.BenchmarkOptions;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
-import io.registrar.benchmark.harness.Samples;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.Scenarios;
@@ -82,7 +82,7 @@ final class ScenarioRunner {
         Locale.ROOT,
         "  %s (%.0f s)%n",
         failures.getOrDefault(scenario, "done"),
-        Samples.secondsSince(start));
+        Measurements.secondsSince(start));
   }
 
   private void measure(String scenario) throws IOException, InterruptedException {
@@ -107,7 +107,7 @@ final class ScenarioRunner {
               .start();
       long limit = options.timeoutSeconds + (long) options.diskSeconds;
       if (!process.waitFor(limit, TimeUnit.SECONDS)) {
-        throw new IOException("not finished after " + limit + " s; see " + log);
+        throw new IOException("timed out after " + limit + " s; see " + log);
       }
       if (process.exitValue() != 0) {
         Path failure = directory.resolve(Trial.FAILURE);

@@ -31,7 +31,7 @@ public final class BenchmarkOptions {
 
   @Option(
       names = "--warm_up_seconds",
-      description = "Warm-up; doubled where three members share the machine.")
+      description = "Warm-up; twice this for three members, four times for three HTTP masters.")
   public double warmUpSeconds = 8;
 
   @Option(names = "--disk_seconds", description = "Duration of the disk row.")

@@ -47,7 +47,7 @@ public final class HttpLoad implements AutoCloseable {
   public long sendFor(double seconds) throws IOException {
     long first = next.get();
     long start = System.nanoTime();
-    exchange(answered -> Samples.secondsSince(start) < seconds);
+    exchange(answered -> Measurements.secondsSince(start) < seconds);
     return next.get() - first;
   }
 
@@ -100,7 +100,8 @@ public final class HttpLoad implements AutoCloseable {
     String head =
         "PUT /agents/"
             + agents.id(write)
-            + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n";
+            + " HTTP/1.1\r\nHost: localhost\r\nUser-Agent: benchmark\r\n"
+            + "Content-Type: application/json\r\n";
     byte[] request = (head + LENGTH + body.length() + "\r\n\r\n" + body).getBytes(UTF_8);
     if (channel.write(ByteBuffer.wrap(request)) < request.length) {
       throw new IOException("a request did not fit into an empty socket buffer");

@@ -39,14 +39,14 @@ public final class SyncBaseline implements AutoCloseable {
    * @param untimed runs after each step
    */
   public static void compare(Trial trial, Step step, Step untimed) throws Exception {
-    Samples steps = new Samples();
-    Samples syncs = new Samples();
+    Measurements steps = new Measurements();
+    Measurements syncs = new Measurements();
     try (SyncBaseline bare = new SyncBaseline(trial.directory())) {
       long start = System.nanoTime();
       do {
         turn(bare::sync, () -> {}, syncs);
         turn(step, untimed, steps);
-      } while (Samples.secondsSince(start) < trial.options().seconds);
+      } while (Measurements.secondsSince(start) < trial.options().seconds);
     }
     trial.report("latency", steps.median());
     trial.report("sync", syncs.median());
@@ -66,11 +66,11 @@ public final class SyncBaseline implements AutoCloseable {
     file.close();
   }
 
-  private static void turn(Step step, Step untimed, Samples micros) throws Exception {
+  private static void turn(Step step, Step untimed, Measurements micros) throws Exception {
     for (int i = 0; i < TURN; i++) {
       long start = System.nanoTime();
       step.run();
-      micros.add(Samples.secondsSince(start) * 1e6);
+      micros.add(Measurements.secondsSince(start) * 1e6);
       untimed.run();
     }
   }

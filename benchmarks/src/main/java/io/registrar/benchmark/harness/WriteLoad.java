@@ -50,7 +50,7 @@ public final class WriteLoad {
   public double rate(int callers, double seconds) throws Exception {
     long first = position();
     long start = System.nanoTime();
-    BooleanSupplier running = () -> Samples.secondsSince(start) < seconds;
+    BooleanSupplier running = () -> Measurements.secondsSince(start) < seconds;
     if (callers == 1) {
       while (running.getAsBoolean()) {
         writeOne();
@@ -58,7 +58,7 @@ public final class WriteLoad {
     } else {
       submit(callers, running);
     }
-    return (position() - first) / Samples.secondsSince(start);
+    return (position() - first) / Measurements.secondsSince(start);
   }
 
   /** Writes a second, when each caller writes again on the thread that answered it. */
@@ -68,10 +68,10 @@ public final class WriteLoad {
     CompletableFuture<?>[] ends = new CompletableFuture<?>[callers];
     for (int i = 0; i < callers; i++) {
       ends[i] = new CompletableFuture<>();
-      chain(() -> Samples.secondsSince(start) < seconds, ends[i]);
+      chain(() -> Measurements.secondsSince(start) < seconds, ends[i]);
     }
     CompletableFuture.allOf(ends).get();
-    return (position() - first) / Samples.secondsSince(start);
+    return (position() - first) / Measurements.secondsSince(start);
   }
 
   /** Submits writes while the condition holds, and waits for the last of them. */

@@ -2,11 +2,12 @@ package io.registrar.benchmark.scenario;
 
 import io.javalin.Javalin;
 import io.registrar.benchmark.harness.Loopback;
-import io.registrar.benchmark.harness.Samples;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import java.io.IOException;
 import java.util.List;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -20,7 +21,7 @@ final class BareHttp {
     HttpScenario scenario = new HttpScenario(trial);
     long start = System.nanoTime();
     scenario.registerAll(port);
-    trial.report("cold", Samples.secondsSince(start));
+    trial.report("cold", Measurements.secondsSince(start));
     scenario.reportRates(port, server.process(), trial.options().warmUpSeconds);
   }
 
@@ -28,10 +29,14 @@ final class BareHttp {
     Javalin javalin =
         Javalin.create(
             config -> {
+              // The settings of the reference master.
+              config.http.responseBufferSize = 2048;
               config.jetty.threadPool = new QueuedThreadPool(64, 8);
               config.jetty.addConnector(
                   (server, http) -> {
-                    ServerConnector connector = new ServerConnector(server);
+                    http.setHeaderCacheSize(0);
+                    ServerConnector connector =
+                        new ServerConnector(server, new HttpConnectionFactory(http));
                     connector.setHost(Loopback.HOST);
                     connector.setAcceptQueueSize(Integer.MAX_VALUE);
                     return connector;

@@ -2,9 +2,9 @@ package io.registrar.benchmark.scenario;
 
 import io.registrar.benchmark.harness.HttpLoad;
 import io.registrar.benchmark.harness.Loopback;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
-import io.registrar.benchmark.harness.Samples;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class HttpScenario {
     Process leader = Objects.requireNonNull(masters.remove(port));
     HttpScenario scenario = new HttpScenario(trial);
     scenario.registerAll(port);
-    scenario.reportRates(port, leader, 2 * trial.options().warmUpSeconds);
+    scenario.reportRates(port, leader, 4 * trial.options().warmUpSeconds);
     scenario.connectAtOnce(port);
     scenario.failOver(leader, masters.keySet());
   }
@@ -68,7 +68,7 @@ final class HttpScenario {
         double before = processorMicros(server);
         long start = System.nanoTime();
         long requests = load.sendFor(seconds);
-        trial.report("rate" + connections, requests / Samples.secondsSince(start));
+        trial.report("rate" + connections, requests / Measurements.secondsSince(start));
         trial.report("cpu" + connections, (processorMicros(server) - before) / requests);
       }
     }
@@ -80,7 +80,7 @@ final class HttpScenario {
     long start = System.nanoTime();
     try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
       load.send(connections);
-      trial.report("burst", Samples.secondsSince(start));
+      trial.report("burst", Measurements.secondsSince(start));
     }
     trial.report("overflows", (double) (ProcFiles.listenOverflows() - overflows));
   }
@@ -91,9 +91,9 @@ final class HttpScenario {
     long start = System.nanoTime();
     leader.destroyForcibly();
     int port = awaitLeader(standbys);
-    trial.report("elected", Samples.secondsSince(start));
+    trial.report("elected", Measurements.secondsSince(start));
     registerAll(port);
-    trial.report("back", Samples.secondsSince(start));
+    trial.report("back", Measurements.secondsSince(start));
   }
 
   private static int awaitLeader(Set<Integer> ports) throws Exception {

@@ -3,9 +3,9 @@ package io.registrar.benchmark.scenario;
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Loopback;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
-import io.registrar.benchmark.harness.Samples;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
@@ -68,7 +68,7 @@ final class LogScenarios {
     long peak = 0;
     long writes = 0;
     long start = System.nanoTime();
-    while (Samples.secondsSince(start) < trial.options().diskSeconds) {
+    while (Measurements.secondsSince(start) < trial.options().diskSeconds) {
       writes += DISK_CALLERS;
       long end = DISK_AGENTS + writes;
       log.load.submit(DISK_CALLERS, () -> log.load.position() < end);
@@ -78,7 +78,7 @@ final class LogScenarios {
       TimeUnit.NANOSECONDS.sleep(start + writes * 1_000_000_000 / DISK_RATE - System.nanoTime());
     }
     trial.report("peak", peak / 1e6);
-    trial.report("rate", writes / Samples.secondsSince(start));
+    trial.report("rate", writes / Measurements.secondsSince(start));
     trial.report("state", log.registrar.registry().sizeBytes() / 1e6);
   }
 

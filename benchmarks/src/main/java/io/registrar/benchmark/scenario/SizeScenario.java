@@ -3,8 +3,8 @@ package io.registrar.benchmark.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.Registrar;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.SampleAgents;
-import io.registrar.benchmark.harness.Samples;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
@@ -37,7 +37,7 @@ final class SizeScenario {
     long start = System.nanoTime();
     Subprocess large = Subprocess.java(SizeScenario.class, largeStore.arguments());
     large.readLine();
-    double recovery = Samples.secondsSince(start);
+    double recovery = Measurements.secondsSince(start);
     StartScenario.requireCount(large, many.count());
     trial.report("start", recovery);
     Subprocess small = Subprocess.java(SizeScenario.class, smallStore.arguments());

@@ -1,8 +1,8 @@
 package io.registrar.benchmark.scenario;
 
 import io.registrar.Registrar;
+import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.SampleAgents;
-import io.registrar.benchmark.harness.Samples;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.record.Agent;
@@ -48,12 +48,12 @@ final class StartScenario {
 
   private static double median(int starts, int records, Callable<Subprocess> launch)
       throws Exception {
-    Samples seconds = new Samples();
+    Measurements seconds = new Measurements();
     for (int i = 0; i < starts; i++) {
       long start = System.nanoTime();
       Subprocess reader = launch.call();
       reader.readLine();
-      seconds.add(Samples.secondsSince(start));
+      seconds.add(Measurements.secondsSince(start));
       requireCount(reader, records);
       reader.process().waitFor();
     }

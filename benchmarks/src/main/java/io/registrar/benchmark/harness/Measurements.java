@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Repeated measurements of one quantity. */
-public final class Samples {
+public final class Measurements {
   private final List<Double> values = new ArrayList<>();
 
   public static double secondsSince(long nanoTime) {
