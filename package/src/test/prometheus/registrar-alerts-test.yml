@@ -98,3 +98,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
             exp_annotations: {summary: "The last backup of registrar is 2d 3h 0m 0s old."}
+
+  - name: all masters are down
+    interval: 1m
+    input_series:
+      - {series: 'master_elected{job="registrar", instance="a"}', values: '1x10 stale'}
+    alert_rule_test:
+      - eval_time: 13m
+        alertname: RegistrarNoLeader
+        exp_alerts:
+          - exp_labels: {severity: critical, job: registrar}
+            exp_annotations:
+              summary: "No master of registrar leads: agents are not admitted, and nothing can be changed."

@@ -4,7 +4,8 @@ groups:
   - name: registrar
     rules:
       - alert: RegistrarNoLeader
-        expr: max by (job) (master_elected) == 0
+        # The second term keeps a series when no master answers at all.
+        expr: max by (job) (master_elected or 0 * present_over_time(master_elected[1d])) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
