@@ -77,6 +77,7 @@ final class CompatibilityPage {
     line("The rules are those of `docs/storage-contract.md`; H stands for the random histories.")
         .line("\"Not applicable\" means that the rule needs a capability that the storage does not")
         .line("declare, or a fault that the run could not cause. The storage's report says which.")
+        .line("\"Kept\" covers the applicable tests; power loss is simulated only on local files.")
         .line("");
     head("rule");
     for (String rule : ContractRules.numbers()) {
