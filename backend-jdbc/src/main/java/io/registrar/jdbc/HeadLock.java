@@ -25,7 +25,7 @@ final class HeadLock {
   private static final Duration PATIENCE = Duration.ofMillis(200);
 
   /**
-   * How long one that works is let be, where a takeover or a settlement waits for it; and how long
+   * How long a busy backend is spared, where a takeover or a resolution waits for it; and how long
    * one that is not ended may hold the row before the log says who it is.
    */
   private static final Duration WORK = Duration.ofSeconds(2);
@@ -45,7 +45,7 @@ final class HeadLock {
   }
 
   /**
-   * Watches over a takeover or a settlement, until the guard is closed.
+   * Watches over a takeover or a resolution, until the guard is closed.
    *
    * @param waiting on which it is about to run
    */

@@ -47,7 +47,7 @@ final class HeadTable {
       select * from head
       """;
 
-  /** Says the same however often it arrives: a second settlement that is late changes nothing. */
+  /** Says the same however often it arrives: a second resolution that is late changes nothing. */
   private static final String OUTDATE =
       """
       update registrar_head

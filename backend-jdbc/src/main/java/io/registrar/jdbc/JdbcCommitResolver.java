@@ -41,7 +41,7 @@ final class JdbcCommitResolver {
   /**
    * What was found.
    *
-   * @param head the head after the settlement
+   * @param head the head after the resolution
    * @param writer a new connection for the session, if the epoch goes on
    */
   record Settled(HeadRow head, Optional<WriteConnection> writer) {}

@@ -19,7 +19,7 @@ final class SessionHead {
   /** Of a commit's timeout, what the request may take; the rest is for settling a doubt. */
   private static final int REQUEST_PERCENT = 50;
 
-  /** What must be left of it for a request and its settlement; with less, nothing is sent. */
+  /** What must be left of it for a request and its resolution; with less, nothing is sent. */
   private static final int ATTEMPT_PERCENT = 25;
 
   private final Database database;
@@ -71,7 +71,7 @@ final class SessionHead {
         lost);
   }
 
-  /** One request, and its settlement; how it was lost if it had no effect, null if it had. */
+  /** One request, and its resolution; how it was lost if it had no effect, null if it had. */
   private @Nullable SQLException send(Batch batch, long next, Deadline deadline)
       throws StorageException {
     WriteConnection to =

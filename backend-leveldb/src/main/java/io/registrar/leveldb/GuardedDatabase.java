@@ -20,9 +20,10 @@ import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * LevelDB behind a door that closes. The native library ends the process when a database or an
- * iterator is used after it was closed, or closed while it is used; so every call of it holds this
- * lock's shared side, and closing its exclusive side, with every iterator closed first.
+ * LevelDB behind a lock that keeps calls and close apart. The native library ends the process when
+ * a database or an iterator is used after it was closed, or closed while it is used; so every call
+ * of it holds this lock's shared side, and closing its exclusive side, with every iterator closed
+ * first.
  *
  * <p>Thread-safe, but for {@link #write}, which one thread at a time may call.
  */
@@ -38,7 +39,7 @@ final class GuardedDatabase implements AutoCloseable {
   private final Path directory;
   private final DB database;
   private final EngineCalls calls;
-  private final ReadWriteLock door = new ReentrantReadWriteLock();
+  private final ReadWriteLock closeLock = new ReentrantReadWriteLock();
   private final Set<Cursor> cursors = ConcurrentHashMap.newKeySet();
   private boolean closed;
 
@@ -62,7 +63,7 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /** A call's way through the door. */
+  /** Holds the lock for one call. */
   private record Passage(Lock side) implements AutoCloseable {
     Passage {
       side.lock();
@@ -80,7 +81,7 @@ final class GuardedDatabase implements AutoCloseable {
    * @throws EngineException if it may or may not have been written
    */
   void write(Changes changes) throws ClosedException, EngineException {
-    try (Passage passage = new Passage(door.readLock())) {
+    try (Passage passage = new Passage(closeLock.readLock())) {
       requireOpen();
       calls.run(
           () -> {
@@ -99,7 +100,7 @@ final class GuardedDatabase implements AutoCloseable {
    * and not what is in logs.
    */
   long tableBytes() throws ClosedException, EngineException {
-    try (Passage passage = new Passage(door.readLock())) {
+    try (Passage passage = new Passage(closeLock.readLock())) {
       requireOpen();
       return calls.call(() -> database.getApproximateSizes(ALL_KEYS)[0]);
     } catch (RuntimeException e) {
@@ -114,7 +115,7 @@ final class GuardedDatabase implements AutoCloseable {
 
   /** All entries as they are now, in the order of their keys. */
   Cursor cursor() throws ClosedException, EngineException {
-    try (Passage passage = new Passage(door.readLock())) {
+    try (Passage passage = new Passage(closeLock.readLock())) {
       requireOpen();
       return calls.call(
           () -> {
@@ -133,7 +134,7 @@ final class GuardedDatabase implements AutoCloseable {
   /** Waits for calls under way, then closes every cursor and the database. Idempotent. */
   @Override
   public void close() {
-    try (Passage passage = new Passage(door.writeLock())) {
+    try (Passage passage = new Passage(closeLock.writeLock())) {
       if (!closed) {
         closed = true;
         cursors.forEach(Cursor::end);
@@ -177,7 +178,7 @@ final class GuardedDatabase implements AutoCloseable {
 
     private Optional<Map.Entry<byte[], byte[]>> use(Supplier<Map.Entry<byte[], byte[]>> first)
         throws ClosedException, EngineException {
-      try (Passage passage = new Passage(door.readLock())) {
+      try (Passage passage = new Passage(closeLock.readLock())) {
         requireOpen();
         synchronized (this) {
           if (ended) {
@@ -211,7 +212,7 @@ final class GuardedDatabase implements AutoCloseable {
     /** Idempotent; any thread may call it, also after the database was closed. */
     @Override
     public void close() {
-      try (Passage passage = new Passage(door.readLock())) {
+      try (Passage passage = new Passage(closeLock.readLock())) {
         end();
       }
     }

@@ -11,7 +11,7 @@ import org.apache.zookeeper.data.Stat;
  *
  * <p>It writes the old head once more, on the same condition that the commit has. If that succeeds,
  * the commit can never take effect, however late it arrives. If it does not, somebody has moved the
- * head: the commit itself, this settlement in an attempt whose answer was lost too, or a takeover.
+ * head: the commit itself, this resolution in an attempt whose answer was lost too, or a takeover.
  */
 final class ZooKeeperCommitResolver {
   /** What became of it. */

@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A standby leads once in play, on a registry of its own in memory: so the classes that it needs to
- * lead are loaded before it has to. Loading them would take longer than the rest of taking over.
+ * A standby warms up by leading once, on a registry of its own in memory: so the classes that it
+ * needs to lead are loaded before it has to. Loading them would take longer than the rest of taking
+ * over.
  */
 final class RegistrarWarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(RegistrarWarmUp.class);

@@ -15,8 +15,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /**
- * A standby leads once in play, at a port of its own on the loopback address, which some agents
- * register with: so the classes that it needs to lead are loaded before it has to.
+ * A standby warms up by leading once, at a port of its own on the loopback address, which some
+ * agents register with: so the classes that it needs to lead are loaded before it has to.
  */
 final class HttpWarmUp {
   private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
@@ -52,7 +52,7 @@ final class HttpWarmUp {
               .build();
       int status = agents.send(request, BodyHandlers.discarding()).statusCode();
       if (status != 201) {
-        throw new IOException("an agent in play was answered " + status);
+        throw new IOException("a warm-up request was answered " + status);
       }
     }
   }

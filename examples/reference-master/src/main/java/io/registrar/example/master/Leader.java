@@ -30,7 +30,7 @@ public final class Leader {
   Leader(MasterFlags flags, LeadMetrics metrics) {
     this.metrics = metrics;
     this.flags = flags;
-    this.access = flags.door().credentials().map(AccessHistory::new);
+    this.access = flags.access().credentials().map(AccessHistory::new);
   }
 
   /** This master does not lead, or no longer, and knows who else might. */
@@ -48,11 +48,11 @@ public final class Leader {
   void leads(Registrar recovered) {
     role = new Role(recovered, null);
     metrics.begun();
-    RetentionFlags keeping = flags.keeping();
-    keeping
+    RetentionFlags retention = flags.retention();
+    retention
         .backups()
         .ifPresent(options -> ScheduledBackups.start(recovered, options, Clock.systemUTC()));
-    keeping.auditFile().ifPresent(file -> AuditFile.follow(recovered, file));
+    retention.auditFile().ifPresent(file -> AuditFile.follow(recovered, file));
     access.ifPresent(history -> history.follow(recovered));
   }
 

@@ -41,7 +41,7 @@ final class LeaderStartup {
             .storeTimeout(flags.storeTimeout())
             .queueCapacity(flags.queueCapacity())
             .setAside(flags.setAside())
-            .decisionsKept(flags.keeping().decisionsKept())
+            .decisionsKept(flags.retention().decisionsKept())
             .witness(Witness.in(directory, flags.storage().name()))
             .observer(observer)
             .build();

@@ -119,7 +119,7 @@ public final class Main {
     log.info(
         "SIGHUP: --log_level, credentials and certificates are read again; all other flags at the"
             + " next start");
-    running.door().readAgain();
+    running.access().readAgain();
   }
 
   private static void setLogLevel(LogLevel level) {

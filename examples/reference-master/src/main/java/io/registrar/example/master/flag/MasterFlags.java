@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * @param election what counts where masters elect one of them
  * @param logLevel how much to log
  * @param setAside records that this master leads without, if it cannot read them
- * @param keeping what it keeps beside the records while it leads
- * @param door who is let in over HTTP, and how
+ * @param retention what it keeps beside the records while it leads
+ * @param access who is let in over HTTP, and how
  */
 public record MasterFlags(
     StorageProvider storage,
@@ -49,8 +49,8 @@ public record MasterFlags(
     ElectionFlags election,
     LogLevel logLevel,
     Set<RecordKey> setAside,
-    RetentionFlags keeping,
-    AccessRules door) {
+    RetentionFlags retention,
+    AccessRules access) {
 
   static final StorageOption<String> REGISTRY =
       StorageOption.text("registry", "NAME", "The storage that holds the registry.")
@@ -145,7 +145,7 @@ public record MasterFlags(
         AccessRules.OPEN);
   }
 
-  /** For a master in play: at any free port, for this machine alone, open to every agent. */
+  /** For a master that warms up: at any free port, for this machine alone, open to every agent. */
   public MasterFlags forWarmUp() {
     return new MasterFlags(
         storage,

@@ -36,7 +36,7 @@ public record RetentionFlags(
   static final List<StorageOption<?>> OPTIONS =
       List.of(BACKUP_DIR, BACKUP_INTERVAL, BACKUP_KEEP, AUDIT_RETENTION, AUDIT_FILE);
 
-  /** Nothing is kept beside the records, as by a master in play. */
+  /** Nothing is kept beside the records, as by a master that warms up. */
   static final RetentionFlags NOTHING =
       new RetentionFlags(Optional.empty(), Duration.ofDays(90), Optional.empty());
 

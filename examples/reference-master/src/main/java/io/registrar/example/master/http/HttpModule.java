@@ -46,7 +46,7 @@ public final class HttpModule extends AbstractModule {
 
   @Provides
   static AccessRules rules(MasterFlags flags) {
-    return flags.door();
+    return flags.access();
   }
 
   @Override

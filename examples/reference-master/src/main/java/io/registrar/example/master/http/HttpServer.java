@@ -96,10 +96,10 @@ public final class HttpServer implements AutoCloseable {
     } catch (JavalinException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
-    ExposureWarning.tell(flags.ip(), flags.door());
-    flags.door().tls().ifPresent(tls -> ExposureWarning.tell(tls, Instant.now()));
+    ExposureWarning.tell(flags.ip(), flags.access());
+    flags.access().tls().ifPresent(tls -> ExposureWarning.tell(tls, Instant.now()));
     String shown = flags.ip() instanceof Inet6Address ? "[" + host + "]" : host;
-    String scheme = flags.door().plain() == AccessRules.Plain.REFUSED ? "https" : "http";
+    String scheme = flags.access().plain() == AccessRules.Plain.REFUSED ? "https" : "http";
     return URI.create(scheme + "://" + shown + ":" + javalin.port());
   }
 
@@ -112,9 +112,9 @@ public final class HttpServer implements AutoCloseable {
   ServerConnector connector(Server server, HttpConfiguration http) {
     ServerConnector connector =
         flags
-            .door()
+            .access()
             .tls()
-            .map(files -> TlsPort.at(server, http, files, flags.door().plain()))
+            .map(files -> TlsPort.at(server, http, files, flags.access().plain()))
             .orElseGet(() -> new ServerConnector(server, new HttpConnectionFactory(http)));
     connector.setHost(flags.ip().getHostAddress());
     connector.setPort(flags.port());

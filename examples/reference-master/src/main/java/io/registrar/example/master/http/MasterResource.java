@@ -59,7 +59,7 @@ final class MasterResource implements Resource {
             json.writeEndObject();
           }
           json.writeBooleanField("mayChange", authorizer.wouldLetIn(Permission.CHANGE, who));
-          json.writeBooleanField("canLogIn", flags.door().credentials().isPresent());
+          json.writeBooleanField("canLogIn", flags.access().credentials().isPresent());
         });
   }
 

@@ -24,7 +24,7 @@ final class MetricsResource implements Resource {
 
   private final RegistrarMetrics registrarMetrics;
   private final MasterGauges gauges;
-  private final AccessMetrics door;
+  private final AccessMetrics access;
   private final PrometheusMeterRegistry prometheus =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -35,14 +35,14 @@ final class MetricsResource implements Resource {
   MetricsResource(
       RegistrarMetrics registrarMetrics,
       MasterGauges gauges,
-      AccessMetrics door,
+      AccessMetrics access,
       Set<MeterBinder> forPrometheus) {
     this.registrarMetrics = registrarMetrics;
     this.gauges = gauges;
-    this.door = door;
+    this.access = access;
     registrarMetrics.bindTo(prometheus);
     gauges.bindTo(prometheus);
-    door.bindTo(prometheus);
+    access.bindTo(prometheus);
     forPrometheus.forEach(more -> more.bindTo(prometheus));
   }
 
@@ -61,7 +61,7 @@ final class MetricsResource implements Resource {
     Map<String, Number> metrics = new TreeMap<>();
     registrarMetrics.writeTo(metrics);
     gauges.writeTo(metrics);
-    door.writeTo(metrics);
+    access.writeTo(metrics);
     JsonResponses.send(
         ctx,
         200,

@@ -120,7 +120,7 @@ final class StatusResource implements Resource {
     }
     json.writeEndObject();
     Optional<LastBackup> last = records.flatMap(LastBackup::of);
-    Optional<BackupOptions> backups = flags.keeping().backups();
+    Optional<BackupOptions> backups = flags.retention().backups();
     if (last.isPresent() || backups.isPresent()) {
       json.writeObjectFieldStart("backup");
       if (backups.isPresent()) {
@@ -145,7 +145,7 @@ final class StatusResource implements Resource {
   private void certificates(JsonGenerator json) throws IOException {
     Map<String, Instant> certificates =
         new TreeMap<>(storageInfo.storage().map(Storage::certificates).orElse(Map.of()));
-    flags.door().tls().ifPresent(tls -> certificates.put("tls_cert", tls.current().until()));
+    flags.access().tls().ifPresent(tls -> certificates.put("tls_cert", tls.current().until()));
     json.writeObjectFieldStart("certificates");
     for (Map.Entry<String, Instant> certificate : certificates.entrySet()) {
       json.writeStringField(certificate.getKey(), certificate.getValue().toString());
@@ -156,7 +156,7 @@ final class StatusResource implements Resource {
   private void disks(JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("disks");
     disk(json, "work_dir", flags.workDirectory().path());
-    Optional<Path> backups = flags.keeping().backups().map(BackupOptions::directory);
+    Optional<Path> backups = flags.retention().backups().map(BackupOptions::directory);
     if (backups.isPresent()) {
       disk(json, "backup_dir", backups.get());
     }

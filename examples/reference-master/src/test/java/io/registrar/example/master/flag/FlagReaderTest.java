@@ -178,7 +178,7 @@ class FlagReaderTest {
   void aNameOfThisMasterIsReadOffAUrl() throws Exception {
     assertThat(
             read("--registry=in_memory", "--http_hosts=https://A.example:5050/, b.example,c:80")
-                .door()
+                .access()
                 .hosts())
         .containsExactlyInAnyOrder("a.example", "b.example", "c");
   }
