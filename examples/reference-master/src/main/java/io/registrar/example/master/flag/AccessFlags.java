@@ -42,7 +42,8 @@ final class AccessFlags {
           "http_hosts",
           "NAME,...",
           "Host names of this master or its proxy. If set, requests to a loopback address"
-              + " under any other name are refused, to prevent DNS rebinding.",
+              + " under any other name are refused, to prevent DNS rebinding."
+              + " Pages from these hosts may send changes.",
           AccessFlags::readHosts);
   static final StorageOption<Path> TLS_CERT =
       StorageOption.path("tls_cert", "PEM certificate for HTTPS; reloaded when it changes.");
