@@ -164,11 +164,27 @@ final class Faults {
   /**
    * Before the votes begin, the empty disk that took the former one's place may have drawn the
    * others on to a record of its own. With the former one back, that is a member's number that two
-   * answer for, and the second one's disk lost.
+   * answer for, and the second one's disk lost. That holds also if it was wiped before.
    */
   private boolean isWaitedForWhileFounding(Host host) {
     return world.oracle().ensembles().ours().isEmpty()
-        && world.oracle().ensembles().records().stream().anyMatch(record -> names(record, host));
+        && (isNamedInARecord(host) || hasSupersededFormerDisk(host));
+  }
+
+  /** Whether the former disk proposed a record, and another disk in its place a later one. */
+  private boolean hasSupersededFormerDisk(Host host) {
+    Image former = new Image();
+    host.formerDisk().orElseThrow().durable().forEach(former::apply);
+    long own = 0;
+    long others = 0;
+    for (BootstrapRecord record : world.oracle().ensembles().records()) {
+      if (former.self().equals(Optional.of(Voter.of(record.founder())))) {
+        own = Math.max(own, record.attempt());
+      } else {
+        others = Math.max(others, record.attempt());
+      }
+    }
+    return own > 0 && others > own;
   }
 
   /**

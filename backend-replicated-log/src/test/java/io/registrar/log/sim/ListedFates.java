@@ -30,7 +30,9 @@ final class ListedFates implements Fates {
 
   @Override
   public Fate message(int from, int to, long ordinal, Traffic traffic) {
-    return messages.getOrDefault(new Link(from, to, ordinal), Fate.PLAIN);
+    Fate fate = messages.getOrDefault(new Link(from, to, ordinal), Fate.PLAIN);
+    // In a shrunk list, the number of an answer may have passed to a message that is none.
+    return fate.kind() == Fate.Kind.STALE && !traffic.answers() ? Fate.PLAIN : fate;
   }
 
   @Override

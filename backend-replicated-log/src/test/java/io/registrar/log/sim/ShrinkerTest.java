@@ -30,4 +30,12 @@ class ShrinkerTest {
 
     assertThat(new Shrinker(1, rest -> true).shrink(all)).hasSizeLessThan(3).isNotEmpty();
   }
+
+  @Test
+  void onlyAnAnswerIsHeldBackAfterShrinking() {
+    Fate stale = new Fate(Fate.Kind.STALE, 1);
+    Fates fates = new ListedFates(List.of(new Decision.OnMessage(0, 1, 7, stale)));
+    assertThat(fates.message(0, 1, 7, Fates.Traffic.ANSWER)).isEqualTo(stale);
+    assertThat(fates.message(0, 1, 7, Fates.Traffic.OTHER)).isEqualTo(Fate.PLAIN);
+  }
 }
