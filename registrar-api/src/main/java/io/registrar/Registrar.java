@@ -211,7 +211,7 @@ public final class Registrar implements AutoCloseable {
    */
   public Snapshot snapshot() {
     Registry now = registry;
-    return new InMemorySnapshot(now, loop.headerOver(now));
+    return new InMemorySnapshot(now, loop.headerOver(now), () -> registry.version());
   }
 
   /** The master that this registrar leads for. */
