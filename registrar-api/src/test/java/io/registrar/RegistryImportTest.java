@@ -60,7 +60,7 @@ class RegistryImportTest {
   }
 
   private Snapshot source() {
-    return new InMemorySnapshot(saved, head.header());
+    return new InMemorySnapshot(saved, head.header(), saved::version);
   }
 
   private Imported fill(Storage into, Role role) throws StorageException {
