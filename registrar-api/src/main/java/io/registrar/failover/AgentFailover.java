@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -49,6 +50,12 @@ public final class AgentFailover implements AutoCloseable {
 
   private final CountDownLatch rollRead = new CountDownLatch(1);
   private final MissingAgents missing;
+
+  /**
+   * Run by the first tick or {@link #status}, so that it does not compete with the first writes.
+   */
+  private final FutureTask<?> rollReader;
+
   private int unreachable;
   private boolean told;
   private boolean doubted; // by the timer's thread alone
@@ -66,6 +73,8 @@ public final class AgentFailover implements AutoCloseable {
     this.nanoTime = nanoTime;
     this.start = nanoTime.getAsLong();
     this.missing = new MissingAgents(options);
+    Registry recovered = registrar.registry();
+    this.rollReader = new FutureTask<>(() -> guarded(() -> readRoll(recovered)), null);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             task -> {
@@ -95,8 +104,7 @@ public final class AgentFailover implements AutoCloseable {
       Clock clock,
       LongSupplier nanoTime) {
     AgentFailover failover = new AgentFailover(registrar, options, listener, clock, nanoTime);
-    Registry recovered = registrar.registry();
-    failover.timer.execute(() -> guarded(() -> failover.readRoll(recovered)));
+
     failover.repeat(failover::tick, TICK);
     failover.repeat(failover::prune, options.pruneInterval());
     registrar.terminated().thenRun(failover::close);
@@ -156,6 +164,7 @@ public final class AgentFailover implements AutoCloseable {
    * known.
    */
   public FailoverStatus status() {
+    rollReader.run();
     try {
       rollRead.await();
     } catch (InterruptedException e) {
@@ -198,6 +207,7 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void tick() {
+    rollReader.run();
     List<String> due;
     synchronized (this) {
       due = missing.due(sinceRecovery());
