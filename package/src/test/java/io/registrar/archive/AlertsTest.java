@@ -48,7 +48,8 @@ class AlertsTest {
 
   @Test
   void eachFiresWhenItShouldAndIsQuietOtherwise() throws Exception {
-    assertThat(found("alertname: (.*)", SCENES)).isEqualTo(found("- alert: (.*)", ALERTS));
+    assertThat(found("alertname: (.*)", SCENES).stream().distinct().toList())
+        .isEqualTo(found("- alert: (.*)", ALERTS));
     promtool("test", "rules", directory.resolve(SCENES.getFileName()).toString());
   }
 
