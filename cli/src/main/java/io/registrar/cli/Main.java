@@ -46,7 +46,7 @@ public final class Main {
     String name = line.getCommandSpec().qualifiedName();
     line.getErr().println(name + ": " + e.getMessage());
     UnmatchedArgumentException.printSuggestions(e, line.getErr());
-    line.getErr().println(name + " --help tells what is possible");
+    line.getErr().println(name + " --help shows the usage");
     return ExitStatus.USAGE.status();
   }
 

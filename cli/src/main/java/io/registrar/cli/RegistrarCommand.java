@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 /** The command itself, which only knows its verbs. A new verb is a class, and a line here. */
 @Command(
     name = "registrar",
-    description = "Looks after a cluster master's official records.",
+    description = "Inspects and administers a cluster master's registry.",
     synopsisSubcommandLabel = "VERB",
     commandListHeading = "%nVerbs, each with its own --help:%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -46,7 +46,7 @@ final class RegistrarCommand implements Callable<Integer> {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   private RegistrarCommand() {}

@@ -41,14 +41,14 @@ public final class RegistryLocation {
   @Option(
       names = "--work_dir",
       paramLabel = "PATH",
-      description = "The master's work directory; needed where the storage keeps its files there.")
+      description = "The master's work directory; required if the storage keeps its files there.")
   private @Nullable Path workDirectory;
 
   @Option(
       names = "--registry_name",
       paramLabel = "NAME",
       defaultValue = "registry",
-      description = "Which registry in the storage. Default: ${DEFAULT-VALUE}")
+      description = "The registry's name within the storage. Default: ${DEFAULT-VALUE}")
   private String registryName = RegistryName.DEFAULT.text();
 
   private RegistryLocation(StorageCatalog catalog, CommandSpec verb) {

@@ -29,11 +29,13 @@ import picocli.CommandLine.Spec;
     name = "credential",
     sortOptions = false,
     description = {
-      "Lets agents, programs and people log in to masters that are started with --credentials=PATH.",
-      "For each NAME it draws a secret of 256 random bits, adds a line to the file, which keeps only"
-          + " its SHA-256, and prints 'NAME SECRET': what the client gives as --credential=PATH.",
-      "Masters read the file again within two seconds. A name may have several lines, so that its old"
-          + " secret holds until it has the new one; --replace takes the old ones away."
+      "Creates logins for agents, programs and people, for masters started with"
+          + " --credentials=PATH.",
+      "For each NAME, generates a random 256-bit secret, adds only its SHA-256 hash to"
+          + " the file, and prints 'NAME SECRET'. Save that line in the client's --credential"
+          + " file.",
+      "Masters reload the file within two seconds. A name may have several lines, so"
+          + " its old secret stays valid during a rotation; --replace removes the old lines."
     })
 public final class CredentialVerb implements Callable<Integer> {
   private static final String INPUT = "-";
@@ -52,7 +54,8 @@ public final class CredentialVerb implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "NAME",
-      description = "Who; an agent's id. With '-', a name a line is read from standard input.")
+      description =
+          "The login name; for an agent, its id. '-' reads one name per line from standard input.")
   private List<String> names = List.of();
 
   @Option(
@@ -60,39 +63,39 @@ public final class CredentialVerb implements Callable<Integer> {
       paramLabel = "ROLE",
       defaultValue = "agent",
       description =
-          "agent (registers itself alone), reader, operator (changes records) or administrator"
-              + " (changes members, too). Default: ${DEFAULT-VALUE}")
+          "agent (registers only itself), reader, operator (changes records) or"
+              + " administrator (also changes members). Default: ${DEFAULT-VALUE}")
   private String role = "agent";
 
   @Option(
       names = "--file",
       required = true,
       paramLabel = "PATH",
-      description = "The masters' credentials file; made if it is missing.")
+      description = "The masters' credentials file; created if missing.")
   private Path file = Path.of("credentials");
 
   @Option(
       names = "--password",
-      description = "Asks for a password, or reads it from standard input, in place of a secret.")
+      description = "Uses a password instead of a secret, read from a prompt or standard input.")
   private boolean password;
 
   @Option(
       names = "--certificate",
-      description = "No secret: it is known by a client certificate with this common name.")
+      description = "Authenticates by a client certificate with this common name, not a secret.")
   private boolean certificate;
 
   @Option(
       names = "--for_others",
-      description = "It may say in X-Registrar-Principal for whom it asks: for gateways.")
+      description = "Allows acting for the user named in X-Registrar-Principal; for gateways.")
   private boolean forOthers;
 
-  @Option(names = "--replace", description = "Takes away the lines that these names had before.")
+  @Option(names = "--replace", description = "Removes the existing lines for these names.")
   private boolean replace;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   /** Made by the command line. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "status|read|verify|recover",
     subcommands = RecoverVerb.class,
     description = {
-      "Looks at the log of one member while its master does not run; only 'recover' writes.",
+      "Inspects one member's log while its master is stopped; only 'recover' writes.",
       "DIR is the log's directory: WORK_DIR/replicated_log/registry.log"
     })
 public final class LogVerb extends VerbGroup {
@@ -33,7 +33,7 @@ public final class LogVerb extends VerbGroup {
     super("status, read, verify or recover");
   }
 
-  @Command(name = "status", description = "Sums up what the log holds, damaged or not.")
+  @Command(name = "status", description = "Summarizes the log, even if it is damaged.")
   int status(@Parameters(paramLabel = "DIR", description = "The log's directory.") Path directory)
       throws CannotRunException {
     OfflineLog.Summary status = summary(directory);
@@ -41,16 +41,14 @@ public final class LogVerb extends VerbGroup {
     return damage(status.damage());
   }
 
-  @Command(
-      name = "read",
-      description = "Shows every record that can be read, in order, a line each.")
+  @Command(name = "read", description = "Prints every readable record in order, one per line.")
   int read(
       @Parameters(paramLabel = "DIR", description = "The log's directory.") Path directory,
       @Option(
               names = "--from",
               paramLabel = "N",
               defaultValue = "0",
-              description = "Begins with the record of this number. Default: ${DEFAULT-VALUE}")
+              description = "The number of the first record to print. Default: ${DEFAULT-VALUE}")
           long from)
       throws CannotRunException {
     AtomicLong damaged = new AtomicLong();
@@ -69,7 +67,7 @@ public final class LogVerb extends VerbGroup {
     return damaged.get() == 0 ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
   }
 
-  @Command(name = "verify", description = "Reads every byte, and names each place that is damaged.")
+  @Command(name = "verify", description = "Reads the whole log and reports each damaged location.")
   int verify(@Parameters(paramLabel = "DIR", description = "The log's directory.") Path directory)
       throws CannotRunException {
     OfflineLog.Summary status = summary(directory);

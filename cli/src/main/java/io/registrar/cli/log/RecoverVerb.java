@@ -22,14 +22,15 @@ import picocli.CommandLine.Spec;
     name = "recover",
     sortOptions = false,
     description = {
-      "Lets one member go on alone, after a majority of the members was lost for good.",
-      "What only the lost ones had is lost with them. Its master must not run. First --dry-run; of"
-          + " several members that are left, take the one with the highest version."
+      "Makes a surviving member the only member, after a majority was permanently lost.",
+      "Commits held only by the lost members are lost. Stop the survivor's master, and"
+          + " use --dry-run first. If several members survive, choose the one with the highest"
+          + " version."
     })
 public final class RecoverVerb implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "DIR", description = "The log's directory of the member that is left.")
+  @Parameters(paramLabel = "DIR", description = "The surviving member's log directory.")
   private Path directory = Path.of("");
 
   @ArgGroup(multiplicity = "1")
@@ -40,13 +41,13 @@ public final class RecoverVerb implements Callable<Integer> {
     @Option(
         names = "--dry_run",
         required = true,
-        description = "Only says what would be done, and what the log holds; writes nothing.")
+        description = "Shows what the log holds and what would be done; writes nothing.")
     private boolean dryRun;
 
     @Option(
         names = "--the_others_are_lost_for_good",
         required = true,
-        description = "Does it. Nothing is deleted: the old log is renamed.")
+        description = "Performs the recovery. The old log is renamed, not deleted.")
     private boolean decided;
   }
 

@@ -18,9 +18,12 @@ import picocli.CommandLine.Parameters;
     name = "get",
     customSynopsis = "registrar get KIND ID [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
-    description = "Shows one record of any kind. Ends in 3 if there is none.")
+    description = "Shows one record of any kind. Exits with status 3 if it does not exist.")
 public final class GetVerb extends LookVerb {
-  @Parameters(index = "0", paramLabel = "KIND", description = "Such as agent; 'list' tells them.")
+  @Parameters(
+      index = "0",
+      paramLabel = "KIND",
+      description = "A kind shown by 'list', such as agent.")
   private String kind = "";
 
   @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Shows who did what, and when, oldest first.")
 public final class HistoryVerb extends LookVerb {
-  @Option(names = "--id", paramLabel = "ID", description = "Only what was done to this record.")
+  @Option(names = "--id", paramLabel = "ID", description = "Shows only entries about this record.")
   private @Nullable String id;
 
   private final Map<String, StoredRecord> inOrder = new TreeMap<>();

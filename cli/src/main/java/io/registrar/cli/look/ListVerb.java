@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
     name = "list",
     customSynopsis = "registrar list [KIND] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
-    description = "Lists the kinds of records with how many there are, or the records of one kind.")
+    description = "Lists the record kinds with their counts, or the records of one kind.")
 public final class ListVerb extends LookVerb {
-  @Parameters(arity = "0..1", paramLabel = "KIND", description = "Such as agent.")
+  @Parameters(arity = "0..1", paramLabel = "KIND", description = "A record kind, such as agent.")
   private @Nullable String kind;
 
   public ListVerb(StorageCatalog catalog) {

@@ -25,13 +25,13 @@ abstract class LookVerb implements Callable<Integer> {
       names = "--output",
       paramLabel = "FORM",
       defaultValue = "table",
-      description = "table, or json: an object a line. Default: ${DEFAULT-VALUE}")
+      description = "table, or json (one object per line). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   LookVerb(StorageCatalog catalog) {

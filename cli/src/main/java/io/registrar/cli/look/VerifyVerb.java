@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
     customSynopsis = "registrar verify [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = {
-      "Reads all of a registry, and names what is damaged. Nobody is fenced.",
-      "Ends in 4 if anything is."
+      "Reads the whole registry and reports damage, without fencing the leader.",
+      "Exits with status 4 if it finds damage."
     })
 public final class VerifyVerb extends LookVerb {
   public VerifyVerb(StorageCatalog catalog) {

@@ -27,24 +27,24 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "registrar watch [KIND] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = {
-      "Shows which records are put (+), changed (*) and deleted (-), until it is interrupted.",
-      "It looks every few seconds: what has come and gone in between is not seen."
+      "Shows records as they are added (+), changed (*) and deleted (-), until interrupted.",
+      "Polls every few seconds, so a change that is undone between two polls is missed."
     })
 public final class WatchVerb extends LookVerb {
   private final Map<RecordKey, Digest> known = new HashMap<>();
   private long version = -1;
 
-  @Parameters(arity = "0..1", paramLabel = "KIND", description = "Records of this kind alone.")
+  @Parameters(arity = "0..1", paramLabel = "KIND", description = "Watches only this record kind.")
   private @Nullable String kind;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "2",
-      description = "How often it looks. Default: ${DEFAULT-VALUE}")
+      description = "The polling interval. Default: ${DEFAULT-VALUE}")
   private int seconds = 2;
 
-  @Option(names = "--times", paramLabel = "N", description = "Ends after it has looked so often.")
+  @Option(names = "--times", paramLabel = "N", description = "Exits after this many polls.")
   private int times = Integer.MAX_VALUE;
 
   public WatchVerb(StorageCatalog catalog) {

@@ -23,9 +23,9 @@ public final class ConnectionFlags {
       split = ",",
       scope = ScopeType.INHERIT,
       description = {
-        "Any of the masters; or all, with commas: the first that is reached is asked. To a leader"
-            + " that is not among them, a secret is shown only if --tls_ca certifies it. Default:"
-            + " http://127.0.0.1:5050"
+        "One or more masters, separated by commas; the first reachable one is used. The"
+            + " secret is sent to an unlisted leader only if --tls_ca verifies its"
+            + " certificate. Default: http://127.0.0.1:5050"
       })
   private @Nullable List<URI> masters;
 
@@ -34,8 +34,8 @@ public final class ConnectionFlags {
       paramLabel = "PATH",
       scope = ScopeType.INHERIT,
       description = {
-        "A file with 'NAME SECRET' to log in with, as 'registrar credential' prints it. Default:"
-            + " what the environment has as REGISTRAR_CREDENTIAL"
+        "A file with 'NAME SECRET' to log in with, as printed by 'registrar"
+            + " credential'. Default: the environment variable REGISTRAR_CREDENTIAL"
       })
   private @Nullable Path credential;
 
@@ -43,21 +43,21 @@ public final class ConnectionFlags {
       names = "--tls_ca",
       paramLabel = "PATH",
       scope = ScopeType.INHERIT,
-      description = "PEM file with the authority of the masters' certificates.")
+      description = "PEM file with the CA that signed the masters' certificates.")
   private @Nullable Path authority;
 
   @Option(
       names = "--tls_cert",
       paramLabel = "PATH",
       scope = ScopeType.INHERIT,
-      description = "PEM file with a certificate to log in with.")
+      description = "PEM file with a client certificate to log in with.")
   private @Nullable Path certificate;
 
   @Option(
       names = "--tls_key",
       paramLabel = "PATH",
       scope = ScopeType.INHERIT,
-      description = "PEM file with its private key.")
+      description = "PEM file with the client certificate's private key.")
   private @Nullable Path key;
 
   /** Whether a master was named. */

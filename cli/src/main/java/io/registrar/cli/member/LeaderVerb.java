@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     name = "leader",
     sortOptions = false,
     synopsisSubcommandLabel = "transfer",
-    description = "Has another master lead, before the machine of this one is stopped for example.")
+    description = "Transfers leadership to another master, for example before maintenance.")
 public final class LeaderVerb extends MasterVerb {
   private static final long LOOKS_AGAIN_MILLIS = 200;
 
@@ -31,7 +31,7 @@ public final class LeaderVerb extends MasterVerb {
   @Command(
       name = "transfer",
       description = {
-        "Has the leader commit and answer what it has, and hand over; it stands by afterwards.",
+        "Makes the leader finish its pending requests, hand over and become a standby.",
         "Waits until another master leads."
       })
   int transfer(
@@ -39,8 +39,8 @@ public final class LeaderVerb extends MasterVerb {
               arity = "0..1",
               paramLabel = "TO",
               description = {
-                "Which master is to lead: its address, or with a replicated log its member's id.",
-                "Without it, whoever comes first."
+                "The new leader's address or, with a replicated log, its member id.",
+                "Default: whichever master wins the election."
               })
           @Nullable String to,
       @Option(

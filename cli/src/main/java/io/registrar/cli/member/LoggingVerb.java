@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
     name = "logging",
     sortOptions = false,
     description = {
-      "Shows how much the master at --master logs, or changes that until it ends.",
-      "Each master has its own."
+      "Shows the log levels of the master at --master, or changes them until it exits.",
+      "Other masters are not affected."
     })
 public final class LoggingVerb implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,19 +30,20 @@ public final class LoggingVerb implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "LEVEL",
-      description = "error, warn, info or debug; for one logger also inherited.")
+      description = "error, warn, info or debug; with --logger, also inherited.")
   private @Nullable String level;
 
   @Option(
       names = "--logger",
       paramLabel = "NAME",
-      description = "Only this one and those below it, such as io.registrar.log. Default: all")
+      description =
+          "Changes only this logger and its descendants, such as io.registrar.log. Default: all")
   private @Nullable String logger;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   /** Made by the command line. */

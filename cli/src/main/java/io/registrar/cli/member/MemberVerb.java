@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     synopsisSubcommandLabel = "list|add|promote|move|remove",
     description = {
-      "Shows and changes the members that keep a registry, while its masters run.",
-      "To grow: 'add' the new member, start it with the flags that this prints, and 'promote' it."
+      "Shows and changes the members that replicate a registry, while its masters run.",
+      "To grow the cluster: 'add' a member, start it with the printed flags, then"
+          + " 'promote' it."
     })
 public final class MemberVerb extends MasterVerb {
   /** Made by the command line. */
@@ -32,18 +33,16 @@ public final class MemberVerb extends MasterVerb {
   @Command(
       name = "list",
       description = {
-        "Lists the members: who votes, who only learns, and whether each can be counted on:",
-        "healthy, behind (catching up, or unable to write) or silent (not heard of late)."
+        "Lists the voters and learners, each with its state:",
+        "healthy, behind (catching up, or unable to write) or silent (no recent contact)."
       })
   int list(
-      @Option(
-              names = "--check",
-              description = "Ends with status 4 unless all that vote are healthy, for scripts.")
+      @Option(names = "--check", description = "Exits with status 4 unless all voters are healthy.")
           boolean check,
       @Option(
               names = "--output",
               paramLabel = "FORM",
-              description = "table, or json: an object a line. Default: table")
+              description = "table, or json (one object per line). Default: table")
           @Nullable OutputForm form)
       throws CannotRunException, InterruptedException {
     JsonNode members = client().ask("GET", "/members", BodyPublishers.noBody()).path("members");
@@ -69,11 +68,11 @@ public final class MemberVerb extends MasterVerb {
   @Command(
       name = "add",
       description = {
-        "Tells the members where a new one will listen, and prints the flags to start it with.",
-        "It learns, and does not vote before it is promoted."
+        "Announces a new member's address, and prints the flags to start it with.",
+        "The member is a non-voting learner until it is promoted."
       })
   int add(
-      @Parameters(paramLabel = "ID@HOST:PORT", description = "Its new id, and where it listens.")
+      @Parameters(paramLabel = "ID@HOST:PORT", description = "The new member's id and address.")
           String place)
       throws CannotRunException, InterruptedException {
     int at = place.indexOf('@');
@@ -104,11 +103,12 @@ public final class MemberVerb extends MasterVerb {
   @Command(
       name = "move",
       description = {
-        "Tells all members that one of them is at another address, or will be.",
-        "Before or after it has moved; also where no majority is reached because some have moved."
+        "Announces a member's new address to all members.",
+        "Works before or after the move, even if moved members have left the cluster"
+            + " without a quorum."
       })
   int move(
-      @Parameters(paramLabel = "ID@HOST:PORT", description = "Its id, and where it is from now on.")
+      @Parameters(paramLabel = "ID@HOST:PORT", description = "The member's id and new address.")
           String place)
       throws CannotRunException, InterruptedException {
     int at = place.indexOf('@');
@@ -127,9 +127,9 @@ public final class MemberVerb extends MasterVerb {
     return ExitStatus.OK.status();
   }
 
-  @Command(name = "promote", description = "Lets a member vote, once it has caught up.")
+  @Command(name = "promote", description = "Makes a learner a voter once it has caught up.")
   int promote(
-      @Parameters(paramLabel = "ID", description = "A member that was added and runs.") String id,
+      @Parameters(paramLabel = "ID", description = "The id of a running learner.") String id,
       @Option(
               names = "--seconds",
               paramLabel = "N",
@@ -142,9 +142,9 @@ public final class MemberVerb extends MasterVerb {
     return ExitStatus.OK.status();
   }
 
-  @Command(name = "remove", description = "Takes a member's vote away; it can be stopped then.")
+  @Command(name = "remove", description = "Removes a voter, which can then be stopped.")
   int remove(
-      @Parameters(paramLabel = "ID", description = "A member that votes.") String id,
+      @Parameters(paramLabel = "ID", description = "The voter's id.") String id,
       @Option(
               names = "--seconds",
               paramLabel = "N",

@@ -17,9 +17,9 @@ import picocli.CommandLine.Spec;
     name = "status",
     sortOptions = false,
     description = {
-      "Shows how a cluster is: its masters and who leads, its members, storage, backups,",
-      "certificates, disks and clocks. Any master is asked, and those that it knows of.",
-      "Ends with status 4 if there is something to look after, which is said below the tables."
+      "Shows the state of a cluster: masters, leader, members, storage, backups,",
+      "certificates, disks and clocks. Queries the given masters and all they know of.",
+      "Exits with status 4 if it finds problems, and lists them below the tables."
     })
 public final class StatusVerb implements Callable<Integer> {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -31,13 +31,13 @@ public final class StatusVerb implements Callable<Integer> {
       names = "--output",
       paramLabel = "FORM",
       defaultValue = "table",
-      description = "table, or json: one object. Default: ${DEFAULT-VALUE}")
+      description = "table, or json (a single object). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   /** Made by the command line. */

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     synopsisSubcommandLabel = "status|finish",
     description = {
       "Shows and finishes the upgrade of a registry whose masters run a new release.",
-      "Until it is finished, masters of the release before can take part, and take over."
+      "Until it is finished, masters of the previous release can still join and lead."
     })
 public final class UpgradeVerb extends MasterVerb {
   private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(60);
@@ -36,15 +36,15 @@ public final class UpgradeVerb extends MasterVerb {
   @Command(
       name = "finish",
       description = {
-        "Says that no master of an older release takes part any more, nor will again.",
-        "What is stored takes up the newest formats, which older releases refuse."
+        "Declares that no master of an older release is running or will run again.",
+        "The storage switches to the newest formats, which older releases refuse."
       })
   int finish(
       @Option(
               names = "--seconds",
               paramLabel = "N",
               defaultValue = "120",
-              description = "How long the storage may take. Default: ${DEFAULT-VALUE}")
+              description = "How long to wait for the storage. Default: ${DEFAULT-VALUE}")
           int seconds)
       throws CannotRunException, InterruptedException {
     if (seconds < 1 || seconds > 3600) {

@@ -21,25 +21,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compatibility",
     sortOptions = false,
-    description = "Makes one Markdown page of the kit's reports of several storages, side by side.")
+    description = "Combines the test kit's reports on several storages into one Markdown page.")
 public final class CompatibilityVerb implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "REPORT",
-      description = "Directories with a report.json, a column each, in this order.")
+      description = "Directories that contain a report.json; one column each, in this order.")
   private List<Path> reports = new ArrayList<>();
 
   @Option(
       names = "--output",
       required = true,
       paramLabel = "FILE",
-      description = "Where the page goes; one that is there is replaced.")
+      description = "The file to write; replaced if it exists.")
   private @Nullable Path output;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   @Override

@@ -32,15 +32,15 @@ import picocli.CommandLine.ParameterException;
     description = {
       "Runs the compatibility test kit on a storage on the class path, and writes its report.",
       "",
-      "Each test has a fresh registry: in a directory of its own, and under a name of its own in an"
-          + " engine that is shared. They are left there, so give the kit a database, node or"
-          + " directory of its own."
+      "Each test creates a registry with its own directory and name. Registries in a"
+          + " shared engine are not removed afterwards, so give the kit a dedicated database,"
+          + " node or directory."
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:every test that binds the storage was run, and none failed",
-      "2:the command line is wrong",
-      "3:the storage cannot be opened, or the report has no place",
+      "0:every applicable test ran and passed",
+      "2:invalid command line",
+      "3:the storage cannot be opened, or the report cannot be written",
       "4:a rule is broken, or not every test was run"
     })
 public final class TckVerb implements Callable<Integer> {
@@ -51,57 +51,63 @@ public final class TckVerb implements Callable<Integer> {
       names = "--report",
       required = true,
       paramLabel = "DIR",
-      description = "Where report.html, report.json and report.md go.")
+      description = "The directory for report.html, report.json and report.md.")
   private @Nullable Path report;
 
   @Option(
       names = "--only",
       split = ",",
       paramLabel = "RULE",
-      description = "Only these: numbers of rules (2.3) or names of tests. Proves nothing alone.")
+      description =
+          "Runs only these rule numbers (2.3) or test names. A partial run does not prove"
+              + " compatibility.")
   private List<String> only = new ArrayList<>();
 
-  @Option(names = "--profile", description = "Measures rough speeds too, some twenty seconds more.")
+  @Option(
+      names = "--profile",
+      description = "Also measures approximate speeds; adds about 20 seconds.")
   private boolean profile;
 
   @Option(
       names = "--files",
       paramLabel = "DIR",
       description =
-          "The storage keeps a registry in files below this directory of its work directory, and"
-              + " nowhere else: the kit may change, lose and set back any of them (7.1).")
+          "The directory, relative to the work directory, that holds all of a"
+              + " registry's data. Lets the kit corrupt, delete and roll back files there"
+              + " (rule 7.1).")
   private @Nullable Path files;
 
   @Option(
       names = "--disk_bytes",
       paramLabel = "N",
       description =
-          "The storage keeps a registry below its work directory: the kit may have that on a disk"
-              + " of this size, and fill it (7.3). Needs the right to mount.")
+          "For a storage that keeps its data in the work directory: lets the kit put"
+              + " that on a disk of this size and fill it (rule 7.3). Needs permission to"
+              + " mount.")
   private @Nullable Long diskBytes;
 
   @Option(
       names = "--history_calls",
       paramLabel = "N",
-      description = "Calls of the random histories; 10000 unless given, and 300 at least.")
+      description = "The number of calls in the random histories; at least 300. Default: 10000")
   private @Nullable Integer historyCalls;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "The seed that a failed history has printed.")
+      description = "The random seed, as printed by a failed history.")
   private @Nullable Long seed;
 
   @Option(
       names = "--time_factor",
       paramLabel = "X",
-      description = "All deadlines, times this: 3 on a slow machine.")
+      description = "Multiplies all deadlines, for example by 3 on a slow machine.")
   private @Nullable Double timeFactor;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   public TckVerb(StorageFlags storage) {

@@ -29,12 +29,14 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpWidth = 100,
     description =
-        "Simulated agents that register with a master, come and go, and note in a file what was"
-            + " acknowledged to them; with --check, compares the master's records with that file.",
+        "Simulates agents that register with a master, leave and return, and records"
+            + " each acknowledgement in a journal file. With --check, compares the master's"
+            + " records with that file.",
     footer = {
       "",
-      "Exit status: 0 all is well; 1 the master lost, changed or forged something; 2 flags that"
-          + " cannot be used; 3 the master was away for too long, or a file cannot be used."
+      "Exit status: 0 success; 1 the master lost, changed or invented a record; 2"
+          + " invalid command line; 3 the master was unavailable for too long, or a file"
+          + " cannot be used."
     })
 public final class Main implements Callable<Integer> {
   private static final int OK = 0;
@@ -48,21 +50,23 @@ public final class Main implements Callable<Integer> {
       split = ",",
       defaultValue = "http://127.0.0.1:5050",
       description =
-          "Where the master is; of several, the one that leads is found. Default: ${DEFAULT-VALUE}")
+          "One or more masters, separated by commas; the leader is found automatically."
+              + " Default: ${DEFAULT-VALUE}")
   private List<URI> masters = List.of();
 
   @Option(
       names = "--credential",
       paramLabel = "PATH",
       description =
-          "A file with 'NAME SECRET' a line, to log in with: agents by the line of their id, if there"
-              + " is one, and else by the first; or REGISTRAR_CREDENTIAL in the environment.")
+          "A file with one 'NAME SECRET' per line. Each agent logs in with the line for"
+              + " its id, or else the first line. Default: the environment variable"
+              + " REGISTRAR_CREDENTIAL")
   private @Nullable Path credential;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "PATH",
-      description = "PEM file with the authority of the masters' certificates.")
+      description = "PEM file with the CA that signed the masters' certificates.")
   private @Nullable Path authority;
 
   @Option(names = "--agents", paramLabel = "N", description = "How many agents register.")
@@ -73,25 +77,25 @@ public final class Main implements Callable<Integer> {
       paramLabel = "PATH",
       defaultValue = "agent-fleet.log",
       description =
-          "What was sent and acknowledged; appended to if it is of the same fleet."
-              + " Default: ${DEFAULT-VALUE}")
+          "The journal of requests and acknowledgements; appended to if it has the same"
+              + " seed. Default: ${DEFAULT-VALUE}")
   private Path file = Path.of("agent-fleet.log");
 
-  @Option(names = "--check", description = "Only compare the master's records with the file.")
+  @Option(names = "--check", description = "Only compares the master's records with the journal.")
   private boolean check;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Who the agents are; part of their ids. Default: ${DEFAULT-VALUE}")
+      description = "The seed for generating agents; part of their ids. Default: ${DEFAULT-VALUE}")
   private long seed;
 
   @Option(
       names = "--concurrency",
       paramLabel = "N",
       defaultValue = "64",
-      description = "The most requests in flight. Default: ${DEFAULT-VALUE}")
+      description = "The maximum number of requests in flight. Default: ${DEFAULT-VALUE}")
   private int concurrency;
 
   @Option(
@@ -99,8 +103,8 @@ public final class Main implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "How many changes follow: agents change, leave, are lost, come back."
-              + " Default: ${DEFAULT-VALUE}")
+          "The number of changes after registration: agents update, leave, become"
+              + " unreachable or return. Default: ${DEFAULT-VALUE}")
   private int churn;
 
   @Option(
@@ -109,8 +113,8 @@ public final class Main implements Callable<Integer> {
       defaultValue = "0secs",
       converter = Durations.class,
       description =
-          "How long to stay afterwards, registering again when the master has restarted."
-              + " Default: ${DEFAULT-VALUE}")
+          "How long to keep running afterwards, re-registering after each master"
+              + " restart. Default: ${DEFAULT-VALUE}")
   private Duration hold = Duration.ZERO;
 
   @Option(
@@ -118,13 +122,13 @@ public final class Main implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "2mins",
       converter = Durations.class,
-      description = "How long to wait for a master that is away. Default: ${DEFAULT-VALUE}")
+      description = "How long to wait for an unavailable master. Default: ${DEFAULT-VALUE}")
   private Duration patience = Duration.ofMinutes(2);
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Show this text.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   @Spec private CommandSpec spec = CommandSpec.create();
