@@ -6,19 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/**
- * Names of files and directories that are still there after a power loss: syncing a file does not
- * sync the directory that names it.
- */
+/** Makes directory entries survive a power loss. Syncing a file does not sync its directory. */
 public final class DurableNames {
   private DurableNames() {}
 
   /**
-   * Makes the names in a directory as durable as the files that they name. Blocks for as long as
-   * the disk takes.
+   * Syncs a directory's entries. Blocks without a timeout.
    *
-   * <p>On Windows it does nothing: directories cannot be opened there, and NTFS keeps a journal of
-   * names by itself.
+   * <p>On Windows it does nothing: directories cannot be opened there, and NTFS journals directory
+   * changes.
    */
   public static void sync(Path directory) throws IOException {
     sync(directory, System.getProperty("os.name"));
@@ -33,7 +29,7 @@ public final class DurableNames {
     }
   }
 
-  /** Makes a directory, with those above it, where it is missing. Its name is durable on return. */
+  /** Creates a directory and its parents if missing, and syncs the new directory entries. */
   public static void make(Path directory) throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     if (parent == null || Files.exists(directory)) {

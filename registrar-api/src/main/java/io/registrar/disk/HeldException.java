@@ -31,7 +31,7 @@ public final class HeldException extends IOException {
     return inThisProcess;
   }
 
-  /** What the other process has written of itself, if that can be read. */
+  /** The holder's description from the lock file, if readable. */
   public Optional<String> holder() {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }

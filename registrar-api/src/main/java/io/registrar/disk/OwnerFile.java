@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is locked by whoever may use what lies beside it, and that says who this is. One
- * holder in all processes; the operating system frees it when the process dies.
+ * A lock file that guards the files next to it and names its holder. The lock is exclusive across
+ * all processes; the operating system releases it when the process dies.
  *
  * <p>On POSIX, a process that closes any descriptor of a file loses its locks on it. Within a
  * process, a file that is held must therefore not even be opened: not by a second holder, whichever
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnerFile implements AutoCloseable {
   /**
-   * Far behind the text, which thus can be read where locks forbid reading. A lock on the whole
-   * file excludes this one, and the other way round.
+   * Far beyond the text, so the text stays readable under mandatory locking. A whole-file lock
+   * still conflicts with a lock on this byte.
    */
   private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
-  /** What is held in this process: system properties are what all its class loaders share. */
+  /** Prefix of the system properties that track held locks across all class loaders. */
   private static final String HELD = "io.registrar.disk.held:";
 
-  /** Descriptors whose closing would take somebody's lock away. */
+  /** Descriptors kept open because closing them would release another holder's lock. */
   private static final Set<FileChannel> NEVER_CLOSED = ConcurrentHashMap.newKeySet();
 
   private static final int LONGEST_TEXT = 1024;
@@ -46,10 +46,10 @@ public final class OwnerFile implements AutoCloseable {
   }
 
   /**
-   * Takes a file, which is made if it is missing. Does not wait.
+   * Locks a file exclusively, creating it if missing. Does not wait.
    *
-   * @param file in an existing directory; its other content is lost
-   * @param owner what it is to say of this holder, a line
+   * @param file in an existing directory; overwritten
+   * @param owner a one-line description of this holder
    * @throws HeldException if this or another process has it
    * @throws IOException if it cannot be opened, locked or written
    */
@@ -76,8 +76,8 @@ public final class OwnerFile implements AutoCloseable {
   }
 
   /**
-   * Keeps others from taking a file, and writes nothing; other processes may do so at the same
-   * time. A file that is missing is not made, and keeps nobody but this process out.
+   * Takes a shared lock without writing; other processes may share it. A missing file is not
+   * created, and is then locked only within this process.
    *
    * @throws HeldException if this or another process has it
    */
@@ -134,13 +134,13 @@ public final class OwnerFile implements AutoCloseable {
     try {
       channel.read(text, 0);
     } catch (IOException e) {
-      return ""; // Windows forbids to read what another has locked; that it is held is known.
+      return ""; // Windows forbids reading a locked file; the holder's name is optional.
     }
     return new String(text.array(), 0, text.position(), StandardCharsets.UTF_8).strip();
   }
 
   /**
-   * Lets go of the file, which stays there. Idempotent.
+   * Releases the lock and leaves the file in place. Idempotent.
    *
    * @throws IOException if it did not close cleanly; the lock then ends with this process
    */

@@ -11,14 +11,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that gets its name only when it is whole: until then it is written beside it, under
- * another that ends in {@value #SUFFIX}, and only its owner may read it. A process that is killed
- * leaves that one behind, and nothing under the name itself.
+ * A file that is published atomically. It is written to a temporary sibling ending in {@value
+ * #SUFFIX}, readable only by its owner, and renamed when complete. A killed process leaves the
+ * temporary file behind, but never a partial target.
  *
  * <p>Used by one thread.
  */
 public final class PendingFile implements AutoCloseable {
-  /** How the name of a file ends that is not whole yet. */
+  /** The suffix of incomplete files. */
   public static final String SUFFIX = ".partial";
 
   private final Path name;
@@ -35,9 +35,9 @@ public final class PendingFile implements AutoCloseable {
   }
 
   /**
-   * Begins a file of this name, in a directory that exists.
+   * Starts a file of this name, in a directory that exists.
    *
-   * @throws IOException if it cannot be made there
+   * @throws IOException if it cannot be created there
    */
   public static PendingFile of(Path name) throws IOException {
     Path target = name.toAbsolutePath();
@@ -49,14 +49,14 @@ public final class PendingFile implements AutoCloseable {
     return new PendingFile(target, written, FileChannel.open(written, StandardOpenOption.WRITE));
   }
 
-  /** Where its bytes go. */
+  /** The stream to the temporary file. */
   public OutputStream out() {
     return out;
   }
 
   /**
-   * Gives it its name, in place of a file that may have that already. All of it is on the disk by
-   * then, and stays there through a power loss. Blocks for as long as the disk takes.
+   * Syncs the file and durably renames it to the target, replacing any existing file. Blocks
+   * without a timeout.
    */
   public void publish() throws IOException {
     out.flush();
@@ -70,7 +70,7 @@ public final class PendingFile implements AutoCloseable {
     }
   }
 
-  /** Forgets it, unless it was published. */
+  /** Deletes the temporary file unless it was published. */
   @Override
   public void close() throws IOException {
     channel.close();

@@ -11,10 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Text files that people write, as their editors save them: in UTF-8 or UTF-16, with or without a
- * byte-order mark.
- */
+/** Reads user-edited text files in UTF-8 or UTF-16, with or without a byte-order mark. */
 public final class SavedText {
   private static final String MARK = "\uFEFF";
 
@@ -46,7 +43,7 @@ public final class SavedText {
     return read(file).lines().toList();
   }
 
-  /** What is written here begins with a letter, a digit or a sign that takes one byte. */
+  /** Without a byte-order mark, assumes that the first character is a single-byte one. */
   private static Charset charsetOf(byte[] bytes) {
     if (bytes.length < 2) {
       return StandardCharsets.UTF_8;

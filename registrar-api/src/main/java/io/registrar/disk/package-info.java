@@ -1,7 +1,6 @@
 /**
- * What keeping files on a local disk takes, for storages and masters alike: a lock that holds
- * ({@link io.registrar.disk.OwnerFile}), names that outlive a power loss ({@link
- * io.registrar.disk.DurableNames}), and files that are there whole or not at all ({@link
- * io.registrar.disk.PendingFile}).
+ * Local file support for storages and masters: lock files ({@link io.registrar.disk.OwnerFile}),
+ * durable directory entries ({@link io.registrar.disk.DurableNames}), and atomic file writes
+ * ({@link io.registrar.disk.PendingFile}).
  */
 package io.registrar.disk;

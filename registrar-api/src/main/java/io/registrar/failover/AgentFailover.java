@@ -58,7 +58,7 @@ public final class AgentFailover implements AutoCloseable {
 
   private int unreachable;
   private boolean told;
-  private boolean doubted; // by the timer's thread alone
+  private boolean doubted; // accessed only by the timer thread
 
   private AgentFailover(
       Registrar registrar,
@@ -89,7 +89,7 @@ public final class AgentFailover implements AutoCloseable {
   /**
    * Starts tracking the agents of a newly recovered registrar.
    *
-   * @param clock tells the times that are written into records
+   * @param clock supplies the timestamps written into records
    */
   public static AgentFailover start(
       Registrar registrar, FailoverOptions options, FailoverListener listener, Clock clock) {
@@ -111,7 +111,7 @@ public final class AgentFailover implements AutoCloseable {
     return failover;
   }
 
-  /** Of a large registry it takes longer than all else that a new leader has to do. */
+  /** Lists the registered agents. In a large registry, this is a new leader's slowest task. */
   private void readRoll(Registry recovered) {
     try {
       List<String> found =
@@ -134,7 +134,8 @@ public final class AgentFailover implements AutoCloseable {
    *
    * @param id the agent's id
    * @param registration such as a {@link io.registrar.operation.RegisterAgent}
-   * @return as {@link Registrar#apply} does; what depends on it comes after the note is taken
+   * @return as {@link Registrar#apply} does; dependent stages run after the agent's tracking state
+   *     is updated
    */
   public <R> CompletableFuture<Outcome<R>> register(
       String id, Operation<R> registration, Principal principal) {
@@ -195,9 +196,7 @@ public final class AgentFailover implements AutoCloseable {
         () -> guarded(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /**
-   * Does something of the failover's own or of the listener's; a fault does not end the failover.
-   */
+  /** Runs a task or listener callback, and logs any failure so that tracking continues. */
   private static void guarded(Runnable task) {
     try {
       task.run();
@@ -240,7 +239,7 @@ public final class AgentFailover implements AutoCloseable {
         return;
       }
       if (outcome instanceof Outcome.Unchanged<Agent>) {
-        missing.failed(id); // it was about to come back, and may have been refused since
+        missing.failed(id); // its pending registration may have been refused since
         return;
       }
       missing.marked(id);

@@ -15,11 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the registry forget agents, in portions: what is too much at once for the storage is halved
- * until it is not.
+ * Prunes agents, halving any request that exceeds the storage's limits until it fits.
  *
- * @param told is told the ids of those that were forgotten, a portion at a time
- * @param executor where answers are looked at
+ * @param told receives the pruned ids, once per applied request
+ * @param executor handles the outcomes
  */
 record AgentPruner(Registrar registrar, Consumer<List<String>> told, Executor executor) {
   private static final Logger LOG = LoggerFactory.getLogger(AgentPruner.class);

@@ -21,7 +21,10 @@ public record FailoverOptions(
     Duration pruneInterval,
     Duration maxAge,
     int maxCount) {
-  /** 10 minutes; all; no rate; 15 minutes; 2 weeks; 102,400: Apache Mesos's defaults. */
+  /**
+   * Apache Mesos's defaults: 10 minutes to re-register, no removal or rate limit, pruning every 15
+   * minutes, a maximum age of 2 weeks and a maximum count of 102,400.
+   */
   public static final FailoverOptions DEFAULT =
       new FailoverOptions(
           Duration.ofMinutes(10),

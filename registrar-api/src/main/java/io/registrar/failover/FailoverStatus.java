@@ -4,11 +4,11 @@ package io.registrar.failover;
  * The progress of agent re-registration since the recovery.
  *
  * @param recovered how many the recovery found registered
- * @param returned how many of them have come back
- * @param missing how many have not, and are not given up yet
- * @param limited how many of those are to be given up, and wait for their turn in the rate
- * @param unreachable how many were given up
- * @param stopped whether too many were missing, so that none is given up
+ * @param returned how many of them have re-registered
+ * @param missing how many have neither re-registered nor been marked unreachable
+ * @param limited how many of those are overdue but delayed by the rate limit
+ * @param unreachable how many were marked unreachable
+ * @param stopped whether too many were missing, so that none is marked
  */
 public record FailoverStatus(
     int recovered, int returned, int missing, int limited, int unreachable, boolean stopped) {}

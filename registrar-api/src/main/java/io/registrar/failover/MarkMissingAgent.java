@@ -9,15 +9,16 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
- * Marks an agent unreachable unless it has come back when this is decided, or asks to at that time:
- * a registration that was decided just before leaves no trace in a record that it did not change,
- * and its answer may still be on the way.
+ * Marks an agent unreachable unless it has re-registered or has a registration pending. The record
+ * alone cannot show this: a registration just before may have left it unchanged, and its outcome
+ * may not have been delivered yet.
  *
- * <p>Refused as {@link MarkAgentUnreachable} is.
+ * <p>Refused like {@link MarkAgentUnreachable}.
  *
  * @param id the agent's id
- * @param since when it was given up
- * @param stillMissing whether it has neither come back nor asks to; asked on the writer's thread
+ * @param since when it was declared unreachable
+ * @param stillMissing whether it has no completed or pending registration; called on the writer
+ *     thread
  */
 record MarkMissingAgent(String id, Instant since, BooleanSupplier stillMissing)
     implements Operation<Agent> {

@@ -11,19 +11,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which of the agents that a recovery has found have not come back, and which of them it is time to
- * give up. A plain function of what it is told and of the time that it is given, counted from the
- * recovery. To read who was found takes a while, and agents may come back meanwhile.
+ * Tracks which recovered agents have not re-registered, and which are due to be marked unreachable.
+ * Deterministic: callers supply all events and the time since recovery. Agents may re-register
+ * while the recovered agents are still being listed.
  *
- * <p>Invariants: 1. an agent is in at most one of {@code missing} and {@code marking}; 2. one that
- * has come back is in neither, and its turn in the rate goes to the next; 3. one that asks to come
- * back, and has no answer yet, is not given up; 4. nothing is given up before the timeout, or
- * before it is known who was found, and nothing at all once the limit was exceeded.
+ * <p>Invariants: 1. an agent is in at most one of {@code missing} and {@code marking}; 2. a
+ * re-registered agent is in neither, and the next agent takes its slot in the rate limit; 3. an
+ * agent with a pending registration is not marked; 4. none is marked before the timeout, before the
+ * listing is complete, or once the removal limit is exceeded.
  *
  * <p>Not thread-safe.
  */
 final class MissingAgents {
-  /** More are not given up at once: the registrar's queue is not theirs alone. */
+  /** Limits concurrent markings, to leave room in the registrar's queue. */
   static final int MOST_AT_ONCE = 1_000;
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -31,8 +31,8 @@ final class MissingAgents {
   private final FailoverOptions options;
   private final Set<String> missing = new LinkedHashSet<>();
   private final Set<String> marking = new LinkedHashSet<>();
-  private final Map<String, Integer> returning = new HashMap<>(); // how many requests of each
-  private final List<Runnable> early = new ArrayList<>(); // told before the roll was read
+  private final Map<String, Integer> returning = new HashMap<>(); // pending requests per agent
+  private final List<Runnable> early = new ArrayList<>(); // events that arrived before read()
   private boolean isRead;
   private int recovered;
   private Verdict verdict = Verdict.WAITING;
@@ -40,13 +40,13 @@ final class MissingAgents {
   private Duration notBefore = Duration.ZERO;
   private int returned;
 
-  /** What is to become of those that are missing. */
+  /** The decision about the missing agents. */
   enum Verdict {
     /** They may still come back. */
     WAITING,
-    /** They are given up, as fast as the rate allows. */
+    /** They are marked unreachable, subject to the rate limit. */
     GIVING_UP,
-    /** They are too many: the master is to stop. */
+    /** Too many are missing: the master should stop. */
     TOO_MANY
   }
 
@@ -55,7 +55,7 @@ final class MissingAgents {
     this.nextTurn = options.reregisterTimeout();
   }
 
-  /** The agents that the recovery has found; once, before anything is judged. */
+  /** Supplies the recovered agents. Called once; no decision is made before. */
   void read(Collection<String> found) {
     recovered = found.size();
     missing.addAll(found);
@@ -64,17 +64,17 @@ final class MissingAgents {
     early.clear();
   }
 
-  /** An agent asks to come back; {@link #answered} follows. */
+  /** Records a pending registration; {@link #answered} must follow. */
   void returning(String id) {
     returning.merge(id, 1, Integer::sum);
   }
 
-  /** What an agent asked for was answered, whether it has {@link #returned} or not. */
+  /** Records that a registration completed, whether or not the agent has {@link #returned}. */
   void answered(String id) {
     returning.computeIfPresent(id, (asked, requests) -> requests == 1 ? null : requests - 1);
   }
 
-  /** An agent is there. */
+  /** Records a successful registration. */
   void returned(String id) {
     if (!isRead) {
       early.add(() -> returned(id));
@@ -83,12 +83,12 @@ final class MissingAgents {
     }
   }
 
-  /** Whether an agent that was due may be given up now. */
+  /** Whether an agent that was due may be marked unreachable now. */
   boolean isToBeMarked(String id) {
     return marking.contains(id) && !returning.containsKey(id);
   }
 
-  /** An agent was removed or declared gone by someone: nothing is to be given up about it. */
+  /** Stops tracking an agent that was removed or marked gone. */
   void settled(String id) {
     if (!isRead) {
       early.add(() -> settled(id));
@@ -110,14 +110,14 @@ final class MissingAgents {
     return verdict;
   }
 
-  /** Those whose turn it is; each is given once, until {@link #failed} gives it back. */
+  /** The agents to mark now. Each is returned once, unless {@link #failed} requeues it. */
   List<String> due(Duration sinceRecovery) {
     List<String> due = new ArrayList<>();
     if (judge(sinceRecovery) != Verdict.GIVING_UP || sinceRecovery.compareTo(notBefore) < 0) {
       return due;
     }
     if (options.removalRate().isPresent()) {
-      // Turns that nobody was there to take are not saved up for longer than the rate speaks of.
+      // Unused permits accumulate for at most one period of the rate limit.
       Duration oldest = sinceRecovery.minus(options.removalRate().get().per());
       nextTurn = nextTurn.compareTo(oldest) < 0 ? oldest : nextTurn;
     }
@@ -144,7 +144,7 @@ final class MissingAgents {
     marking.remove(id);
   }
 
-  /** An agent that was due was not marked: if it is still missing, its turn comes again. */
+  /** Requeues a due agent that was not marked, if it is still missing. */
   void failed(String id) {
     if (marking.remove(id)) {
       missing.add(id);
@@ -152,9 +152,9 @@ final class MissingAgents {
   }
 
   /**
-   * The registry takes nothing now: nobody is due for a while.
+   * Pauses marking because the registrar is failing operations.
    *
-   * @return whether that is news
+   * @return false if it was already paused
    */
   boolean pause(Duration sinceRecovery) {
     boolean isNews = sinceRecovery.compareTo(notBefore) >= 0;
@@ -174,7 +174,7 @@ final class MissingAgents {
     return missing.size() + marking.size();
   }
 
-  /** How many of the missing wait for their turn to be given up. */
+  /** The number of missing agents queued to be marked unreachable. */
   int limited() {
     return verdict == Verdict.GIVING_UP ? missing.size() : 0;
   }

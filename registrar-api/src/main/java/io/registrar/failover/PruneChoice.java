@@ -12,14 +12,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Chooses which records of agents have been kept for long enough: the oldest above a number, and
- * all above an age.
- */
+/** Selects agents to prune: the oldest beyond the maximum count, and all beyond the maximum age. */
 final class PruneChoice {
   private PruneChoice() {}
 
-  /** What is to be pruned now, if anything. */
+  /** The pruning operation, if any agent qualifies. */
   static Optional<PruneAgents> of(Registry registry, FailoverOptions options, Ages ages) {
     Set<String> unreachable = choose(registry, AgentState.UNREACHABLE, options, ages);
     Set<String> gone = choose(registry, AgentState.GONE, options, ages);

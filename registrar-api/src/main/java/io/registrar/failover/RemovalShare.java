@@ -12,7 +12,7 @@ public record RemovalShare(double fraction) {
   /** 100 percent. */
   public static final RemovalShare ALL = new RemovalShare(1);
 
-  /** Less than a share that can be written makes a difference of, more than a product is off. */
+  /** Larger than floating-point error, but smaller than the precision of a parsed percentage. */
   private static final double ROUNDING = 1e-9;
 
   private static final Pattern FORM = Pattern.compile("\\s*(\\d{1,3}(?:\\.\\d{1,6})?)\\s*%\\s*");
@@ -29,7 +29,7 @@ public record RemovalShare(double fraction) {
   /**
    * Reads a percentage.
    *
-   * @throws IllegalArgumentException if the text is none, or not from 0% to 100%
+   * @throws IllegalArgumentException if the text is not a percentage from 0% to 100%
    */
   public static RemovalShare parse(String text) {
     Matcher form = FORM.matcher(text);

@@ -1,6 +1,5 @@
 /**
- * What a master does about its agents after a failover: open {@link
- * io.registrar.failover.AgentFailover} first. {@code MissingAgents} decides, as a plain function of
- * time; the rest carries it out.
+ * Agent tracking after a failover. Start with {@link io.registrar.failover.AgentFailover}. {@code
+ * MissingAgents} makes the decisions deterministically; the other classes carry them out.
  */
 package io.registrar.failover;

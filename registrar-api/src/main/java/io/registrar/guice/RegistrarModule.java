@@ -18,15 +18,15 @@ import java.util.Set;
 
 /**
  * Binds a {@link Registrar} that leads the registry of the {@link Storage} which another module
- * binds. A bound {@link RegistrarObserver} is told what it does.
+ * binds. A bound {@link RegistrarObserver} receives its events.
  *
- * <p>The registrar is recovered when it is first asked for, which blocks for as long as {@link
- * Registrar#recover} does, and fences whoever led before. So a master that has more to check first
- * injects a {@code Provider<Registrar>}, and does not build its injector in {@code
+ * <p>The registrar is recovered on first injection, which blocks for as long as {@link
+ * Registrar#recover} does, and fences the previous leader. A master that must run checks first
+ * should inject a {@code Provider<Registrar>}, and not build its injector in {@code
  * Stage.PRODUCTION}. A recovery that is refused reaches the caller as a {@code ProvisionException}
  * with the {@link RecoveryException} as its cause.
  *
- * <p>Guice ends nothing: the master closes first the registrar, and then the storage.
+ * <p>Guice closes nothing: the master must close first the registrar, and then the storage.
  */
 public final class RegistrarModule extends AbstractModule {
   private static final TypeLiteral<RecordType<?>> RECORD_TYPE = new TypeLiteral<>() {};
@@ -34,14 +34,14 @@ public final class RegistrarModule extends AbstractModule {
   private final RegistrarOptions.Builder options;
 
   /**
-   * @param options how the registrar is to work; not to be changed afterwards
+   * @param options the registrar's options; must not be changed afterwards
    */
   public RegistrarModule(RegistrarOptions.Builder options) {
     this.options = options;
   }
 
   /**
-   * Where any module names the record types that it brings, beside the built-in ones:
+   * Lets any module register record types in addition to the built-in ones:
    *
    * <pre>{@code RegistrarModule.recordTypes(binder()).addBinding().toInstance(Job.TYPE);}</pre>
    */

@@ -1,5 +1,5 @@
 /**
- * For masters that are put together with Guice: {@link io.registrar.guice.RegistrarModule}. Guice
- * is an optional dependency; whoever uses this package brings it.
+ * Guice integration: {@link io.registrar.guice.RegistrarModule}. Guice is an optional dependency;
+ * add it to use this package.
  */
 package io.registrar.guice;

@@ -8,11 +8,11 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Secrets of 256 random bits. Nobody can guess one, so a quick hash is enough of it to keep: twenty
- * thousand agents that come back at once are told apart in no time.
+ * Random 256-bit secrets. They cannot be guessed, so storing a fast hash is safe, and
+ * authentication stays cheap when twenty thousand agents reconnect at once.
  */
 public final class DrawnSecret {
-  /** Stands before the hash where it is kept as text. */
+  /** The prefix of a stored hash. */
   public static final String PREFIX = "sha256:";
 
   private static final int BYTES = 32;
@@ -20,14 +20,14 @@ public final class DrawnSecret {
 
   private DrawnSecret() {}
 
-  /** A new one: 43 letters, digits, {@code -} and {@code _}. */
+  /** Generates a secret: 43 letters, digits, {@code -} and {@code _}. */
   public static String draw() {
     byte[] bits = new byte[BYTES];
     RANDOM.nextBytes(bits);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
   }
 
-  /** What is kept of a secret. */
+  /** The stored form of a secret: the prefix and its hash in hexadecimal. */
   public static String kept(String secret) {
     return PREFIX + HexFormat.of().formatHex(hash(secret));
   }

@@ -6,14 +6,14 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 
-/** Whether a private key belongs to a public one. */
+/** Checks that a private key matches a public key. */
 final class KeyPairs {
   private KeyPairs() {}
 
   /**
    * Signs something with one, and verifies it with the other.
    *
-   * @throws InvalidKeyException if they are no pair
+   * @throws InvalidKeyException if the keys do not match
    */
   static void requirePair(PublicKey open, PrivateKey secret) throws GeneralSecurityException {
     Signature signature =

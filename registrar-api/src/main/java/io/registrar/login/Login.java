@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Names and secrets that a client shows to a master, a line each: {@code NAME SECRET}. What is no
- * letter, digit or one of {@code .-_*} in a name is percent-encoded. A text never shows a secret.
+ * A client's credentials, one {@code NAME SECRET} per line. In a name, characters other than
+ * letters, digits and {@code .-_*} are percent-encoded. Messages and {@code toString} never reveal
+ * a secret.
  */
 public final class Login {
   /** The variable in the environment that holds such a line. */
@@ -28,9 +29,9 @@ public final class Login {
   }
 
   /**
-   * Reads what there is: the file if one is given, or else {@value #VARIABLE}.
+   * Reads credentials from the file if one is given, or else {@value #VARIABLE}.
    *
-   * @throws IOException if it cannot be read, or a line is no name and secret; says which
+   * @throws IOException if it cannot be read, or a line is malformed; the message says which
    */
   public static Login read(Optional<Path> file, Map<String, String> environment)
       throws IOException {
@@ -66,23 +67,23 @@ public final class Login {
     return new Login(headers);
   }
 
-  /** The value of the header {@code Authorization}: of the first line. */
+  /** The {@code Authorization} header for the first credential. */
   public Optional<String> header() {
     return headers.values().stream().findFirst();
   }
 
-  /** The same, of this name's line, if there is one, or else of the first. */
+  /** The {@code Authorization} header for this name, falling back to the first credential. */
   public Optional<String> header(String name) {
     return Optional.ofNullable(headers.get(name)).or(this::header);
   }
 
-  /** A name as a line has it. */
+  /** Percent-encodes a name for a credentials file. */
   public static String encoded(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /**
-   * A name as it is.
+   * Decodes a name from a credentials file.
    *
    * @throws IllegalArgumentException if its percent-encoding is broken
    */
@@ -90,7 +91,7 @@ public final class Login {
     return URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
-  /** With a colon, the name would end there; the secret alone tells whose it is. */
+  /** Basic authentication forbids a colon in the name, so such names use a bearer token. */
   private static String header(String name, String secret) {
     return name.contains(":")
         ? "Bearer " + secret

@@ -13,8 +13,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client gets into masters. A standby sends it on to the leader, wherever that is: a secret
- * is shown there only if the address was given, or the given authority certifies who answers there.
+ * A client's credentials and TLS settings. A standby can redirect to any address, so the secret is
+ * sent only to configured addresses, or to servers verified by the configured CA.
  */
 public final class MasterAccess {
   private final Set<String> given;
@@ -30,10 +30,10 @@ public final class MasterAccess {
   }
 
   /**
-   * The files that a client was told of.
+   * The client's credential and TLS files.
    *
    * @param credential names and secrets, see {@link Login}
-   * @param authority of the masters, in PEM
+   * @param authority the masters' CA certificate, in PEM
    * @param certificate the client's own, in PEM
    * @param key the private key of that
    */
@@ -42,7 +42,7 @@ public final class MasterAccess {
       @Nullable Path authority,
       @Nullable Path certificate,
       @Nullable Path key) {
-    /** None. */
+    /** No files. */
     public static final Files NONE = new Files(null, null, null, null);
   }
 
@@ -50,8 +50,8 @@ public final class MasterAccess {
    * Reads the files.
    *
    * @param masters the addresses that were given
-   * @param environment where a secret may be, too
-   * @throws IOException if a file cannot be used; says which
+   * @param environment the fallback source of a credential
+   * @throws IOException if a file cannot be used; the message says which
    */
   public static MasterAccess open(
       Collection<URI> masters, Files files, Map<String, String> environment) throws IOException {
@@ -71,22 +71,22 @@ public final class MasterAccess {
         Pem.client(Optional.ofNullable(files.authority()), own));
   }
 
-  /** The header {@code Authorization} for a request to this address, if it may have one. */
+  /** The {@code Authorization} header for a request, if this address is trusted. */
   public Optional<String> authorization(URI at) {
     return mayKnow(at) ? login.header() : Optional.empty();
   }
 
-  /** The same, of the one who has this name, if its secret is there. */
+  /** The same for a given name, falling back to the first credential. */
   public Optional<String> authorization(URI at, String name) {
     return mayKnow(at) ? login.header(name) : Optional.empty();
   }
 
-  /** Whether there is a secret that is kept back at this address. */
+  /** Whether a secret is configured but withheld from this address. */
   public boolean keepsBack(URI at) {
     return !mayKnow(at) && login.header().isPresent();
   }
 
-  /** TLS with these masters. */
+  /** The TLS context for connections to the masters. */
   public SSLContext tls() {
     return tls;
   }

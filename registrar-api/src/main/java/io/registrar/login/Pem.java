@@ -23,9 +23,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Files in PEM as the JDK's TLS wants them. */
+/** Loads PEM files for the JDK's TLS classes. */
 public final class Pem {
-  /** Of key stores that are never written. */
+  /** The password of the in-memory key stores. */
   public static final String PASSWORD = "";
 
   private static final Pattern KEY =
@@ -56,7 +56,7 @@ public final class Pem {
   }
 
   /**
-   * A certificate, with those between it and its authority, and its key.
+   * Loads a certificate chain and its private key.
    *
    * @throws IOException if a file cannot be read, or the key is not that of the certificate
    */
@@ -80,7 +80,7 @@ public final class Pem {
     }
   }
 
-  /** The authorities in a file. */
+  /** Loads CA certificates into a trust store. */
   public static KeyStore authorities(Path file) throws IOException {
     List<X509Certificate> certificates = certificates(file);
     try {
@@ -95,10 +95,10 @@ public final class Pem {
   }
 
   /**
-   * What a client needs: whom it believes, and who it is.
+   * Builds a client's TLS context.
    *
-   * @param authorities whose masters it believes; those of the JDK if absent
-   * @param own certificate and key, if it has one
+   * @param authorities the trusted CAs; the JDK's defaults if absent
+   * @param own the client certificate and key, if any
    */
   public static SSLContext client(Optional<Path> authorities, Optional<KeyStore> own)
       throws IOException {

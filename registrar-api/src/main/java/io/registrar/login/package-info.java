@@ -1,7 +1,7 @@
 /**
- * What logging in takes, for masters and their clients alike: secrets that are drawn and not
- * thought up ({@link io.registrar.login.DrawnSecret}), what a client shows ({@link
- * io.registrar.login.Login}), and keys and certificates in PEM ({@link io.registrar.login.Pem}).
+ * Authentication support for masters and clients: generated secrets ({@link
+ * io.registrar.login.DrawnSecret}), client credentials ({@link io.registrar.login.Login}), and keys
+ * and certificates in PEM ({@link io.registrar.login.Pem}).
  *
  * <p>Internal: any release may change it.
  */

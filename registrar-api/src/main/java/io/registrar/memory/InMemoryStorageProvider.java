@@ -7,9 +7,7 @@ import io.registrar.spi.StorageSettings;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * {@code --registry=in_memory}: forgets all when the process ends; for trying out and for tests.
- */
+/** {@code --registry=in_memory}: loses all records on exit. For experiments and tests. */
 public final class InMemoryStorageProvider implements StorageProvider {
   @Override
   public String name() {

@@ -12,16 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** An election in memory, whose lease lasts until it is given back or taken away. Thread-safe. */
+/** An election in memory, whose lease lasts until it is released or revoked. Thread-safe. */
 final class MemoryElection {
   private @Nullable Lease held;
   private final Set<String> deposed = new HashSet<>();
 
   /**
-   * Waits until nobody leads, and leads then; empty if the time has run out before.
+   * Waits for the lease and takes it; empty on timeout.
    *
-   * @param over whether the candidate is to wait no longer; whoever makes it true calls {@link
-   *     #wake}
+   * @param over whether to stop waiting; code that makes it true must call {@link #wake}
    */
   synchronized Optional<Leadership> campaign(
       Candidate candidate, Duration timeout, BooleanSupplier over) throws UnavailableException {

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The last commits one by one, for those who follow them. Thread-safe. */
+/** The recent commits, retained for change feeds. Thread-safe. */
 final class MemoryHistory {
   private static final int MOST = 1_000;
 
   private final TreeMap<Long, ChangeEvent.Committed> kept = new TreeMap<>();
 
-  /** The version of the last commit, and of the last one that is not kept any more. */
+  /** The version of the last commit; {@code forgotten} is that of the last evicted one. */
   private long latest;
 
   private long forgotten;
@@ -35,8 +35,8 @@ final class MemoryHistory {
   }
 
   /**
-   * @param storageClosed whether the storage that is followed in was closed; whoever makes it true
-   *     calls {@link #wake}
+   * @param storageClosed whether the feed's storage is closed; code that makes it true must call
+   *     {@link #wake}
    */
   ChangeFeed after(long version, BooleanSupplier storageClosed) {
     return new Feed(version, storageClosed);

@@ -4,8 +4,8 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
 
 /**
- * One registry in memory for several masters of one process, who elect one of them: to try and to
- * test what a master does when it is elected, deposed or cut off. Thread-safe.
+ * An in-memory registry and election shared by several masters in one process. Use it to test how a
+ * master reacts to being elected, deposed or disconnected. Thread-safe.
  *
  * <pre>{@code
  * SharedMemory memory = new SharedMemory();
@@ -20,31 +20,31 @@ public final class SharedMemory {
   private final MemoryHistory history = new MemoryHistory();
   private volatile boolean away;
 
-  /** One master's way to the registry. What is stored outlives its being closed. */
+  /** Opens one master's handle to the registry. The records survive closing it. */
   public Storage open() throws UnavailableException {
     requireReachable();
     return new SharedStorage(this, records, election, history);
   }
 
   /**
-   * Whoever leads has lost its lease, and another can win it; the deposed one itself only once it
-   * has noticed, and has given the old one back.
+   * Revokes the leader's lease. Other candidates can win immediately; the deposed leader must
+   * resign its old lease first.
    */
   public void depose() {
     election.depose();
   }
 
-  /** The lease of whoever leads has run out, as on a busy machine: anybody can win it at once. */
+  /** Expires the leader's lease, as on an overloaded machine. Any candidate can win immediately. */
   public void letLeaseRunOut() {
     election.expire();
   }
 
-  /** From now on nobody can reach the registry. Whoever leads keeps its lease. */
+  /** Makes the registry unreachable for all masters. The leader keeps its lease. */
   public void cutOff() {
     away = true;
   }
 
-  /** All can reach it again. */
+  /** Makes the registry reachable again. */
   public void reconnect() {
     away = false;
   }

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** One master's way to a {@link SharedMemory}. */
+/** One master's handle to a {@link SharedMemory}. */
 final class SharedStorage implements Storage, Election {
   private final SharedMemory memory;
   private final Storage records;
@@ -72,7 +72,7 @@ final class SharedStorage implements Storage, Election {
     lease = won;
     try {
       reach();
-    } catch (StorageException e) { // nobody wins a lease that cannot be reached
+    } catch (StorageException e) { // a disconnected candidate must not win
       won.ifPresent(Leadership::resign);
       throw e;
     }
@@ -126,7 +126,7 @@ final class SharedStorage implements Storage, Election {
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
       reach();
-      synchronized (history) { // so that they are told in their order
+      synchronized (history) { // keeps the history in commit order
         long version = inner.commit(batch, timeout);
         history.add(new ChangeEvent.Committed(version, epoch(), batch));
         return version;

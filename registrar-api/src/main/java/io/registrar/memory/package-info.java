@@ -1,2 +1,2 @@
-/** The in-memory twin of a storage: the whole contract but durability, in the fewest lines. */
+/** In-memory storage: a minimal implementation of the whole contract except durability. */
 package io.registrar.memory;

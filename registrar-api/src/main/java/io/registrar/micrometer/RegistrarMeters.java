@@ -20,7 +20,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Meters of a registrar, its storage and its failover, under the names that the reference master
- * has. Give it to the registrar as its observer, and have it watch the rest:
+ * has. Register it as the registrar's observer, and have it watch the rest:
  *
  * <pre>{@code
  * RegistrarMeters meters = new RegistrarMeters(meterRegistry);
@@ -28,8 +28,8 @@ import java.util.function.ToDoubleFunction;
  * meters.watch(elector);
  * }</pre>
  *
- * <p>What cannot be known at the moment, such as the version on a standby that nobody has asked, is
- * not a number. Thread-safe.
+ * <p>A gauge is NaN while its value is unknown, such as the version on a standby that has not
+ * served a read. Thread-safe.
  */
 public final class RegistrarMeters implements RegistrarObserver {
   private final MeterRegistry meters;
@@ -37,7 +37,7 @@ public final class RegistrarMeters implements RegistrarObserver {
   private final Timer stores;
   private final DistributionSummary batches;
 
-  /** Meters in this registry. */
+  /** Registers the meters in the given registry. */
   public RegistrarMeters(MeterRegistry meters) {
     this.meters = meters;
     this.fetches =
@@ -85,7 +85,7 @@ public final class RegistrarMeters implements RegistrarObserver {
     Counter.builder(name).description(help).register(meters).increment(more);
   }
 
-  /** Shows whether this master leads, and what it knows. */
+  /** Registers gauges for this master's leadership, queue and copy of the registry. */
   public void watch(LeaderElector elector) {
     gauge(
         "master.elected",
@@ -106,7 +106,7 @@ public final class RegistrarMeters implements RegistrarObserver {
         () -> elector.registrar().map(Registrar::queued));
   }
 
-  /** Shows what the storage tells of its engine: {@code registrar.storage.NAME}. */
+  /** Registers the storage's gauges as {@code registrar.storage.NAME}. */
   public void watch(Storage storage) {
     for (String name : storage.gauges().keySet()) {
       gauge(
@@ -117,7 +117,7 @@ public final class RegistrarMeters implements RegistrarObserver {
   }
 
   /**
-   * Shows how far agents have come back after a failover.
+   * Registers gauges for agent re-registration after a failover.
    *
    * @param status of the {@code AgentFailover} of the present term, if this master leads
    */

@@ -1,2 +1,2 @@
-/** What a registrar does, as meters of Micrometer; an optional dependency, which you bring. */
+/** Micrometer integration. Micrometer is an optional dependency; add it to use this package. */
 package io.registrar.micrometer;

@@ -14,7 +14,7 @@ import java.util.Optional;
  * two of these.
  *
  * @param id the agent's id
- * @param info what the agent says of itself
+ * @param info the details reported by the agent
  */
 public record AdmitAgent(String id, AgentInfo info) implements Operation<Agent> {
   @Override

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param id the provider's id
  * @param type what sort of provider it is; may be empty
- * @param name what people call it; may be empty
+ * @param name its display name; may be empty
  */
 public record AdmitResourceProvider(String id, String type, String name)
     implements Operation<ResourceProvider> {

@@ -7,7 +7,7 @@ import io.registrar.record.AgentState;
 import java.time.Instant;
 import java.util.Locale;
 
-/** How the operations on agents find them, and refuse. */
+/** Lookups and refusals shared by the agent operations. */
 final class Agents {
   private Agents() {}
 
@@ -27,7 +27,7 @@ final class Agents {
   /**
    * The agent of this id, registered or unreachable.
    *
-   * @param what what cannot be done to one that is gone
+   * @param what the end of the refusal message for a gone agent
    * @throws Refusal if the registry does not know it, or it is gone
    */
   static Agent notGone(RegistryEdit edit, String id, String what) throws Refusal {
@@ -38,12 +38,12 @@ final class Agents {
     return agent;
   }
 
-  /** The refusal of what the state of an agent does not allow. */
+  /** The refusal of an operation that the agent's state does not allow. */
   static Refusal conflict(Agent agent, String what) {
     return new Refusal(Refusal.Cause.CONFLICT, describe(agent) + " and " + what);
   }
 
-  /** The refusal of an agent that is gone and asks to come back. */
+  /** The refusal of a gone agent that tries to re-register. */
   static Refusal gone(Agent agent) {
     return new Refusal(
         Refusal.Cause.FORBIDDEN,

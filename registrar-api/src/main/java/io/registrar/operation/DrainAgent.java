@@ -14,13 +14,13 @@ import java.util.Optional;
  * <p>Refused if the agent is unknown or gone.
  *
  * @param id the agent's id
- * @param maxGracePeriod how long each task may take to end; absent for as long as the task itself
- *     says
- * @param then what becomes of the agent once it is empty
+ * @param maxGracePeriod how long each task may take to end; absent to use the task's own grace
+ *     period
+ * @param then the action to take once the agent is drained
  */
 public record DrainAgent(String id, Optional<Duration> maxGracePeriod, Then then)
     implements Operation<Agent> {
-  /** What becomes of an agent once it is empty. */
+  /** The action to take once an agent is drained. */
   public enum Then {
     /** It stays, deactivated, until it is reactivated. */
     KEEP,

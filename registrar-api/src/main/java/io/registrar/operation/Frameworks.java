@@ -4,7 +4,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.record.Framework;
 
-/** How the operations on frameworks find them. */
+/** The lookup shared by the framework operations. */
 final class Frameworks {
   private Frameworks() {}
 

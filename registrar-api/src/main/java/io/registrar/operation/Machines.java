@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How the operations on machines find them, whatever part of their names is given. */
+/** Looks up machines by host name, address or both. */
 final class Machines {
   private Machines() {}
 
   /**
-   * The record of a machine that is in a schedule, under this name or another that agrees with it.
+   * The scheduled machine that matches this id exactly or in part.
    *
-   * @throws Refusal if it is in none, or several machines there may be meant
+   * @throws Refusal if there is no match, or the id is ambiguous
    */
   static Machine scheduled(RegistryEdit edit, MachineId id) throws Refusal {
     Optional<Machine> exact = edit.get(Machine.TYPE, id.text());
@@ -43,7 +43,7 @@ final class Machines {
     return meant.get(0);
   }
 
-  /** The machines in a schedule that an agent is on which calls its host like this. */
+  /** The scheduled machines that match an agent's host name or address. */
   static Stream<Machine> ofHost(RegistryEdit edit, String hostname) throws Refusal {
     if (MachineId.isAddress(hostname)) {
       String address = MachineId.nameOf(hostname);
@@ -52,7 +52,7 @@ final class Machines {
     String name = MachineId.named(hostname).text();
     Optional<Machine> exact = edit.get(Machine.TYPE, name);
     if (edit.count(Machine.TYPE) == 0) {
-      return Stream.empty(); // every registration asks, and mostly no machine is in maintenance
+      return Stream.empty(); // fast path for registrations: usually no machine is scheduled
     }
     return Stream.concat(
         exact.stream(),

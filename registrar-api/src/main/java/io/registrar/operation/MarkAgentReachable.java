@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Refused if the agent is gone.
  *
  * @param id the agent's id
- * @param info what the agent says of itself now
+ * @param info the details now reported by the agent
  */
 public record MarkAgentReachable(String id, AgentInfo info) implements Operation<Agent> {
   @Override

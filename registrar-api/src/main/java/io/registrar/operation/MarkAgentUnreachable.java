@@ -13,7 +13,7 @@ import java.time.Instant;
  * <p>Refused if the agent is unknown, unreachable already, or gone.
  *
  * @param id the agent's id
- * @param since when it was given up
+ * @param since when it was declared unreachable
  */
 public record MarkAgentUnreachable(String id, Instant since) implements Operation<Agent> {
   @Override

@@ -11,7 +11,7 @@ import io.registrar.record.RecordType;
  * access rights.
  *
  * @param action what was done, such as {@code member removed}
- * @param kind what it was done to, such as {@code member}; as the kind of a record is written
+ * @param kind what it was done to, such as {@code member}; has the syntax of a record kind
  * @param subject which one it was
  * @param detail more about it; may be empty
  */

@@ -24,7 +24,7 @@ public record PruneAgents(Set<String> unreachable, Set<String> gone)
     gone = Set.copyOf(gone);
   }
 
-  /** The ids of those that were forgotten, in their order. */
+  /** Returns the ids of the pruned agents, sorted. */
   @Override
   public List<String> perform(RegistryEdit edit) throws Refusal {
     TreeSet<String> pruned = new TreeSet<>();

@@ -17,20 +17,20 @@ import java.util.Optional;
  * unknown agents are not accepted.
  *
  * @param id the agent's id
- * @param info what the agent says of itself
- * @param unknown what is done with an agent that the registry does not know
+ * @param info the details reported by the agent
+ * @param unknown the policy for unknown agents
  */
 public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
     implements Operation<RegisterAgent.Result> {
-  /** What is done with an agent that the registry does not know. */
+  /** The policy for agents that are not in the registry. */
   public enum Unknown {
     /** It is admitted. */
     ADMIT,
-    /** It is refused: a person admits agents first, by {@link AdmitAgent}. */
+    /** It is refused: an operator must admit agents first, by {@link AdmitAgent}. */
     REFUSE
   }
 
-  /** What the registration was. */
+  /** The kind of registration, by the agent's previous state. */
   public enum Welcome {
     /** The registry did not know the agent. */
     ADMITTED,
@@ -42,7 +42,7 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
 
   /**
    * @param agent the agent as it is registered now
-   * @param welcome what the registration was
+   * @param welcome the kind of registration
    */
   public record Result(Agent agent, Welcome welcome) {}
 

@@ -5,11 +5,11 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Reservation;
 import java.util.List;
 
-/** How the operations find what is reserved on an agent. */
+/** Reservation lookup and release, shared by the operations. */
 final class Reservations {
   private Reservations() {}
 
-  /** What all roles have reserved on an agent. */
+  /** The reservations of all roles on an agent. */
   static List<Reservation> on(RegistryEdit edit, String agent) {
     String first = Reservation.idOf(agent, "");
     return edit.after(Reservation.TYPE, first)
@@ -18,7 +18,7 @@ final class Reservations {
         .toList();
   }
 
-  /** Gives back all that is reserved on an agent that is not to come back as what it was. */
+  /** Releases all reservations on an agent that is removed, gone or pruned. */
   static void giveBack(RegistryEdit edit, String agent) throws Refusal {
     for (Reservation reservation : on(edit, agent)) {
       edit.remove(Reservation.TYPE, reservation.id());

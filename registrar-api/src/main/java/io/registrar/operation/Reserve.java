@@ -13,10 +13,10 @@ import java.util.Map;
  * <p>Refused if the agent is unknown or gone, or if the reservations of all roles on it together
  * would take more than it offers.
  *
- * @param reservation all that the role is to have on the agent
+ * @param reservation the role's complete reservation on the agent
  */
 public record Reserve(Reservation reservation) implements Operation<Reservation> {
-  /** 0.1 and 0.2 are no more than 0.3, though their sum as binary fractions is. */
+  /** Tolerance for floating-point error, so that 0.1 + 0.2 does not exceed 0.3. */
   private static final double ROUNDING = 1e-9;
 
   @Override

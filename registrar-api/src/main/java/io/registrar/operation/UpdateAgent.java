@@ -13,7 +13,7 @@ import io.registrar.record.AgentState;
  * <p>Refused if the agent is unknown, unreachable or gone.
  *
  * @param id the agent's id
- * @param info what the agent says of itself now
+ * @param info the details now reported by the agent
  */
 public record UpdateAgent(String id, AgentInfo info) implements Operation<Agent> {
   @Override

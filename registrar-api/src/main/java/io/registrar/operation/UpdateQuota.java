@@ -11,7 +11,7 @@ import java.util.Optional;
  * Sets the quotas of roles atomically. An empty quota removes the role's quota; an identical one
  * changes nothing.
  *
- * @param quotas one a role
+ * @param quotas one per role
  */
 public record UpdateQuota(List<Quota> quotas) implements Operation<List<Quota>> {
   public UpdateQuota {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Sets the weights of the given roles atomically, and keeps all others. An identical weight changes
  * nothing.
  *
- * @param weights one a role
+ * @param weights one per role
  */
 public record UpdateWeights(List<Weight> weights) implements Operation<List<Weight>> {
   public UpdateWeights {

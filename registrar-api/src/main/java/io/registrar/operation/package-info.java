@@ -1,5 +1,5 @@
 /**
- * What a master does to its records: one operation a file, each a pure decision over a {@link
- * io.registrar.RegistryEdit}, each refusal with its reason.
+ * The built-in operations, one per file. Each is a pure function of a {@link
+ * io.registrar.RegistryEdit}, and gives a reason when it refuses.
  */
 package io.registrar.operation;

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What one commit writes: a header, and at least one put or delete, each key once. All of it takes
- * effect, or none (rule 2.1).
+ * The changes of one atomic commit (rule 2.1): a header and at least one put or delete. Each key
+ * appears once.
  *
- * <p>Immutable, but for the arrays in its records, which are handed over under rule 1.4.
+ * <p>Immutable, except for the records' arrays, whose ownership follows rule 1.4.
  */
 public final class Batch {
   private final Header header;
@@ -25,7 +25,7 @@ public final class Batch {
     countedBytes = builder.countedBytes;
   }
 
-  /** Begins a batch that will move the head to this header. */
+  /** Starts a batch that will store this header in the head. */
   public static Builder of(Header header) {
     return new Builder(header);
   }
@@ -50,8 +50,8 @@ public final class Batch {
   }
 
   /**
-   * Its size as limits count it (rule 2.4): kind + id + value + 64 bytes a key; the header is not
-   * counted.
+   * The size that counts against the limits (rule 2.4): kind + id + value + 64 bytes per key. The
+   * header is not counted.
    */
   public long countedBytes() {
     return countedBytes;

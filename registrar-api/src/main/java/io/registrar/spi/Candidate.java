@@ -3,10 +3,10 @@ package io.registrar.spi;
 import java.util.Objects;
 
 /**
- * Who stands for election.
+ * A candidate in a leader election.
  *
- * @param id unique among the candidates that run, 1 to 256 characters
- * @param address where the others and the users reach it when it leads, such as {@code
+ * @param id unique among running candidates, 1 to 256 characters
+ * @param address where other masters and clients reach it when it leads, such as {@code
  *     http://10.0.0.1:5050}; 0 to 1,024 characters
  */
 public record Candidate(String id, String address) {

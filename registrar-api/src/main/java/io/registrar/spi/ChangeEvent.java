@@ -1,22 +1,22 @@
 package io.registrar.spi;
 
-/** What a {@link ChangeFeed} tells. */
+/** An event from a {@link ChangeFeed}. */
 public sealed interface ChangeEvent {
   /**
-   * A commit, durable, the next one after the last that the feed gave (rule 9.1).
+   * The next durable commit after the last one that the feed returned (rule 9.1).
    *
-   * @param version the version that it made
-   * @param epoch the epoch of the session that committed it
-   * @param batch what it wrote; shared by all feeds, so its arrays must not be changed
+   * @param version the resulting version
+   * @param epoch the epoch of the committing session
+   * @param batch the changes; shared by all feeds, so its arrays must not be modified
    */
   record Committed(long version, long epoch, Batch batch) implements ChangeEvent {}
 
-  /** Nothing was committed within the time asked for. */
+  /** Nothing was committed before the timeout. */
   record Quiet() implements ChangeEvent {}
 
   /**
-   * The version asked for is too old: what followed it is no longer kept one by one, so start from
-   * a snapshot (rule 9.2). Every later call answers the same.
+   * The commits after the requested version are no longer retained, so start from a snapshot (rule
+   * 9.2). Every later call returns the same event.
    *
    * @param oldestVersion the oldest version after which a feed could start now
    */

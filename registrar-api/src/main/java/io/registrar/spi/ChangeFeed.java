@@ -8,13 +8,13 @@ public interface ChangeFeed extends AutoCloseable {
    * The next event.
    *
    * @param timeout how long to wait for one, more than zero
-   * @throws UnavailableException if the storage cannot be reached; a later call goes on where this
+   * @throws UnavailableException if the storage cannot be reached; a later call resumes where this
    *     one left off
    * @throws ClosedException if the feed or its storage was closed
    */
   ChangeEvent next(Duration timeout) throws StorageException;
 
-  /** Ends the feed; a call that waits ends. Idempotent; may be called by any thread. */
+  /** Closes the feed and unblocks a waiting call. Idempotent; may be called by any thread. */
   @Override
   void close();
 }

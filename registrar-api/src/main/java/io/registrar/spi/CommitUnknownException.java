@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The batch may have taken effect or not, and the storage could not find out in time (rule 5.2).
- * The session is over; a new {@code acquire} tells what holds, and that answer never changes (rule
+ * The session is over; a new {@code acquire} reveals the outcome, which then never changes (rule
  * 5.3).
  */
 public final class CommitUnknownException extends StorageException {

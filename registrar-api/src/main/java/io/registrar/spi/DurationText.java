@@ -9,9 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Durations as people write them on a command line: {@code 500ms}, {@code 1.5secs}, {@code 2weeks}.
- */
+/** Parses and formats command-line durations: {@code 500ms}, {@code 1.5secs}, {@code 2weeks}. */
 public final class DurationText {
   private static final Pattern FORM = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?)\\s*([a-z]+)");
   private static final Map<String, Long> NANOS = new LinkedHashMap<>();
@@ -27,7 +25,7 @@ public final class DurationText {
     NANOS.put("weeks", 604_800 * 1_000_000_000L);
   }
 
-  /** What other programs call these units. */
+  /** Common alternative unit names. */
   private static final Map<String, String> ALIASES =
       Map.ofEntries(
           Map.entry("s", "secs"),
@@ -69,7 +67,9 @@ public final class DurationText {
     }
   }
 
-  /** The shortest text that {@link #parse} reads back as this duration; it is not negative. */
+  /**
+   * The shortest text that {@link #parse} reads back as this duration, which must not be negative.
+   */
   public static String format(Duration duration) {
     long nanos = duration.toNanos();
     String best = nanos + "ns";
@@ -82,7 +82,7 @@ public final class DurationText {
   }
 
   private static @Nullable Long nanosOf(String unit) {
-    // One second is "1sec" too; but "5m" is neither minutes nor milliseconds.
+    // Accept the singular, as in "1sec", but not "5m", which could mean minutes or milliseconds.
     boolean singular = unit.length() > 1 && !unit.endsWith("s");
     String whole = singular ? unit + "s" : unit;
     return NANOS.get(ALIASES.getOrDefault(whole, whole));

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * Elects one leader among candidates by a lease (rule 8). It decides who tries to lead; safety
- * never rests on it, for fencing does that. All methods may be called by any thread.
+ * depends only on fencing. All methods may be called by any thread.
  */
 public interface Election {
   /**
@@ -19,28 +19,29 @@ public interface Election {
   Optional<Leadership> campaign(Candidate candidate, Duration timeout) throws StorageException;
 
   /**
-   * Says that this process has a candidate, which may campaign only later. For elections that show
-   * operators who stands by. Does not block, and has no effect on who is elected.
+   * Announces this process's candidate before it campaigns, for elections that show standbys to
+   * operators. Does not block, and has no effect on who is elected.
    */
   default void announce(Candidate candidate) {}
 
   /**
-   * Who leads now, as far as this process can tell; empty if nobody holds an unexpired lease.
+   * The current leader as seen by this process; empty if nobody holds an unexpired lease.
    *
-   * @param timeout within which the call ends, more than zero
+   * @param timeout the call's time limit, more than zero
    * @throws UnavailableException if the election could not be reached in time
    */
   Optional<Candidate> leader(Duration timeout) throws StorageException;
 
   /**
-   * Has all other candidates leave the next election to one of them, for some seconds. For the one
-   * that leads, which gives its lease back right after this; if the successor does not come, any
-   * other leads. Does not block.
+   * Makes the other candidates yield the next election to the given one for a few seconds. The
+   * leader calls this just before it resigns. If the successor does not campaign, any other
+   * candidate can win. Does not block.
    *
-   * @param candidate its address, or what else this election knows it by, as its message says
-   * @return its address
-   * @throws NotSupportedException if this election cannot prefer anybody
-   * @throws UnavailableException if no such candidate is known to stand by
+   * @param candidate the successor's address, or another identifier that this election accepts; its
+   *     error message says which
+   * @return the successor's address
+   * @throws NotSupportedException if this election cannot prefer a candidate
+   * @throws UnavailableException if no such standby is known
    */
   default String nameSuccessor(String candidate) throws StorageException {
     throw new NotSupportedException(

@@ -1,15 +1,15 @@
 package io.registrar.spi;
 
 /**
- * A position that a new session must be beyond: the epoch that {@link Storage#acquire} gives is
+ * An exclusive lower bound for a new session: the epoch that {@link Storage#acquire} gives is
  * greater than the floor's (rule 3.1), and the session's first commit gets a version greater than
  * the floor's (rule 2.3).
  *
- * <p>The epoch is taken over by the engine at once; the version binds the session that was acquired
- * with this floor, so whoever restores passes the floor until a commit has succeeded.
+ * <p>The engine stores the epoch immediately. The version applies only to the session acquired with
+ * this floor, so a restore must keep passing the floor until a commit succeeds.
  *
- * <p>It lets a registry that was restored from a backup or migrated from elsewhere go on where the
- * old one had been, so that no epoch or version is ever used twice.
+ * <p>It lets a registry that was restored from a backup or migrated from elsewhere continue from
+ * the old one's position, so that no epoch or version is ever used twice.
  *
  * @param epoch an epoch, 0 or more
  * @param version a version, 0 or more

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * The small header that every batch carries and every snapshot returns: at most 4 KiB, opaque to
- * storages, stored in the head and moved together with it (rule 2.1).
+ * storages, stored in the head and updated atomically with it (rule 2.1).
  *
  * <p>The registry that has never been written has the {@linkplain #EMPTY empty} header.
  */

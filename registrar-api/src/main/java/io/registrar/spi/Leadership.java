@@ -8,16 +8,16 @@ import java.time.Duration;
  */
 public interface Leadership extends AutoCloseable {
   /**
-   * Waits for the end.
+   * Waits for the leadership to end.
    *
-   * @param timeout how long to wait; zero to look only
+   * @param timeout how long to wait; zero to poll
    * @return true if the leadership has ended; false if it had not when the time ran out
    */
   boolean awaitEnd(Duration timeout) throws InterruptedException;
 
   /**
-   * Gives the lease back, so that another leads at once (rule 8.3). Idempotent; does not throw.
-   * Blocks for at most 5 seconds: a lease that could not be given back by then runs out.
+   * Releases the lease, so that another candidate can lead immediately (rule 8.3). Idempotent; does
+   * not throw. Blocks for at most 5 seconds; a lease not released by then is left to expire.
    */
   void resign();
 

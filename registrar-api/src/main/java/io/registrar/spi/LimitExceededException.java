@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A value or a batch is over one of the storage's {@link Limits}; nothing was written, and the
- * session goes on (rule 1.3).
+ * session remains usable (rule 1.3).
  */
 public final class LimitExceededException extends StorageException {
   private static final long serialVersionUID = 1L;
@@ -17,22 +17,22 @@ public final class LimitExceededException extends StorageException {
 
   /**
    * @param limitName the component of {@link Limits} that was exceeded
-   * @param limit what is allowed
-   * @param size what was asked for
-   * @param key the record to blame, where it is one
+   * @param limit the maximum allowed
+   * @param size the requested size
+   * @param key the offending record, if a single one is the cause
    */
   public LimitExceededException(String limitName, long limit, long size, @Nullable RecordKey key) {
     this(limitName, limit, size, key, "");
   }
 
   /**
-   * For a limit of the moment.
+   * Reports a limit that is temporarily lower than declared.
    *
-   * @param limitName the component of {@link Limits} that holds less now than was stated
-   * @param limit what is allowed now
-   * @param size what was asked for
-   * @param key the record to blame, where it is one
-   * @param why what narrows it, and what to do; ends the message
+   * @param limitName the affected component of {@link Limits}
+   * @param limit the current maximum
+   * @param size the requested size
+   * @param key the offending record, if a single one is the cause
+   * @param why the reason and the remedy; appended to the message
    */
   public LimitExceededException(
       String limitName, long limit, long size, @Nullable RecordKey key, String why) {
@@ -69,17 +69,17 @@ public final class LimitExceededException extends StorageException {
     return limitName;
   }
 
-  /** What is allowed. */
+  /** The maximum allowed. */
   public long limit() {
     return limit;
   }
 
-  /** What was asked for. */
+  /** The requested size. */
   public long size() {
     return size;
   }
 
-  /** The record to blame, where it is one. */
+  /** The offending record, if a single one is the cause. */
   public Optional<RecordKey> key() {
     return Optional.ofNullable(key);
   }

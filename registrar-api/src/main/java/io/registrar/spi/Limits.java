@@ -1,7 +1,7 @@
 package io.registrar.spi;
 
 /**
- * The largest value and batch that a storage accepts (rules 1.2, 2.4). What is over a limit is
+ * The largest value and batch that a storage accepts (rules 1.2, 2.4). A batch over a limit is
  * refused before anything is written (rule 1.3).
  *
  * @param maxValueBytes the largest value, in bytes; at least {@value #LEAST_VALUE_BYTES}
@@ -10,16 +10,16 @@ package io.registrar.spi;
  * @param maxBatchKeys the most keys in a batch; at least {@value #LEAST_BATCH_KEYS}
  */
 public record Limits(int maxValueBytes, long maxBatchBytes, int maxBatchKeys) {
-  /** No storage accepts less in a value: 256 KiB. */
+  /** The value size that every storage must accept: 256 KiB. */
   public static final int LEAST_VALUE_BYTES = 256 * 1024;
 
-  /** No storage accepts less in a batch: 512 KiB. */
+  /** The batch size that every storage must accept: 512 KiB. */
   public static final long LEAST_BATCH_BYTES = 512 * 1024;
 
-  /** No storage accepts fewer keys in a batch. */
+  /** The number of keys per batch that every storage must accept. */
   public static final int LEAST_BATCH_KEYS = 4_000;
 
-  /** The least that the contract allows. */
+  /** The lowest limits that the contract allows. */
   public static final Limits LEAST =
       new Limits(LEAST_VALUE_BYTES, LEAST_BATCH_BYTES, LEAST_BATCH_KEYS);
 
@@ -35,7 +35,7 @@ public record Limits(int maxValueBytes, long maxBatchBytes, int maxBatchKeys) {
   /**
    * Checks a batch before anything of it is written.
    *
-   * @throws LimitExceededException naming the limit, the size, and the key where one is to blame
+   * @throws LimitExceededException naming the limit, the size, and the offending key, if any
    */
   public void check(Batch batch) throws LimitExceededException {
     for (StoredRecord put : batch.puts()) {

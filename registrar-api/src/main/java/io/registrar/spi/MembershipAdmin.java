@@ -7,49 +7,50 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * A {@link Storage} that several members keep, and whose membership changes while it runs.
- * Optional: whoever offers this to operators looks whether a storage is one. Calls block, each with
- * a timeout; any thread may call.
+ * Membership administration for a replicated {@link Storage} whose members can change at runtime.
+ * Optional: callers check whether a storage implements it. Calls block, each with a timeout.
+ * Thread-safe.
  */
 public interface MembershipAdmin {
-  /** What a member does. */
+  /** A member's role in consensus. */
   enum Role {
-    /** It votes, and it proposes at present. */
+    /** The leader: the voter that currently proposes entries. */
     COORDINATOR,
-    /** It votes. */
+    /** A voting member. */
     VOTER,
-    /** It learns, and does not vote. */
+    /** A member that replicates entries but does not vote. */
     LEARNER
   }
 
-  /** Whether a member can be counted on. */
+  /** A member's health. */
   enum State {
-    /** It was heard a moment ago, and has what the others have. */
+    /** In recent contact and up to date. */
     HEALTHY,
-    /** It was heard, but is catching up or cannot write to its disk: do not stop another one. */
+    /** In contact, but catching up or unable to write to its disk. Do not stop another member. */
     BEHIND,
-    /** It was not heard for a while, or never since this process began: it may be dead. */
+    /** No recent contact, or none since this process started. The member may be down. */
     SILENT
   }
 
   /**
-   * How a member is, as this process sees it.
+   * A member's health as seen by this process.
    *
-   * @param state whether it can be counted on
-   * @param lastHeard how long ago it was heard; empty if it never was since this process began
-   * @param lag by how many positions it is behind, as last seen here
+   * @param state the overall assessment
+   * @param lastHeard the time since the last contact; empty if there was none since this process
+   *     started
+   * @param lag how many positions it was behind when last seen
    */
   record Health(State state, Optional<Duration> lastHeard, long lag) {}
 
   /**
-   * A member, as this process knows it.
+   * A member as seen by this process.
    *
-   * @param id its place
-   * @param role what it does
-   * @param address where the others reach it, if that is known here
-   * @param position how far it has come, as last seen here; a member that is gone keeps it
-   * @param health whether it can be counted on; empty where the storage cannot tell
-   * @param master the address of the master that it belongs to, if that is known here
+   * @param id the member id
+   * @param role its role in consensus
+   * @param address its peer address, if known
+   * @param position its last observed log position, retained while it is down
+   * @param health empty if the storage cannot determine it
+   * @param master the address of its master, if known
    */
   record MemberReport(
       int id,
@@ -58,52 +59,52 @@ public interface MembershipAdmin {
       OptionalLong position,
       Optional<Health> health,
       Optional<String> master) {
-    /** One of whose health and master nothing is known. */
+    /** A report with unknown health and master address. */
     public MemberReport(int id, Role role, Optional<String> address, OptionalLong position) {
       this(id, role, address, position, Optional.empty(), Optional.empty());
     }
   }
 
-  /** The members and learners, by place. */
+  /** The voters and learners, ordered by id. */
   List<MemberReport> members();
 
   /**
-   * Tells the members where a new one listens. It is started by its operator, and learns all there
-   * is; it votes only when it is promoted.
+   * Announces a new member's address. Once the operator starts it, it catches up as a learner, and
+   * votes only after promotion.
    *
    * @param address {@code host:port}
    * @return the flags that the new member and, from their next start on, all others need
-   * @throws UnavailableException the place is taken, or the membership is not known here yet
+   * @throws UnavailableException the id is taken, or the membership is not known here yet
    * @throws IllegalArgumentException the id or the address is malformed
    */
   String addMember(int id, String address, Duration timeout) throws StorageException;
 
   /**
-   * Lets a learner vote as soon as it has caught up, and returns when that is decided.
+   * Makes a learner a voter once it has caught up, and returns when the change is committed.
    *
-   * @param progress told in a sentence what is waited for, whenever that changes
+   * @param progress receives a sentence whenever the reason for waiting changes
    * @throws UnavailableException it did not catch up in time, or no majority was reached; the
    *     message says which. The promotion may still happen if it was proposed already
    */
   void promoteMember(int id, Duration timeout, Consumer<String> progress) throws StorageException;
 
   /**
-   * Takes a member's vote away, and returns when that is decided.
+   * Removes a voter, and returns when the change is committed.
    *
    * @param progress as in {@link #promoteMember}
-   * @throws UnavailableException too few of the others are there, or no majority was reached; the
-   *     message says which. The removal may still happen if it was proposed already
+   * @throws UnavailableException too few other members are reachable, or no majority was reached;
+   *     the message says which. The removal may still happen if it was proposed already
    */
   void removeMember(int id, Duration timeout, Consumer<String> progress) throws StorageException;
 
   /**
-   * Tells all members that one of them is, or will be, at another address. It need not run
-   * meanwhile, and no majority is needed.
+   * Announces a member's new or future address to all members. The member need not be running, and
+   * no majority is needed.
    *
    * @param address {@code host:port}, where the others reach it
    * @return the flags that it needs at its next start
    * @throws UnavailableException there is no such member, or the membership is not known here yet
-   * @throws NotSupportedException the addresses are not this storage's to change
+   * @throws NotSupportedException this storage cannot change addresses
    * @throws IllegalArgumentException the id or the address is malformed
    */
   default String moveMember(int id, String address, Duration timeout) throws StorageException {

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Paths as people write them on a command line and in files that no shell reads: {@code ~/data},
- * {@code $HOME/data}, {@code "/var/data"}, {@code file:///var/data}.
+ * Parses paths from command lines and configuration files that no shell has expanded: {@code
+ * ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code file:///var/data}.
  */
 public final class PathText {
   private static final Pattern AT_HOME = Pattern.compile("(?:~|\\$HOME|\\$\\{HOME\\})(?:/+(.*))?");
@@ -20,11 +20,11 @@ public final class PathText {
   private PathText() {}
 
   /**
-   * Reads a path. One that is there under exactly this text is that: earlier releases made a
-   * directory that is called {@code ~}.
+   * Parses a path. If the literal text names an existing path, that path is used, because earlier
+   * releases created a directory called {@code ~}.
    *
-   * @throws IllegalArgumentException if the text is no path, or may mean two that are there; the
-   *     message says what to write
+   * @throws IllegalArgumentException if the text is not a path, or both the literal and the
+   *     expanded path exist; the message says what to write
    */
   public static Path parse(String text) {
     String home = System.getenv("HOME");
@@ -32,7 +32,7 @@ public final class PathText {
     return parse(text, known ? home : System.getProperty("user.home"), Path.of(""));
   }
 
-  /** The same, with this home directory, and paths that begin in this one. */
+  /** Parses a path with the given home directory and working directory. */
   static Path parse(String text, String home, Path here) {
     if (text.isBlank()) {
       throw new IllegalArgumentException("a path is needed; got an empty text");
@@ -55,7 +55,7 @@ public final class PathText {
     return literal;
   }
 
-  /** What a shell would have made of it, if that is something else. */
+  /** The expanded path; empty if there is nothing to expand. */
   private static Optional<Path> meant(String text, String homeText) {
     Matcher quoted = QUOTED.matcher(text.strip());
     String bare = quoted.matches() ? quoted.group(2) : text;

@@ -5,33 +5,33 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a thread that waits for another one's answer looks again and again for a moment
- * before it parks: only if answers have lately been so quick that waking a parked thread would cost
- * a good part of one, only one thread at a time, and only where there is a second processor. The
- * registrar uses it for callers that wait for an outcome, a storage may for its own hand-overs.
+ * Adaptive spinning for a thread that waits for another thread's result. It spins before parking
+ * only if recent results came so quickly that a wake-up would add noticeable latency. At most one
+ * thread spins, and none on a single processor. The registrar uses this for callers that await an
+ * outcome; a storage may use it for its own thread hand-offs.
  *
  * <p>Thread-safe.
  */
 public final class Patience {
-  /** The longest that anybody looks again and again, in nanoseconds. */
+  /** The maximum spin time, in nanoseconds. */
   public static final long MOST_NANOS = 500_000;
 
   private static final boolean ALONE = Runtime.getRuntime().availableProcessors() < 2;
 
   private final AtomicBoolean taken = new AtomicBoolean();
 
-  // Written by one thread at a time; another may as well see an older one.
+  // Written by one thread at a time; a stale read is harmless.
   private volatile long usualNanos = MOST_NANOS;
 
-  /** Somebody for whom nobody has waited yet. */
+  /** Creates an instance with no latency samples. */
   public Patience() {}
 
-  /** An answer took this long; told by one thread at a time. */
+  /** Records a latency sample. Must be called by one thread at a time. */
   public void took(long nanos) {
     usualNanos += (nanos - usualNanos) / 8;
   }
 
-  /** What is little beside an answer's usual time, in nanoseconds. */
+  /** A delay that is small compared with the average latency, in nanoseconds. */
   public long moment() {
     return Math.min(usualNanos / 8, MOST_NANOS);
   }
@@ -49,7 +49,7 @@ public final class Patience {
       if (condition.getAsBoolean()) {
         return;
       }
-      // A busy processor makes the sync itself slower: it serves the disk, too.
+      // Park first: spinning slows the sync, because the processor also handles disk I/O.
       LockSupport.parkNanos(this, usual / 4);
       long start = System.nanoTime();
       long most = Math.min(2 * usual, MOST_NANOS);
@@ -62,8 +62,8 @@ public final class Patience {
   }
 
   /**
-   * Some microseconds, and then a chance for another thread that may need this processor, the one
-   * that is to answer first of all: a scheduler need not take it from one that is busy.
+   * Spins briefly, then yields. The thread that produces the result may need this processor, and
+   * the scheduler might not preempt a spinning thread.
    */
   public static void pause() {
     for (int i = 0; i < 8; i++) {

@@ -42,8 +42,8 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
   }
 
   /**
-   * Compares two ids as their UTF-8 bytes compare, unsigned: by code point, which {@link
-   * String#compareTo} is not where surrogates meet the characters above them.
+   * Compares two ids by their unsigned UTF-8 bytes, which is code point order. {@link
+   * String#compareTo} differs when it compares a surrogate with a higher character.
    */
   public static int compareIds(String left, String right) {
     int shared = Math.min(left.length(), right.length());
@@ -63,7 +63,7 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
   }
 
   /**
-   * Answers the kind if it is well formed.
+   * Returns the kind if it is well formed.
    *
    * @throws IllegalArgumentException if it is not
    */
@@ -87,7 +87,7 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
   }
 
   /**
-   * Answers the id if it is well formed.
+   * Returns the id if it is well formed.
    *
    * @throws IllegalArgumentException if it is not; the message says why
    */

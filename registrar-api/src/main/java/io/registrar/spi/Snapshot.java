@@ -22,11 +22,11 @@ public interface Snapshot extends AutoCloseable {
   Header header();
 
   /**
-   * The next record, or empty at the end, and from then on. The record's array is the caller's own.
+   * The next record, or empty at the end, and from then on. The caller owns the record's array.
    *
    * <p>May block; the timeout of the call that gave this snapshot bounds the time that one call of
    * this method makes no progress. The time between calls does not count, but the engine may have
-   * to hold something back meanwhile, so a reader should not dawdle.
+   * to retain resources meanwhile, so read promptly.
    *
    * @throws UnavailableException if the stream broke or made no progress in time
    * @throws FencedException if a later {@code acquire} has ended the session that this snapshot
@@ -36,7 +36,7 @@ public interface Snapshot extends AutoCloseable {
    */
   Optional<StoredRecord> next() throws StorageException;
 
-  /** Lets go of what the snapshot holds. Idempotent; may be called by any thread. */
+  /** Releases the snapshot's resources. Idempotent; may be called by any thread. */
   @Override
   void close();
 }

@@ -24,10 +24,10 @@ public final class StorageCatalog {
   }
 
   /**
-   * Finds the providers: those beside this class, and those that the calling thread's class loader
-   * adds. So it finds the application's from any thread, also from one of a common pool.
+   * Discovers providers through this class's loader and the calling thread's context class loader,
+   * so it works from any thread, including those of a common pool.
    *
-   * @throws IllegalStateException if two have one name, or one cannot be loaded
+   * @throws IllegalStateException if two share a name, or one cannot be loaded
    */
   public static StorageCatalog discover() {
     Map<Class<?>, StorageProvider> found = new LinkedHashMap<>();
@@ -53,9 +53,7 @@ public final class StorageCatalog {
     return loaders;
   }
 
-  /**
-   * Whether its providers would be ours: another application's are made for a contract of its own.
-   */
+  /** Whether the loader sees our copy of the SPI. Another application may have its own. */
   private static boolean knowsContract(ClassLoader loader) {
     try {
       return Class.forName(StorageProvider.class.getName(), false, loader) == StorageProvider.class;
@@ -65,9 +63,9 @@ public final class StorageCatalog {
   }
 
   /**
-   * A catalog of exactly these.
+   * A catalog of exactly these providers.
    *
-   * @throws IllegalStateException if two have one name
+   * @throws IllegalStateException if two share a name
    */
   public static StorageCatalog of(Collection<? extends StorageProvider> providers) {
     TreeMap<String, StorageProvider> byName = new TreeMap<>();
@@ -87,7 +85,7 @@ public final class StorageCatalog {
     return new StorageCatalog(byName);
   }
 
-  /** All of them, by name. */
+  /** All providers, sorted by name. */
   public List<StorageProvider> providers() {
     return List.copyOf(providers.values());
   }
@@ -95,7 +93,7 @@ public final class StorageCatalog {
   /**
    * The provider of this name.
    *
-   * @throws IllegalArgumentException if there is none; the message lists those that there are
+   * @throws IllegalArgumentException if there is none; the message lists the available names
    * @throws IllegalStateException if it was written for a later version of the contract
    */
   public StorageProvider named(String name) {

@@ -3,7 +3,7 @@ package io.registrar.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a call on a storage failed: one class for each thing that the caller should do. The message
+ * A failed storage call. Each subclass requires a different reaction from the caller. The message
  * says what was tried, against what, for how long, and what to do next (rule 5.4).
  */
 public abstract sealed class StorageException extends Exception

@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One option of a storage provider, or of a master, typed: it knows how to read its text, so that
- * nothing past the command line handles text. Declared once, as a constant, and a provider's is
- * given to {@link StorageSettings#get}.
+ * A typed option of a storage provider or a master. It parses its own value, so only the command
+ * line handles text. Declare it as a constant; a provider passes it to {@link StorageSettings#get}.
  *
- * @param <T> what its text stands for
+ * @param <T> the type of the parsed value
  */
 public final class StorageOption<T> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(_[a-z0-9]+)*");
@@ -46,9 +45,9 @@ public final class StorageOption<T> {
    * An option of any type.
    *
    * @param name words of {@code a-z0-9} joined by {@code _}, beginning with the provider's name
-   * @param placeholder what stands for the value in {@code --help}, such as {@code PATH}
+   * @param placeholder the value's label in {@code --help}, such as {@code PATH}
    * @param description one sentence for {@code --help}
-   * @param reader reads the text, and throws {@link IllegalArgumentException} saying what is wrong
+   * @param reader parses the text, and throws {@link IllegalArgumentException} saying what is wrong
    *     with it
    */
   public static <T> StorageOption<T> of(
@@ -77,13 +76,13 @@ public final class StorageOption<T> {
     return of(name, "N", description, text -> readInteger(text, least, most));
   }
 
-  /** One of an enum's constants; shown in lower case, and read in any. */
+  /** An enum constant, displayed in lower case and parsed case-insensitively. */
   public static <E extends Enum<E>> StorageOption<E> choice(
       String name, String description, Class<E> type) {
     return of(name, choices(type), description, text -> readChoice(text, type));
   }
 
-  /** The same option with a value where none is given; the text must be readable. */
+  /** A copy of this option with a default value, which must parse. */
   public StorageOption<T> orElse(String text) {
     Objects.requireNonNull(reader.apply(text));
     return new StorageOption<>(name, placeholder, description, reader, text);
@@ -94,7 +93,7 @@ public final class StorageOption<T> {
     return name;
   }
 
-  /** What stands for the value in {@code --help}. */
+  /** The value's label in {@code --help}. */
   public String placeholder() {
     return placeholder;
   }
@@ -104,7 +103,7 @@ public final class StorageOption<T> {
     return description;
   }
 
-  /** The text that counts where none is given. */
+  /** The default value as text, if any. */
   public Optional<String> defaultText() {
     return Optional.ofNullable(defaultText);
   }

@@ -11,11 +11,11 @@ import java.time.Duration;
  * <p>After {@link FencedException} it is over, and every later call throws a new one. After {@link
  * CommitUnknownException}, {@link DamagedException} or {@link IncompatibleException} it is over,
  * and every later call throws {@link ClosedException} with the first failure as its cause: that
- * call has no effect, whatever became of the one in doubt (rules 3.3, 5.3).
+ * call has no effect, regardless of the outcome of the commit in doubt (rules 3.3, 5.3).
  *
- * <p><b>Interrupts.</b> A call need not react to one. One that does ends at once: in {@link
- * UnavailableException} if it certainly had no effect, in {@link CommitUnknownException} if it may
- * have. The flag is set again on return in every case.
+ * <p><b>Interrupts.</b> A call may ignore an interrupt. Otherwise it fails immediately: with {@link
+ * UnavailableException} if it certainly had no effect, with {@link CommitUnknownException} if it
+ * may have. The interrupt flag is restored on return in every case.
  */
 public interface StorageSession extends AutoCloseable {
   /** This session's epoch: greater than every earlier one (rule 3.1). */
@@ -25,7 +25,8 @@ public interface StorageSession extends AutoCloseable {
    * The state at the fence: it holds every acknowledged commit of every earlier session, and
    * nothing can slip in between it and this session's first commit (rule 4.1).
    *
-   * <p>There is one, always the same; it must be exhausted or closed before the first commit.
+   * <p>Every call returns the same snapshot, which must be exhausted or closed before the first
+   * commit.
    */
   Snapshot snapshot();
 
@@ -35,28 +36,29 @@ public interface StorageSession extends AutoCloseable {
    * it.
    *
    * <p>The version that a session expects is the greater of the last one that it knows and its
-   * floor's, plus one. A backend that can lose a reply keeps a share of the timeout for settling
-   * what is in doubt, and must recognise the head that it moved itself while doing so. A head that
-   * is not as expected is not yet a fence: another epoch is, but the own epoch with another version
-   * is damage. An engine's own limit on sizes must not surface as {@link UnavailableException}, for
-   * the caller would try for ever.
+   * floor's, plus one. A backend that can lose a reply reserves part of the timeout to resolve the
+   * outcome, and must recognise its own updates of the head while doing so. An unexpected head does
+   * not always mean fencing: a different epoch does, but the session's epoch with a different
+   * version means damage. An engine's own limit on sizes must not surface as {@link
+   * UnavailableException}, because the caller would retry forever.
    *
    * <p>Each exception has one meaning (rules 5.1, 5.2); {@link CommitUnknownException} is the only
    * one after which the batch may have taken effect.
    *
-   * @param batch what to write; its arrays are not looked at after the call (rule 1.4)
-   * @param timeout within which the call ends, more than zero (rule 5.4)
+   * @param batch what to write; its arrays are not accessed after the call (rule 1.4)
+   * @param timeout the call's time limit, more than zero (rule 5.4)
    * @return the new version: one more than the version before; the first commit after an {@code
-   *     acquire} with a floor exceeds the floor's version, and alone may jump (rule 2.3)
-   * @throws LimitExceededException no effect; the session goes on
-   * @throws UnavailableException certainly no effect, now or later; the session goes on
+   *     acquire} with a floor exceeds the floor's version, and is the only one that may skip
+   *     versions (rule 2.3)
+   * @throws LimitExceededException no effect; the session remains usable
+   * @throws UnavailableException certainly no effect, now or later; the session remains usable
    * @throws FencedException no effect; the session is over
    * @throws CommitUnknownException the batch may or may not have taken effect; the session is over
    * @throws DamagedException no effect; the storage refuses
    * @throws IncompatibleException no effect; the storage refuses
    * @throws ClosedException no effect; the session or its storage was closed before, or is over
-   * @throws IllegalStateException no effect, the session goes on: its snapshot is still open, which
-   *     is a fault of the caller
+   * @throws IllegalStateException no effect, the session remains usable: its snapshot is still
+   *     open, which is a bug in the caller
    */
   long commit(Batch batch, Duration timeout) throws StorageException;
 
@@ -64,7 +66,7 @@ public interface StorageSession extends AutoCloseable {
    * Returns if this session was still the latest at some moment during the call (rule 3.5). Writes
    * no record and no version.
    *
-   * @throws UnavailableException if that could not be found out in time; the session goes on
+   * @throws UnavailableException if that could not be found out in time; the session remains usable
    * @throws FencedException if a later {@code acquire} has returned; the session is over
    * @throws DamagedException the session is over
    * @throws IncompatibleException the session is over

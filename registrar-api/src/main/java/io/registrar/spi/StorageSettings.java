@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a provider opens: which registry, the master's work directory, and the provider's own
- * options, already read. Immutable.
+ * The input to a provider: the registry's name, the master's work directory and the provider's
+ * parsed options. Immutable.
  */
 public final class StorageSettings {
   private final RegistryName registry;
@@ -27,11 +27,11 @@ public final class StorageSettings {
    *
    * @param provider whose options they are
    * @param registry which registry
-   * @param workDirectory where the master keeps its files; a storage on this machine's disk keeps
-   *     its own below it unless told otherwise
+   * @param workDirectory where the master keeps its files; also the default parent directory of a
+   *     local storage
    * @param given texts by option name, with {@code _} between words
    * @throws IllegalArgumentException if an option is unknown to the provider or its text malformed;
-   *     the message names the option and what is possible
+   *     the message names the option and the valid choices
    */
   public static StorageSettings read(
       StorageProvider provider,
@@ -78,7 +78,7 @@ public final class StorageSettings {
   }
 
   /**
-   * The value of an option that is needed.
+   * The value of a required option.
    *
    * @throws IllegalArgumentException if it was not given and has no default
    */
@@ -90,7 +90,7 @@ public final class StorageSettings {
                     option + "=" + option.placeholder() + " is needed: " + option.description()));
   }
 
-  /** The value of an option that may be left out. */
+  /** The value of an optional setting. */
   @SuppressWarnings("unchecked") // read by the option itself
   public <T> Optional<T> find(StorageOption<T> option) {
     return Optional.ofNullable((T) values.get(option.name()));

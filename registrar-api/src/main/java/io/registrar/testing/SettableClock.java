@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that stands still until it is told otherwise; in UTC. Thread-safe. */
+/** A UTC clock that moves only when advanced explicitly. Thread-safe. */
 public final class SettableClock extends Clock {
   private volatile Instant now;
 
@@ -15,7 +15,7 @@ public final class SettableClock extends Clock {
     now = begin;
   }
 
-  /** Lets so much time pass. */
+  /** Advances the clock. */
   public synchronized void advance(Duration length) {
     now = now.plus(length);
   }

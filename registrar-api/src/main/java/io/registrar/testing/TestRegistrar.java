@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A registrar in memory with a clock of its own, to try operations with, one by one:
+ * An in-memory registrar with a manual clock, for unit tests of operations:
  *
  * <pre>{@code
  * try (TestRegistrar registry = TestRegistrar.of(Job.TYPE)) {
@@ -23,8 +23,8 @@ import java.util.List;
  * }
  * }</pre>
  *
- * <p>It needs no testing framework: what should not be is an {@link AssertionError}. Used by one
- * thread.
+ * <p>It needs no testing framework: an unexpected outcome throws an {@link AssertionError}. Used by
+ * one thread.
  */
 public final class TestRegistrar implements AutoCloseable {
   private final List<RecordType<?>> types;
@@ -53,12 +53,12 @@ public final class TestRegistrar implements AutoCloseable {
     return registrar.registry();
   }
 
-  /** Tells the time of decisions; it stands still until it is told otherwise. */
+  /** The clock that timestamps decisions. It moves only when advanced. */
   public SettableClock clock() {
     return clock;
   }
 
-  /** What an operation told that was applied, or that found all as it should be. */
+  /** Performs an operation, asserts that it was not refused, and returns its result. */
   public <R> R apply(Operation<R> operation) {
     Outcome<R> outcome = perform(operation);
     if (outcome instanceof Outcome.Applied<R> applied) {
@@ -70,7 +70,7 @@ public final class TestRegistrar implements AutoCloseable {
     throw new AssertionError(operation + " was not applied: " + outcome);
   }
 
-  /** How an operation was refused. */
+  /** Performs an operation, asserts that it was refused, and returns the refusal. */
   public <R> Outcome.Refused<R> refuse(Operation<R> operation) {
     Outcome<R> outcome = perform(operation);
     if (outcome instanceof Outcome.Refused<R> refused) {
@@ -79,7 +79,7 @@ public final class TestRegistrar implements AutoCloseable {
     throw new AssertionError(operation + " was not refused: " + outcome);
   }
 
-  /** What became of an operation. */
+  /** Performs an operation and returns its outcome. */
   public <R> Outcome<R> perform(Operation<R> operation) {
     try {
       return registrar.applyAndWait(operation, Principal.MASTER);
@@ -91,7 +91,7 @@ public final class TestRegistrar implements AutoCloseable {
     }
   }
 
-  /** Another master takes over: it finds what was stored, and nothing else. */
+  /** Simulates a failover: a new registrar recovers from the stored records alone. */
   public void failOver() {
     registrar.close();
     registrar = recover();

@@ -71,7 +71,7 @@ public final class ProcessLock implements AutoCloseable {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {
-      return "this host"; // It has no name; the process's number alone tells then.
+      return "this host"; // The process id still identifies the holder.
     }
   }
 
