@@ -1,6 +1,6 @@
 package io.registrar.log;
 
-/** What was asked for has been truncated: start from {@link #begin}. */
+/** The requested entries have been truncated: start from {@link #begin}. */
 public final class EntriesGoneException extends LogException {
   private static final long serialVersionUID = 1L;
   private final long begin;

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Follows the log for its readers: how far it goes, and which of its entries count for nothing, for
- * their writer had been replaced. There are few of these.
+ * Tracks the end of the log for readers, and the few entries that are void because their writer had
+ * been fenced.
  */
 final class EntryWatch implements ReplicaListener {
   private final ReentrantLock lock = new ReentrantLock();
@@ -96,7 +96,7 @@ final class EntryWatch implements ReplicaListener {
 
   @Override
   public void noted(MemberId from, Bytes note) {
-    // A log by itself has nothing to say beside the protocol.
+    // The standalone log uses no application notes.
   }
 
   @Override

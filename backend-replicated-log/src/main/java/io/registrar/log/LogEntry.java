@@ -5,8 +5,8 @@ import java.util.Arrays;
 /**
  * An entry of the log.
  *
- * @param position its place; positions grow, but not by one: the log uses some itself
- * @param content what was appended; the caller's own
+ * @param position increasing but not consecutive, because the log uses some positions internally
+ * @param content the appended bytes, owned by the caller
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record LogEntry(long position, byte[] content) {

@@ -2,7 +2,7 @@ package io.registrar.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a call on a log failed: one class for each thing that the caller should do. */
+/** A failed log call. Each subclass requires a different reaction from the caller. */
 public abstract sealed class LogException extends Exception
     permits WriterLostException,
         AppendUnknownException,

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what was appended. Disturbs nobody. Thread-safe. */
+/** Reads the log without fencing the writer. Thread-safe. */
 public final class LogReader {
   private static final long AGAIN_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -34,9 +34,9 @@ public final class LogReader {
   }
 
   /**
-   * The last position that was chosen before the call, by any writer: a majority is asked.
+   * The last position that was chosen before the call, by any writer. Queries a majority.
    *
-   * @throws LogUnavailableException it could not be found out in time
+   * @throws LogUnavailableException it could not be determined in time
    */
   public long end(Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
@@ -46,7 +46,7 @@ public final class LogReader {
         if (end instanceof Delivery.Readable readable) {
           return readable.position().value();
         }
-        // So many ask that there is no room for more: it is soon there.
+        // The replica's request queue is full; retry shortly.
         loop.await(ReplicaStatus::hasEnded, Math.min(AGAIN_NANOS, deadline.leftNanos()));
       } while (!deadline.hasPassed() && !loop.status().hasEnded());
     } catch (ReplicaEndedException e) {
@@ -86,12 +86,12 @@ public final class LogReader {
   }
 
   /**
-   * Waits for the next entry after a position, as a tail does: begin with 0 or what was read last.
+   * Waits for the next entry after a position. Pass 0 at first, then the last position read.
    *
    * @return the entries after it that are known, in order; empty if none came in time
    * @throws EntriesGoneException the position after it has been truncated
-   * @throws LogUnavailableException this member takes no part any more, and all that it knew was
-   *     read: nothing will come, however often it is asked
+   * @throws LogUnavailableException this member has stopped and all its entries were read; retrying
+   *     will not help
    */
   public List<LogEntry> tail(long after, Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
@@ -124,7 +124,7 @@ public final class LogReader {
     }
   }
 
-  /** Answers the position after the last one that was looked at. */
+  /** Returns the position after the last one examined. */
   private long readOn(long from, long through, List<LogEntry> found) throws LogException {
     if (from < begin()) {
       throw new EntriesGoneException(from, begin());

@@ -18,9 +18,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one who appends, until another writer begins. Calls of several threads take turns. After
- * {@link WriterLostException} or {@link AppendUnknownException} it is over, and every later call
- * fails at once.
+ * The log's single writer, until a new writer fences it. Concurrent calls are serialized. After
+ * {@link WriterLostException} or {@link AppendUnknownException} every later call fails immediately.
  */
 public final class LogWriter {
   /** The largest entry, in bytes. */
@@ -61,8 +60,8 @@ public final class LogWriter {
   }
 
   /**
-   * Lets go of every entry before a position; what is kept for those stays with the caller, such as
-   * a later entry that sums them up. Disk space is given back in whole files.
+   * Discards all entries before a position. The caller must preserve any state it needs from them,
+   * for example in a later summary entry. Disk space is reclaimed in whole files.
    *
    * @param position the first one to keep, at most one beyond the last
    * @throws LogException as {@link #append}

@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * One member of a log of arbitrary entries, as a framework may use it for its own state: what is
- * appended is kept by a majority of the members before {@link LogWriter#append} returns, in one
- * order, and one writer at a time appends.
+ * One member of a replicated log of arbitrary entries, such as a framework's own state. Entries are
+ * totally ordered, come from one writer at a time, and are durable on a majority before {@link
+ * LogWriter#append} returns.
  *
  * <pre>{@code
  * try (ReplicatedLog log = ReplicatedLog.open(LogOptions.alone(directory))) {
@@ -49,11 +49,11 @@ public final class ReplicatedLog implements AutoCloseable {
   }
 
   /**
-   * Begins to write: every earlier writer, wherever it is, can append nothing more.
+   * Starts a writer and fences all earlier writers on all members.
    *
-   * @param owner who writes, for people to read; at most 256 characters
+   * @param owner a human-readable label; at most 256 characters
    * @throws LogUnavailableException no majority was reached in time; an earlier writer may have
-   *     been ended nevertheless
+   *     been fenced nevertheless
    */
   public LogWriter writer(String owner, Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
@@ -74,12 +74,12 @@ public final class ReplicatedLog implements AutoCloseable {
     throw new LogUnavailableException("no writer began within " + deadline + ": " + end, null);
   }
 
-  /** Reads what was appended, by whomever. */
+  /** A reader for the entries of all writers. */
   public LogReader reader() {
     return new LogReader(node.loop(), watch);
   }
 
-  /** How this member stands. */
+  /** This member's current status. */
   public ReplicaStatus status() {
     return node.loop().status();
   }
@@ -102,7 +102,7 @@ public final class ReplicatedLog implements AutoCloseable {
     }
   }
 
-  /** What everybody is told who asks a member that has ended. */
+  /** The exception for any call on a member that has stopped. */
   static LogUnavailableException ended(ReplicaStatus status) {
     Throwable failure = status.failure();
     String why =
@@ -112,7 +112,7 @@ public final class ReplicatedLog implements AutoCloseable {
     return new LogUnavailableException("this member takes no part any more: " + why, failure);
   }
 
-  /** What a refusal means to a writer. */
+  /** Maps an unsuccessful result to the writer's exception. */
   static LogException refused(RequestResult result, String what) {
     if (result instanceof RequestResult.Refused refused) {
       return switch (refused.reason()) {
@@ -124,7 +124,7 @@ public final class ReplicatedLog implements AutoCloseable {
     return new AppendUnknownException(what + " was proposed, and not answered in time", null);
   }
 
-  /** Ends this member's part; the log goes on with the others. Idempotent. */
+  /** Stops this member; the others continue. Idempotent. */
   @Override
   public void close() {
     node.close();

@@ -35,7 +35,7 @@ public final class MasterAccess {
    * @param credential names and secrets, see {@link Login}
    * @param authority the masters' CA certificate, in PEM
    * @param certificate the client's own, in PEM
-   * @param key the private key of that
+   * @param key its private key
    */
   public record Files(
       @Nullable Path credential,

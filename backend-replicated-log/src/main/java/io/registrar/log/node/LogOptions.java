@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is needed to open a member of a log.
+ * The configuration of a log member.
  *
- * @param directory where its files are; made if it is missing
- * @param memory a file outside of that directory, which remembers the ensemble and its members: if
- *     the directory vanishes, it says from whom to recover it
- * @param self its place
- * @param listen where it listens; without it, it is alone and needs no port
- * @param members every member of a log that begins, itself included, with their addresses; later
- *     the log itself says who they are. Empty for one that is alone
- * @param security who is talked to
- * @param pace how quickly a lost coordinator is noticed
- * @param beginning what a member without a log may do
+ * @param directory the log's directory; created if missing
+ * @param memory a file outside that directory that records the ensemble and its members, so that a
+ *     lost directory can be recovered from them
+ * @param self this member's id
+ * @param listen the listen address; empty for a single member, which needs no port
+ * @param members the addresses of all initial members, including this one; after bootstrap the log
+ *     itself records the membership. Empty for a single member
+ * @param security how peers are authenticated
+ * @param pace the election timeout and heartbeat interval
+ * @param beginning whether a member without a log may bootstrap one
  */
 public record LogOptions(
     Path directory,
@@ -30,15 +30,15 @@ public record LogOptions(
     Security security,
     Pace pace,
     Beginning beginning) {
-  /** What a member may do that has never had a log. */
+  /** Whether a member that has never had a log may bootstrap one. */
   public enum Beginning {
-    /** Found one, with all members that it was told of. */
+    /** It may bootstrap a log together with all configured members. */
     ALLOWED,
-    /** Wait for one that exists. */
+    /** It waits to join an existing log. */
     REFUSED
   }
 
-  /** Copies the members, and refuses what contradicts itself. */
+  /** Copies the members, and rejects inconsistent options. */
   public LogOptions {
     members = Map.copyOf(members);
     if (!members.isEmpty() && !members.containsKey(self)) {
@@ -50,7 +50,7 @@ public record LogOptions(
     }
   }
 
-  /** Member 1 of a log of one, which needs no network; its memory is beside the directory. */
+  /** A single-member log with id 1 and no network. Its ensemble file is next to the directory. */
   public static LogOptions alone(Path directory) {
     return new LogOptions(
         directory,

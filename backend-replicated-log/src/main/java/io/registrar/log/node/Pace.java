@@ -4,20 +4,19 @@ import io.registrar.log.paxos.Timing;
 import java.time.Duration;
 
 /**
- * How quickly a lost coordinator is noticed.
+ * The timing of leader failure detection.
  *
- * @param election after which another may be elected, counted from the last heartbeat that was
- *     received; three quarters of it is the lease that a coordinator counts for itself, so that
- *     clocks may differ in rate by a quarter
- * @param heartbeat between two heartbeats; at most a quarter of {@code election}
+ * @param election the election timeout, from the last heartbeat received. The coordinator's own
+ *     lease is three quarters of it, which tolerates clock drift of a quarter
+ * @param heartbeat the heartbeat interval; at most a quarter of {@code election}
  */
 public record Pace(Duration election, Duration heartbeat) {
-  /** One that is cut off is replaced in little more than a second; one that dies, at once. */
+  /** Replaces a partitioned leader in just over a second, and one that exits immediately. */
   public static final Pace DEFAULT = new Pace(Duration.ofSeconds(1), Duration.ofMillis(100));
 
   private static final int TICKS_A_HEARTBEAT = 4;
 
-  /** Refuses what cannot work. */
+  /** Rejects a heartbeat below 20 ms or above a quarter of the election timeout. */
   public Pace {
     if (heartbeat.toMillis() < 20 || heartbeat.multipliedBy(4).compareTo(election) > 0) {
       throw new IllegalArgumentException(
@@ -33,7 +32,7 @@ public record Pace(Duration election, Duration heartbeat) {
     return heartbeat.dividedBy(TICKS_A_HEARTBEAT);
   }
 
-  /** The lengths that count ticks. */
+  /** The protocol intervals in ticks. */
   public Timing timing() {
     int whole = ticks(election);
     int grace = whole / 4;

@@ -1,4 +1,4 @@
-/** What a member is opened with: {@link LogOptions}. */
+/** A member's configuration: {@link LogOptions}. */
 @NullMarked
 package io.registrar.log.node;
 

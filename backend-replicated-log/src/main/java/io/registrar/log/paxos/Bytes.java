@@ -68,7 +68,7 @@ public final class Bytes {
         | content[at + 3] & 0xff;
   }
 
-  /** A copy, which is the caller's own. */
+  /** A copy that the caller may modify. */
   public byte[] toArray() {
     return toArray(0, size);
   }

@@ -1,10 +1,10 @@
 package io.registrar.log.paxos;
 
 /**
- * A constant that is stored or sent. Its code is part of the format: it never changes and is never
- * given to another one, whatever becomes of the constant's name and place.
+ * An enum constant that is stored or sent. Its code is part of the format and is never changed or
+ * reused, even if the constant is renamed or reordered.
  */
 public interface Coded {
-  /** From 0 to 255, another one for each constant of its enum. */
+  /** A number from 0 to 255, unique within the enum. */
   int code();
 }

@@ -3,7 +3,7 @@ package io.registrar.log.paxos;
 import java.util.HexFormat;
 
 /**
- * Names one ensemble, drawn at random when it is founded. Messages of another one are not heard.
+ * Identifies an ensemble; generated at random at bootstrap. Other ensembles' messages are rejected.
  */
 public record EnsembleId(long high, long low) {
   @Override

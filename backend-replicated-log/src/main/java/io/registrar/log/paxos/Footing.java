@@ -1,12 +1,12 @@
 package io.registrar.log.paxos;
 
 /**
- * What a log stands on: a base, and how far the snapshot reaches that makes the base enough. The
- * positions from {@code base.begin()} to {@code through} hold every chunk of the snapshot, what was
- * committed meanwhile, and the cut; whoever has them needs nothing from before.
+ * The starting point of a log: its base and the range of its snapshot. The positions from {@code
+ * base.begin()} to {@code through} hold all snapshot chunks, the commits interleaved with them, and
+ * the truncation entry (the cut). A replica that has them needs no earlier entries.
  *
- * @param base stands for all earlier positions
- * @param through the position of the cut; the position before {@code begin} for a founding record,
- *     which needs no snapshot
+ * @param base summarizes all earlier positions
+ * @param through the position of the cut; for a bootstrap record, which needs no snapshot, the
+ *     position before {@code begin}
  */
 public record Footing(LogBase base, Position through) {}

@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * Names one disk: drawn at random with each new one, and never drawn twice. What an acceptor has
- * promised and accepted belongs to its incarnation, because a new disk remembers none of it.
+ * Identifies one lifetime of a member's disk: random, and never reused. An acceptor's promises and
+ * votes belong to its incarnation, because a new disk has none of them.
  */
 public record Incarnation(long value) implements Comparable<Incarnation> {
   @Override

@@ -1,10 +1,10 @@
 package io.registrar.log.paxos;
 
 /**
- * What must be known of a log whose positions before {@link #begin} are gone: it stands for all of
- * them. The founding record gives the first one; each effective cut carries the next.
+ * The consensus state that summarizes all positions before {@link #begin}. The bootstrap record
+ * provides the first base; each effective truncation entry carries the next.
  *
- * @param ensemble whose log it is
+ * @param ensemble the ensemble that owns the log
  * @param begin the first position that is kept
  * @param membership the membership that governs {@code begin}
  * @param epoch the epoch in force just before {@code begin}; 0 if none was begun

@@ -1,9 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * A member: a place in the ensemble and the incarnation that fills it. A vote counts only under the
- * pair that the membership in force names (Mesos, which knows places alone, can lose a chosen value
- * to the late vote of a lost disk).
+ * A member id and its incarnation. A vote counts only if the current membership names both. Apache
+ * Mesos has no incarnations, and can lose a chosen value to a late vote from a lost disk.
  */
 public record Member(MemberId id, Incarnation incarnation) implements Comparable<Member> {
   @Override

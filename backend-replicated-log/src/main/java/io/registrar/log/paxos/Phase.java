@@ -1,16 +1,18 @@
 package io.registrar.log.paxos;
 
-/** Where a replica is in its life. */
+/** A replica's lifecycle state. */
 public enum Phase implements Coded {
-  /** No log, no founding record: may be founded, or recover, or wait to be added. */
+  /** Has no log or bootstrap record. It may bootstrap, recover, or wait to be added. */
   EMPTY(0),
-  /** Holds a founding record that nobody has yet been seen to share with all. */
+  /** Holds a bootstrap record that is not yet known to be held by all members. */
   HOLDING(1),
-  /** Learns what is chosen, and does not vote. */
+  /** Learns chosen entries, but does not vote. */
   LEARNING(2),
   /** Votes. */
   VOTING(3),
-  /** Has stopped for good, or must start anew: hears nothing and says nothing. */
+  /**
+   * Stopped permanently, or must restart as a new incarnation. Neither sends nor handles messages.
+   */
   STOPPED(4);
 
   private final int code;

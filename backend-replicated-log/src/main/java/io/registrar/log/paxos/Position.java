@@ -1,6 +1,6 @@
 package io.registrar.log.paxos;
 
-/** A place in the log. The first entry is at 1; 0 is where the founding record stands. */
+/** A log index. The first entry is at 1; 0 represents the bootstrap record. */
 public record Position(long value) implements Comparable<Position> {
   /** Before the first entry. */
   public static final Position ZERO = new Position(0);
@@ -12,12 +12,12 @@ public record Position(long value) implements Comparable<Position> {
     }
   }
 
-  /** The place after this one. */
+  /** The next position. */
   public Position next() {
     return new Position(Math.addExact(value, 1));
   }
 
-  /** The place before this one, which must not be {@link #ZERO}. */
+  /** The previous position. Must not be called on {@link #ZERO}. */
   public Position previous() {
     return new Position(value - 1);
   }

@@ -1,18 +1,18 @@
 package io.registrar.log.paxos;
 
-/** Why a replica has stopped for good. A person decides what comes next. */
+/** Why a replica has stopped permanently. An operator must decide how to proceed. */
 public enum StopReason implements Coded {
-  /** Another incarnation fills the place of this one. */
+  /** Another incarnation has replaced this one. */
   REPLACED(0),
-  /** The membership no longer names this place. */
+  /** The membership no longer includes this member id. */
   REMOVED(1),
-  /** The place is filled by an incarnation that still answers: this is its later twin. */
+  /** Its member id belongs to an earlier incarnation that is still alive. */
   NOT_ADMITTED(2),
   /** Another process runs under this incarnation and has started later. */
   SUPERSEDED(3),
-  /** It founded an ensemble alone, and another one names it, or has its members. */
+  /** It bootstrapped an ensemble alone, but another ensemble includes it or its members. */
   FOUNDED_ALONE(4),
-  /** It is the only member, and its log is gone: restore a backup, or begin anew by command. */
+  /** The only member has lost its log. Restore a backup, or explicitly start a new log. */
   LOST_ALONE(5);
 
   private final int code;

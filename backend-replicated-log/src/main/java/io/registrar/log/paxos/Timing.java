@@ -1,18 +1,19 @@
 package io.registrar.log.paxos;
 
 /**
- * Lengths of time, in ticks. A tick is what the runtime makes of it, 100 ms for example; no fact
- * that a caller is told rests on it.
+ * Protocol intervals in ticks. The runtime defines the tick length, such as 100 ms; safety never
+ * depends on it.
  *
- * @param heartbeat between two heartbeats of a coordinator
- * @param lease how long a coordinator counts its lease, from when it sent the heartbeat
- * @param grace how much longer a member refuses campaigns, from when it received the heartbeat: the
- *     clocks of two members may differ in rate by {@code grace / (lease + grace)}
- * @param retry after which an unanswered message is sent again
- * @param backoff after which a deposed coordinator tries again; a random length up to twice this
- * @param status between two statuses to each peer
- * @param silence after which an incarnation that has not answered may be replaced
- * @param feedSilence after which a learner that has gone quiet no longer holds up truncation
+ * @param heartbeat the interval between a coordinator's heartbeats
+ * @param lease the coordinator's lease duration, from when it sent the heartbeat
+ * @param grace how much longer a member refuses campaigns, from when it received the heartbeat;
+ *     this tolerates clock drift of {@code grace / (lease + grace)}
+ * @param retry the delay before an unanswered message is resent
+ * @param backoff the minimum delay before a deposed coordinator retries; randomized up to twice
+ *     this
+ * @param status the interval between status messages to each peer
+ * @param silence the time after which an unresponsive incarnation may be replaced
+ * @param feedSilence the time after which a silent learner no longer delays truncation
  */
 public record Timing(
     int heartbeat,
@@ -23,10 +24,10 @@ public record Timing(
     int status,
     int silence,
     int feedSilence) {
-  /** Lengths for a tick of 100 ms. */
+  /** Defaults for a tick of 100 ms. */
   public static final Timing DEFAULT = new Timing(2, 15, 5, 4, 4, 10, 30, 600);
 
-  /** Refuses lengths below one tick, and a lease that a heartbeat cannot renew. */
+  /** Rejects intervals below one tick, and a lease that a heartbeat cannot renew. */
   public Timing {
     int least =
         Math.min(

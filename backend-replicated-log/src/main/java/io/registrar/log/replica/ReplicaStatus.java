@@ -10,16 +10,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica stands, as its thread has last published it.
+ * A replica's status, as last published by its thread.
  *
- * @param member its place and incarnation
- * @param phase where it is in its life
+ * @param member its id and incarnation
+ * @param phase its lifecycle state
  * @param chosen the last position that it knows to be chosen
- * @param footing what its log stands on, once it has one
- * @param base the ensemble, the membership, the epoch and the version after {@code chosen}
+ * @param footing its log's base and snapshot range, once it has a log
+ * @param base the ensemble, membership, epoch and version after {@code chosen}
  * @param role whether entries proposed here go straight to the acceptors
- * @param stopped why it takes no part any more, if it has stopped by itself
- * @param failure what ended it, if something did; a {@link ReplicaEndedException} if it was closed
+ * @param stopped the reason, if it stopped itself
+ * @param failure the failure that ended it, if any; a {@link ReplicaEndedException} if it was
+ *     closed
  */
 public record ReplicaStatus(
     Member member,
@@ -31,11 +32,11 @@ public record ReplicaStatus(
     Optional<StopReason> stopped,
     @Nullable Throwable failure) {
 
-  /** What a replica does beside accepting. */
+  /** Whether a replica is the Paxos leader. */
   public enum Role {
-    /** It proposes. */
+    /** It leads, and proposes entries. */
     COORDINATOR,
-    /** Another one does, or nobody. */
+    /** Another replica leads, or none does. */
     FOLLOWER
   }
 
@@ -44,7 +45,7 @@ public record ReplicaStatus(
     return phase == Phase.VOTING;
   }
 
-  /** Whether it has ended because this process wanted it to. */
+  /** Whether this process closed it deliberately. */
   public boolean isClosed() {
     return failure instanceof ReplicaEndedException;
   }

@@ -12,17 +12,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Under which address each member listens. Thread-safe; the latest word counts.
+ * The members' addresses; the latest announcement wins. Thread-safe.
  *
  * <ol>
- *   <li>What is {@link #say said} has a time. It goes round among the members, and only a later
- *       word replaces it: a member says where it is when its flags have changed, an operator when
- *       he moves one.
- *   <li>What is only {@link #put put} is for this process: flags that may be old, of others.
- *   <li>Of what has no time, a peer's word about itself replaces what was known, its word about
- *       others only fills gaps, so that old news that still goes round never replaces newer.
- *   <li>No peer is believed that somebody is at every address of a machine: whoever dials that
- *       finds itself.
+ *   <li>An {@link #say announcement} has a timestamp, is gossiped, and is superseded only by a
+ *       later one. A member announces its address when its flags change, and an operator does so to
+ *       move a member.
+ *   <li>An address that is only {@link #put put} is for this process: it comes from possibly stale
+ *       flags about other members.
+ *   <li>Without timestamps, a peer's report of its own address replaces the known one, but its
+ *       reports about others only fill gaps, so stale gossip never overwrites newer addresses.
+ *   <li>Wildcard addresses from peers are ignored, because dialing one reaches the local machine.
  * </ol>
  */
 public final class AddressBook {
@@ -35,14 +35,14 @@ public final class AddressBook {
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
   /**
-   * Where a member is.
+   * A member's address.
    *
-   * @param since when that was said, in milliseconds since 1970 or a little more, so that it is
-   *     later than what was known; 0 if it has no time
+   * @param since the announcement time in epoch milliseconds, raised if necessary to exceed the
+   *     previous one; 0 if there is no timestamp
    */
   public record DatedAddress(InetSocketAddress address, long since) {}
 
-  /** Whether an address is every one of a machine, which leads nobody there from elsewhere. */
+  /** Whether this is a wildcard address, which other machines cannot connect to. */
   public static boolean isEverywhere(InetSocketAddress address) {
     return address.getHostString().matches("[0:.]+");
   }
@@ -59,7 +59,7 @@ public final class AddressBook {
     tell(news);
   }
 
-  /** From now on a member is at this address, whatever was said before. */
+  /** Announces a member's address, superseding all earlier announcements. */
   public void say(MemberId member, InetSocketAddress address) {
     boolean news;
     synchronized (this) {
@@ -71,7 +71,7 @@ public final class AddressBook {
     tell(news);
   }
 
-  /** Takes a word that has gone round, or was kept, if it is later than what is known. */
+  /** Merges a gossiped or stored announcement if it is newer than the known one. */
   public void hear(MemberId member, DatedAddress word) {
     boolean news = false;
     synchronized (this) {
@@ -91,26 +91,26 @@ public final class AddressBook {
     }
   }
 
-  /** The address of a member, if one was told. */
+  /** The address of a member, if known. */
   public Optional<InetSocketAddress> find(MemberId member) {
     return Optional.ofNullable(known.get(member)).map(DatedAddress::address);
   }
 
-  /** A copy of all that is known. */
+  /** A copy of all known addresses. */
   public Map<MemberId, InetSocketAddress> all() {
     Map<MemberId, InetSocketAddress> all = new TreeMap<>();
     known.forEach((member, word) -> all.put(member, word.address));
     return all;
   }
 
-  /** What is to go round: all that was said. */
+  /** The timestamped announcements, for gossip. */
   public SortedMap<MemberId, DatedAddress> said() {
     SortedMap<MemberId, DatedAddress> said = new TreeMap<>(known);
     said.values().removeIf(word -> word.since == NEVER_SAID);
     return said;
   }
 
-  /** Notes what a peer says without a time. */
+  /** Merges a peer's addresses that have no timestamps. */
   public void learn(MemberId peer, Map<MemberId, InetSocketAddress> told) {
     boolean news = false;
     synchronized (this) {
@@ -130,14 +130,14 @@ public final class AddressBook {
     tell(news);
   }
 
-  /** Resolved or not makes no difference. */
+  /** Compares host and port, ignoring whether the address is resolved. */
   private static boolean isSame(InetSocketAddress one, @Nullable DatedAddress other) {
     return other != null
         && one.getHostString().equals(other.address.getHostString())
         && one.getPort() == other.address.getPort();
   }
 
-  /** Has the watcher called after each change, on the thread that made it. */
+  /** Registers a watcher to run after each change, on the thread that made it. */
   public void watch(Runnable watcher) {
     watchers.add(watcher);
   }

@@ -4,24 +4,24 @@ import io.registrar.log.paxos.MemberId;
 import java.net.InetSocketAddress;
 
 /**
- * What a client may ask a member. An answer is a row of parts, whose content is the business of
- * whoever implements {@link ClientHandler}.
+ * A client's request to a member. The response is a sequence of parts, whose format the {@link
+ * ClientHandler} defines.
  */
 public sealed interface ClientRequest {
 
-  /** How the member stands: one part. */
+  /** The member's status, in one part. */
   record Status() implements ClientRequest {}
 
   /** The whole state at one version: as many parts as it takes. */
   record ReadState() implements ClientRequest {}
 
   /**
-   * Every change after a version, as they come: the answer ends when the client leaves.
+   * Streams every change after a version until the client disconnects.
    *
    * @param version at least 0
    */
   record ReadChanges(long version) implements ClientRequest {
-    /** Refuses a version that cannot be. */
+    /** Rejects a negative version. */
     public ReadChanges {
       if (version < 0) {
         throw new IllegalArgumentException("versions begin with 0, not " + version);
@@ -29,19 +29,19 @@ public sealed interface ClientRequest {
     }
   }
 
-  /** Who the members are: one part. */
+  /** The member list, in one part. */
   record ListMembers() implements ClientRequest {}
 
   /**
-   * Begins to let a member learn the log; a part for each step, in text.
+   * Adds a learner. The response has one text part per step.
    *
    * @param address where it listens
    */
   record AddMember(MemberId member, InetSocketAddress address) implements ClientRequest {}
 
-  /** Lets a member vote that has learned the log; a part for each step, in text. */
+  /** Promotes a learner that has caught up. The response has one text part per step. */
   record PromoteMember(MemberId member) implements ClientRequest {}
 
-  /** Takes a member's vote away; a part for each step, in text. */
+  /** Removes a voter. The response has one text part per step. */
   record RemoveMember(MemberId member) implements ClientRequest {}
 }

@@ -3,8 +3,8 @@ package io.registrar.log.internal.port;
 import java.io.IOException;
 
 /**
- * The directory is in order, but not for this program or not for this member: another format, a
- * newer one, another member's, or no log at all. Nothing has been written.
+ * The directory is undamaged but unusable: it has a different or newer format, belongs to another
+ * member, or is not a log. Nothing has been written.
  */
 public final class IncompatibleStoreException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -19,12 +19,12 @@ public interface OfflineLog {
    */
   record Summary(Map<String, String> fields, long records, int files, List<String> damage) {}
 
-  /** The way out of a majority that is lost for good. Used by one thread. */
+  /** Recovery from the permanent loss of a majority. Used by one thread. */
   interface RecoveryPlan {
     /** The file in the new log's directory that records what was done. */
     String NOTE = "recovered.txt";
 
-    /** Whose log it is and what it holds, a line each. */
+    /** Lines of text that describe the log's owner and contents. */
     List<String> findings();
 
     /**

@@ -2,11 +2,11 @@ package io.registrar.log.internal.port;
 
 import java.io.IOException;
 
-/** A member does not do what a client asks, and says why and what to do instead. */
+/** A member refused a client's request. The message says why, and what to do instead. */
 public final class RequestRefusedException extends IOException {
   private static final long serialVersionUID = 1;
 
-  /** With a sentence for the person who asked. */
+  /** The message is shown to the user. */
   public RequestRefusedException(String why) {
     super(why);
   }

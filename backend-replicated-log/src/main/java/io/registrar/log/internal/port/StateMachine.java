@@ -9,8 +9,8 @@ import java.util.List;
  * The application that follows a log. It sees only entries that took effect, in order. The
  * replica's thread calls every method, so none may block.
  *
- * <p>A payload that it cannot read is an {@link IllegalArgumentException}; it is then told {@link
- * #unreadable}, and gets no more entries until the next {@link #reset}.
+ * <p>It throws {@link IllegalArgumentException} for a payload that it cannot decode. It then
+ * receives {@link #unreadable}, and gets no more entries until the next {@link #reset}.
  */
 public interface StateMachine {
   /** An entry that took effect. */
@@ -46,7 +46,7 @@ public interface StateMachine {
   /** Applies the next entry. */
   void apply(Event event);
 
-  /** The log does not read as this application's. */
+  /** The log holds a payload that this application cannot decode. */
   void unreadable(IllegalArgumentException cause);
 
   /** This member has won the lease; called before {@link LogMember#campaign} returns. */

@@ -22,7 +22,7 @@ final class AddressCodec {
   /** No host name is longer (RFC 1035, 2.3.4). */
   private static final int LONGEST_HOST = 255;
 
-  /** So that a hello stays far below what a header may hold. */
+  /** Keeps a hello well below its size limit. */
   private static final int MOST_BYTES = 4096;
 
   private record Line(MemberId member, byte[] host, int port) {}

@@ -41,10 +41,10 @@ final class ClientHandshake {
   }
 
   /**
-   * Has a request answered, and hears on this thread whether the client is there still.
+   * Dispatches a request, and monitors the client's keepalives on this thread.
    *
-   * @throws ConnectionRejectedException it cannot be read, or too many are answered at the time
-   * @throws IOException the client has left, or is not heard any more
+   * @throws ConnectionRejectedException the request is malformed, or too many are in progress
+   * @throws IOException the client disconnected or timed out
    */
   void answer(Socket accepted, Connection connection, Packet first)
       throws IOException, ConnectionRejectedException {
@@ -80,7 +80,7 @@ final class ClientHandshake {
     served.forEach(ServedRequest::beat);
   }
 
-  /** Interrupts those who answer, and waits for them. */
+  /** Interrupts the handler threads and waits for them. */
   void close(long seconds) throws InterruptedException {
     threads.shutdownNow();
     threads.awaitTermination(seconds, TimeUnit.SECONDS);

@@ -52,20 +52,20 @@ final class Connection {
   }
 
   /**
-   * Speaks over a socket that is connected and secured.
+   * Wraps a connected and secured socket.
    *
-   * @param raw what is closed in the end: closing what secures it might wait for the other end
+   * @param raw the underlying socket, closed directly because closing the TLS layer can block
    */
   static Connection over(Socket raw, Socket secured) throws IOException {
     return new Connection(raw, secured);
   }
 
-  /** A socket to connect with. Members are reached directly, whatever is said about proxies. */
+  /** An unconnected socket that ignores proxy settings. */
   static Socket unconnected() throws SocketException {
     return prepared(new Socket(Proxy.NO_PROXY));
   }
 
-  /** Sets what a socket of ours needs, and gives it back. */
+  /** Applies the socket options and returns the socket. */
   static Socket prepared(Socket socket) throws SocketException {
     socket.setTcpNoDelay(true);
     socket.setSendBufferSize(SEND_BUFFER_BYTES);
@@ -75,7 +75,7 @@ final class Connection {
   /**
    * The next packet.
    *
-   * @param most the longest content that is taken; memory is used for what has come alone
+   * @param most the maximum content length; memory is allocated only as bytes arrive
    * @throws ConnectionRejectedException it is longer, or of no known kind
    * @throws EOFException the other end has ended the connection
    * @throws IOException the connection is lost or closed
@@ -98,7 +98,7 @@ final class Connection {
     return new Packet(known, Bytes.of(content));
   }
 
-  /** Writes a packet; waits only if it was not {@link #takesAtOnce}. */
+  /** Writes a packet. Blocks only if {@link #takesAtOnce} is false. */
   void write(Packet packet) throws IOException {
     int length = packet.content().size();
     long taking = received;
@@ -110,7 +110,7 @@ final class Connection {
             : ByteBuffer.allocate(HEADER_BYTES + length);
     bytes.putInt(length).put((byte) packet.kind().code()).putLong(taking);
     packet.content().copyTo(bytes.array(), HEADER_BYTES);
-    // In one piece: a packet that is cut costs the other end a second read.
+    // Use one write: a split packet costs the peer a second read.
     out.write(bytes.array(), 0, HEADER_BYTES + length);
   }
 
@@ -140,7 +140,7 @@ final class Connection {
     }
   }
 
-  /** Ends a read that waits for longer than this many milliseconds; 0 for never. */
+  /** Sets the read timeout in milliseconds; 0 disables it. */
   void setPatience(int millis) throws SocketException {
     raw.setSoTimeout(millis);
   }
@@ -149,7 +149,7 @@ final class Connection {
     return raw.getRemoteSocketAddress();
   }
 
-  /** Closes the socket; whoever reads or writes fails. Idempotent. */
+  /** Closes the socket, which fails any read or write in progress. Idempotent. */
   void close() {
     close(raw);
   }
@@ -159,8 +159,7 @@ final class Connection {
     try {
       socket.close();
     } catch (IOException e) {
-      // The descriptor is given back all the same (close(2)); what was unsent is lost, as it may
-      // be.
+      // The descriptor is released anyway (close(2)), and losing unsent data is allowed.
       return;
     }
   }

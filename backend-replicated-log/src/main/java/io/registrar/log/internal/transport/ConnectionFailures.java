@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /** Describes and classifies connection failures. */
 final class ConnectionFailures {
-  /** A chain of causes that is longer tells nothing more. */
+  /** The maximum number of causes in a description. */
   private static final int MOST_CAUSES = 5;
 
   /** No OS times out a connect before its first retransmission, which comes after a second. */

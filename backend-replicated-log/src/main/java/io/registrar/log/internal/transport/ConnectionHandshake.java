@@ -62,7 +62,7 @@ final class ConnectionHandshake {
     } catch (ConnectionRejectedException e) {
       meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));
       gate.dismiss(accepted);
-      // A client may try again where there are too many.
+      // FAILED tells the client that it may retry after an overload.
       Packet.Kind kind =
           e.refusal() == RejectReason.TOO_MANY_REQUESTS ? Packet.Kind.FAILED : Packet.Kind.REFUSED;
       connection.write(Packet.text(kind, e.refusal() + ": " + e.getMessage()));
@@ -70,7 +70,7 @@ final class ConnectionHandshake {
     }
   }
 
-  /** Whatever cannot be read so early is another protocol. */
+  /** An unreadable first packet is taken to be another protocol. */
   private static Packet first(Connection connection)
       throws IOException, ConnectionRejectedException {
     try {

@@ -57,7 +57,7 @@ final class ConnectionLimiter {
     this.timer = timer;
   }
 
-  /** Takes note of a connection. */
+  /** Registers a newly accepted connection. */
   void accepted(Socket socket) {
     Stranger oldest = null;
     boolean late;
@@ -90,12 +90,12 @@ final class ConnectionLimiter {
     }
   }
 
-  /** Ends a connection, once whoever is there has had time to read why. Already counted. */
+  /** Closes a connection after the peer has had time to read the reason. The caller counts it. */
   void dismiss(Socket socket) {
     synchronized (this) {
       Stranger stranger = strangers.get(socket);
       if (admitted.remove(socket)) {
-        // Until it has gone, it is bounded together with the strangers.
+        // Until it closes, it counts against the limit on unauthenticated connections.
         stranger = new Stranger(socket);
         strangers.put(socket, stranger);
       }
@@ -110,7 +110,7 @@ final class ConnectionLimiter {
     }
   }
 
-  /** A connection has ended, whoever ended it; it is counted if nobody was known behind it. */
+  /** Removes an ended connection, and counts it as rejected if it never completed its handshake. */
   void left(Socket socket, String why) {
     Stranger stranger;
     synchronized (this) {
@@ -124,7 +124,7 @@ final class ConnectionLimiter {
     }
   }
 
-  /** Closes the connections that have not introduced themselves in time. */
+  /** Closes the connections whose handshake has timed out. */
   void sweep() {
     List<Stranger> late = new ArrayList<>();
     synchronized (this) {

@@ -33,7 +33,7 @@ final class ConnectionThreads {
     pool.shutdown();
   }
 
-  /** Waits until all is done. */
+  /** Waits for running work to finish. */
   void await(long seconds) throws InterruptedException {
     pool.awaitTermination(seconds, TimeUnit.SECONDS);
   }

@@ -20,7 +20,7 @@ final class Connector {
   /**
    * Resolves the host's name, which may block.
    *
-   * @param attempt takes the host's addresses in turn
+   * @param attempt selects among the host's addresses, round-robin
    * @throws IOException there is no such host, or it may not be dialed; says why
    */
   InetSocketAddress resolve(InetSocketAddress told, int attempt) throws IOException {
@@ -32,20 +32,20 @@ final class Connector {
   }
 
   /**
-   * Connects; blocks until the other host has taken the connection. Closing the socket ends that.
+   * Blocks until connected. Closing the socket aborts the attempt.
    *
-   * @throws IOException it cannot; the socket is to be closed
+   * @throws IOException the attempt failed; the caller must close the socket
    */
   void connect(Socket socket, InetSocketAddress address) throws IOException {
     socket.connect(address, (int) timing.hello().toMillis());
   }
 
   /**
-   * Has both ends prove who they are, with TLS; blocks until that is done, and has no limit of its
-   * own. Closing the socket ends that.
+   * Performs the TLS handshake, if configured. Blocks without a timeout; closing the socket aborts
+   * it.
    *
-   * @param to who must answer; empty if any member may
-   * @throws IOException they do not trust each other; the socket is to be closed
+   * @param to the expected member; empty to accept any member
+   * @throws IOException authentication failed; the caller must close the socket
    */
   Connection secure(Socket socket, Optional<MemberId> to) throws IOException {
     return Connection.over(socket, transport.dialed(socket, to));

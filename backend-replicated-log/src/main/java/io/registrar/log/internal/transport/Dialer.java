@@ -31,7 +31,7 @@ final class Dialer {
   private Optional<Reached> last = Optional.empty();
   private boolean stopped;
 
-  /** Who has introduced itself, and where. */
+  /** The identity and address from a successful handshake. */
   private record Reached(Member as, InetSocketAddress at) {}
 
   Dialer(
@@ -68,7 +68,7 @@ final class Dialer {
     return failure;
   }
 
-  /** One attempt, and the connection to its end, on this thread. */
+  /** Dials once, and serves the connection on this thread until it ends. */
   private void dial() {
     String why;
     try (Socket socket = Connection.unconnected()) {
@@ -137,7 +137,7 @@ final class Dialer {
     return new PeerReader(board, connection).follow(link, stream);
   }
 
-  /** Who answers has been checked against its certificate when the connection was made. */
+  /** The TLS handshake has already checked the peer's certificate. */
   private static Hello answer(Packet first) throws IOException, ConnectionRejectedException {
     return switch (first.kind()) {
       case HELLO -> HelloCodec.read(first.content().toArray());
@@ -148,7 +148,7 @@ final class Dialer {
     };
   }
 
-  /** The other end has introduced itself. */
+  /** Records a successful handshake. */
   private synchronized void opened(Reached reached) {
     opened = System.nanoTime();
     last = Optional.of(reached);
@@ -168,7 +168,7 @@ final class Dialer {
     }
   }
 
-  /** The connection, or the attempt to make one, is over. */
+  /** Schedules a redial after the connection or attempt has ended. */
   private void ended(String why) {
     failure = Optional.of(why);
     Duration wait;

@@ -42,12 +42,12 @@ final class Dialers {
     return Set.copyOf(dialers.keySet());
   }
 
-  /** Why this member was last not reached; empty if it was, or is not dialed. */
+  /** Why the last dial failed; empty if it succeeded or the member is not dialed. */
   synchronized Optional<String> failure(MemberId peer) {
     return Optional.ofNullable(dialers.get(peer)).flatMap(Dialer::failure);
   }
 
-  /** Ends what was dialed, and dials no more. */
+  /** Closes the outgoing connections and stops dialing. */
   void stop() {
     Set<Dialer> all;
     synchronized (this) {

@@ -42,7 +42,7 @@ final class MemberNames {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();
       return names == null ? List.of() : names;
     } catch (CertificateParsingException e) {
-      // What cannot be read names nobody, and is refused for that.
+      // A certificate with unreadable names identifies no member, so it is rejected.
       return List.of();
     }
   }

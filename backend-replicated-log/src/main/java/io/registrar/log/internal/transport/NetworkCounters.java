@@ -28,7 +28,7 @@ public record NetworkCounters(
     int connections,
     SortedMap<MemberId, PeerState> peers) {
 
-  /** How often it refused for this reason. */
+  /** The number of connections rejected for this reason. */
   public long refused(RejectReason why) {
     return refused.getOrDefault(why, 0L);
   }

@@ -11,10 +11,10 @@ package io.registrar.log.internal.transport;
  */
 public record NetworkLimits(
     int frameBytes, int queueBytes, int queueFrames, int strangers, int clients) {
-  /** Frames to 6 MiB (an entry of 4 MiB behind one answer's worth of others), 16 MiB a queue. */
+  /** Frames up to 6 MiB (a 4 MiB entry after a full catch-up reply), and 16 MiB per queue. */
   public static final NetworkLimits DEFAULT = new NetworkLimits(6 << 20, 16 << 20, 1024, 64, 32);
 
-  /** Refuses what could carry nothing. */
+  /** Rejects limits too small to carry any traffic. */
   public NetworkLimits {
     if (frameBytes < 1024
         || queueBytes < frameBytes

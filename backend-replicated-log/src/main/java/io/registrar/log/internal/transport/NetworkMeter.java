@@ -21,7 +21,7 @@ final class NetworkMeter {
     }
   }
 
-  /** Counts a refusal, and writes a line to the log unless there was one of its kind lately. */
+  /** Counts a rejection and logs it, rate-limited per reason. */
   void refused(RejectReason refusal, Object whom, String why) {
     LongAdder count = refused.get(refusal);
     if (count != null) {
@@ -30,7 +30,7 @@ final class NetworkMeter {
     log.warn(refusal, "Refused a connection with {} ({}): {}", whom, refusal, why);
   }
 
-  /** Counts a frame of ours that nobody would take. */
+  /** Counts an outgoing frame that is dropped for exceeding the size limit. */
   void tooLarge(MemberId to, int size, int limit) {
     framesDropped.increment();
     log.warn("too large", "Forgot a frame of {} bytes to {}: over {}", size, to, limit);

@@ -26,17 +26,14 @@ public record NetworkOptions(
         self, listen, new Security.LoopbackOnly(), NetworkLimits.DEFAULT, NetworkTiming.DEFAULT);
   }
 
-  /** The same with another security. */
   public NetworkOptions withSecurity(Security changed) {
     return new NetworkOptions(self, listen, changed, limits, timing);
   }
 
-  /** The same with other limits. */
   public NetworkOptions withLimits(NetworkLimits changed) {
     return new NetworkOptions(self, listen, security, changed, timing);
   }
 
-  /** The same with other lengths of time. */
   public NetworkOptions withTiming(NetworkTiming changed) {
     return new NetworkOptions(self, listen, security, limits, changed);
   }

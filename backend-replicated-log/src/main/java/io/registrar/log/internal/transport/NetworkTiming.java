@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record NetworkTiming(
     Duration pulse, Duration silence, Duration hello, Duration firstRetry, Duration longestRetry) {
-  /** A dead connection is noticed within 3 s, and dialed again every 2 s at the least. */
+  /** Detects a dead connection within 3 s, and redials at least every 2 s. */
   public static final NetworkTiming DEFAULT =
       new NetworkTiming(
           Duration.ofMillis(500),
@@ -22,7 +22,7 @@ public record NetworkTiming(
           Duration.ofMillis(50),
           Duration.ofSeconds(2));
 
-  /** Refuses lengths of time that contradict each other. */
+  /** Rejects inconsistent durations. */
   public NetworkTiming {
     if (pulse.toMillis() < 1
         || silence.compareTo(pulse.multipliedBy(2)) < 0

@@ -10,12 +10,12 @@ public final class NoPeers implements PeerNetwork {
 
   @Override
   public void start(Receiver receiver) {
-    // Nobody is there to be heard.
+    // There are no peers to receive from.
   }
 
   @Override
   public void send(MemberId to, Bytes frame) {
-    // Nor to be told.
+    // There are no peers to send to.
   }
 
   @Override

@@ -17,17 +17,17 @@ record Packet(Kind kind, Bytes content) {
 
   /** Packet types. Their codes are part of the wire format and must not change. */
   enum Kind {
-    /** Who a member is: the first packet each way between two members. */
+    /** A member's identity: the first packet each way between two members. */
     HELLO(1),
-    /** Why the connection ends, in text: the last packet, where there is time for one. */
+    /** The reason for closing, as text: the last packet, sent on a best-effort basis. */
     REFUSED(2),
-    /** A frame of the protocol above, which is not looked into. */
+    /** An opaque frame of the protocol above. */
     FRAME(3),
     /** A keepalive. */
     PULSE(4),
-    /** News of the address book. */
+    /** An address book update. */
     ADDRESSES(5),
-    /** What a client asks: the first packet from it. */
+    /** A client's request: its first packet. */
     REQUEST(6),
     /** A part of the answer to a client. */
     PART(7),
@@ -35,7 +35,7 @@ record Packet(Kind kind, Bytes content) {
     END(8),
     /** Why the request was denied, as text; an immediate retry would not help. */
     DENIED(9),
-    /** The client's request has failed, in text. */
+    /** Why the client's request failed, as text. */
     FAILED(10);
 
     private static final Kind[] ALL = values();
@@ -69,7 +69,7 @@ record Packet(Kind kind, Bytes content) {
     return new Packet(kind, Bytes.of(shown.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** The content as text that may be shown and logged, whoever has sent it. */
+  /** The content as text, sanitized so that untrusted input is safe to display and log. */
   String text() {
     String said = new String(content.toArray(), StandardCharsets.UTF_8);
     String shown = said.length() > MOST_TEXT ? said.substring(0, MOST_TEXT) : said;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Holds the links to all members and dispatches their incoming packets. Thread-safe. */
 final class PeerConnections {
-  /** Links with more places are not kept; an ensemble has far fewer. */
+  /** The maximum number of linked member ids; an ensemble has far fewer. */
   private static final int MOST_LINKS = AddressBook.MOST_LEARNED;
 
   final NetworkOptions options;
@@ -44,18 +44,18 @@ final class PeerConnections {
     this.threads = threads;
   }
 
-  /** What this member says first, on every connection. */
+  /** This member's hello, its first packet on every connection. */
   Packet identity() {
     byte[] hello = HelloCodec.write(new Hello(self.get(), book.all()));
     return new Packet(Packet.Kind.HELLO, Bytes.of(hello));
   }
 
-  /** Makes a stream of a connection whose ends have introduced themselves. */
+  /** Wraps a connection that has completed its handshake. */
   PeerStream stream(MemberId peer, Connection connection, Runnable leave) {
     return new PeerStream(peer, connection, leave, threads, options.limits(), meter);
   }
 
-  /** Takes the hello of whoever dialed, or refuses it. */
+  /** Validates a peer's hello and enforces the limit on links. */
   void vet(Hello hello, Optional<Set<MemberId>> certified) throws ConnectionRejectedException {
     helloCheck.check(hello, certified);
     MemberId claimed = hello.who().member().id();
@@ -91,23 +91,23 @@ final class PeerConnections {
     return link(member.id()).ifUnconnected(() -> receiver.ended(member));
   }
 
-  /** Notes addresses that a member of this ensemble tells. */
+  /** Records the addresses reported by a member of this ensemble. */
   void learn(MemberId peer, Map<MemberId, InetSocketAddress> told) {
     Map<MemberId, InetSocketAddress> others = new HashMap<>(told);
     others.remove(options.self());
     book.learn(peer, others);
   }
 
-  /** Tells every connected member what the book says now. */
+  /** Sends the address book to every connected member. */
   void gossip() {
     Packet news = new Packet(Packet.Kind.ADDRESSES, AddressCodec.write(book.all()));
     links.values().forEach(link -> link.sendToAll(news));
   }
 
   /**
-   * Does what a packet asks for.
+   * Dispatches an incoming packet.
    *
-   * @throws ConnectionRejectedException no member sends it
+   * @throws ConnectionRejectedException the packet is not valid between members
    */
   void received(PeerLink link, PeerStream stream, Packet packet)
       throws ConnectionRejectedException {
@@ -136,7 +136,7 @@ final class PeerConnections {
     stream.heard();
   }
 
-  /** Whether a hello is taken. */
+  /** Validates the identity in a hello. */
   private static final class HelloCheck {
     private final MemberId self;
 
@@ -145,10 +145,10 @@ final class PeerConnections {
     }
 
     /**
-     * Checks a hello, whether it is the first word or the answer.
+     * Checks the hello of an incoming or outgoing connection.
      *
-     * @param certified whom the certificate names; empty where there is no TLS
-     * @throws ConnectionRejectedException if it is not taken
+     * @param certified the member ids in the peer's certificate; empty without TLS
+     * @throws ConnectionRejectedException if the hello is rejected
      */
     void check(Hello hello, Optional<Set<MemberId>> certified) throws ConnectionRejectedException {
       MemberId claimed = hello.who().member().id();

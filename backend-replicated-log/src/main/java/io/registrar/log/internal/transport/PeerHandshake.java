@@ -21,11 +21,11 @@ final class PeerHandshake {
   }
 
   /**
-   * Takes whoever introduces itself as a member, and hears it to its end, on this thread.
+   * Completes a member's handshake, then reads its connection on this thread until it ends.
    *
-   * @param certified whom its certificate names; empty where there is no TLS
-   * @throws ConnectionRejectedException it is not taken
-   * @throws IOException it left at once
+   * @param certified the member ids in its certificate; empty without TLS
+   * @throws ConnectionRejectedException the hello is rejected
+   * @throws IOException the peer disconnected
    */
   void welcome(
       Socket accepted, Connection connection, Packet first, Optional<Set<MemberId>> certified)
@@ -51,8 +51,8 @@ final class PeerHandshake {
   }
 
   /**
-   * Hears a member of another ensemble for a moment. Were it refused outright, a replica that has
-   * founded an ensemble alone could not be told that another one names it.
+   * Briefly reads from a member of another ensemble. If it were rejected outright, a replica that
+   * bootstrapped alone could not learn that another ensemble includes it.
    */
   private void visit(Hello hello, PeerLink link, PeerStream stream, Connection connection) {
     String ensemble = hello.who().ensemble().map(Object::toString).orElse("none");

@@ -49,7 +49,7 @@ final class PeerLink {
     }
   }
 
-  /** Sends to every process that is connected under this place. */
+  /** Sends to every process that is connected under this member id. */
   void sendToAll(Packet packet) {
     members().forEach(stream -> stream.send(packet));
   }
@@ -120,7 +120,7 @@ final class PeerLink {
     return none;
   }
 
-  /** Shows signs of life, and ends the streams that have been silent for too long. */
+  /** Sends keepalives, and ends the streams that have been silent for too long. */
   void beat(NetworkTiming timing) {
     List<PeerStream> streams = members();
     synchronized (this) {

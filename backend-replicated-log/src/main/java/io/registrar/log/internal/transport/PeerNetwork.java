@@ -15,7 +15,7 @@ import java.io.IOException;
  */
 public interface PeerNetwork extends AutoCloseable {
 
-  /** Who takes the frames; called on the network's threads, and must not block. */
+  /** Receives frames; called on the network's threads, and must not block. */
   @FunctionalInterface
   interface Receiver {
     void received(MemberId from, Bytes frame);
@@ -35,12 +35,12 @@ public interface PeerNetwork extends AutoCloseable {
   void start(Receiver receiver) throws IOException;
 
   /**
-   * Sends when there is a connection and room in its queue, else forgets the frame: the protocol
-   * asks again. Never blocks.
+   * Sends a frame, or drops it if there is no connection or queue space; the protocol retransmits.
+   * Never blocks.
    */
   void send(MemberId to, Bytes frame);
 
-  /** Where the members are; what it learns from connected peers is added. */
+  /** The members' addresses, including those learned from connected peers. */
   AddressBook addresses();
 
   /** Closes every connection. Idempotent. */

@@ -19,15 +19,15 @@ public record PeerState(
     long bytesWaiting,
     Optional<String> failure) {
 
-  /** Over which connections a member is reached: each end dials, and one connection is enough. */
+  /** The open connections to a member. Both ends dial, and one connection is enough. */
   public enum Reach {
-    /** Not at all. */
+    /** No connection. */
     NONE,
-    /** Over the one that we dialed. */
+    /** Only the outgoing connection. */
     DIALED,
-    /** Over the one that it dialed. */
+    /** Only the incoming connection. */
     ACCEPTED,
-    /** Over either. */
+    /** Both connections. */
     BOTH
   }
 }

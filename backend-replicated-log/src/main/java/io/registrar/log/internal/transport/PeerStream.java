@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * switch. Otherwise the packet is queued, and a writer thread drains the queue.
  */
 final class PeerStream {
-  /** So many beats in a row must find the peer silent. */
+  /** The number of consecutive checks that must find the peer silent. */
   private static final int BEATS = 2;
 
   private final MemberId peer;
@@ -35,9 +35,7 @@ final class PeerStream {
   private int silentBeats;
 
   /**
-   * Makes one.
-   *
-   * @param leave closes the connection, at once or a moment after the last word
+   * @param leave closes the connection, immediately or shortly after the last packet
    */
   PeerStream(
       MemberId peer,
@@ -153,7 +151,7 @@ final class PeerStream {
     if (now - sent > timing.pulse().toNanos() && isIdle()) {
       send(Packet.pulse());
     }
-    // After a pause of this process, what has arrived meanwhile is read between two beats.
+    // Two checks give the reader time to catch up after a pause of this process.
     silentBeats = now - heard > timing.silence().toNanos() ? silentBeats + 1 : 0;
     return silentBeats < BEATS;
   }
@@ -166,7 +164,7 @@ final class PeerStream {
     return waitingBytes;
   }
 
-  /** Why it was ended from here; empty while it was not. */
+  /** The reason, if this side has closed the stream. */
   synchronized Optional<String> ending() {
     return ending;
   }
@@ -189,7 +187,7 @@ final class PeerStream {
       try {
         connection.write(last);
       } catch (IOException e) {
-        // It has gone already: then there is nobody to be told.
+        // The peer is already gone, so the reason cannot be delivered.
         connection.close();
       }
     }

@@ -31,7 +31,7 @@ final class PemFiles {
   /**
    * Reads the files.
    *
-   * @param self whom the certificate must name; empty for a client
+   * @param self the member id that the certificate must name; empty for a client
    * @throws IOException they cannot be used; says why
    */
   PemFiles(Security.MutualTls files, Optional<MemberId> self) throws IOException {
@@ -58,7 +58,7 @@ final class PemFiles {
     return current;
   }
 
-  /** This member's certificate, for a sentence. */
+  /** Describes this member's certificate for messages. */
   String describe(Instant now) {
     return files.certificate() + " (" + current().describe(now) + ")";
   }

@@ -74,7 +74,7 @@ record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager
     }
   }
 
-  /** Refuses a certificate that would not let this member be who it is. */
+  /** Rejects a certificate that does not name this member. */
   void checkNames(MemberId self, Path certificate) throws IOException {
     if (!MemberNames.of(chain.get(0)).contains(self)) {
       throw new IOException(
@@ -88,12 +88,12 @@ record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager
     }
   }
 
-  /** How long this member's certificate is valid yet; negative if it is not. */
+  /** The certificate's remaining validity; negative once it has expired. */
   Duration left(Instant now) {
     return Duration.between(now, chain.get(0).getNotAfter().toInstant());
   }
 
-  /** Whose it is, and until when, for a sentence. */
+  /** The subject, issuer and expiry, for messages. */
   String describe(Instant now) {
     X509Certificate own = chain.get(0);
     return own.getSubjectX500Principal()

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** Plain TCP, restricted to loopback unless configured otherwise. */
 final class PlainTransport implements Transport {
-  /** How far connections may go. */
+  /** The addresses that connections may use. */
   enum Reach {
     LOOPBACK,
     ANYWHERE

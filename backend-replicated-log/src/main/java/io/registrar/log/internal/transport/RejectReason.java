@@ -2,7 +2,7 @@ package io.registrar.log.internal.transport;
 
 /** Why a connection was rejected or terminated. */
 public enum RejectReason {
-  /** Its first bytes are not ours: another protocol, or a later version that we do not speak. */
+  /** It uses another protocol, or an unsupported later version. */
   NOT_OURS,
   /** It belongs to another ensemble. */
   OTHER_ENSEMBLE,
@@ -12,13 +12,13 @@ public enum RejectReason {
   OTHER_MEMBER,
   /** Its certificate does not name the member that it claims to be. */
   NOT_CERTIFIED,
-  /** It did not introduce itself in time, or left before. */
+  /** Its handshake timed out, or it disconnected before completing it. */
   NO_HELLO,
-  /** It made room for a newer connection: too many had not introduced themselves. */
+  /** It was evicted because too many connections had not completed their handshake. */
   TOO_MANY_STRANGERS,
   /** The limit on linked member ids is reached. */
   TOO_MANY_MEMBERS,
-  /** More clients' requests at a time than we serve. */
+  /** The limit on concurrent client requests is reached. */
   TOO_MANY_REQUESTS,
   /** A message over the limit. */
   OVERSIZED,

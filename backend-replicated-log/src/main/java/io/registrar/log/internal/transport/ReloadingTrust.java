@@ -19,9 +19,7 @@ final class ReloadingTrust extends X509ExtendedTrustManager {
   private final Optional<MemberId> to;
 
   /**
-   * Makes one.
-   *
-   * @param to who must answer; empty if any member may. Of no weight for whoever dials us
+   * @param to the expected server; empty to accept any member. Ignored for incoming connections
    */
   ReloadingTrust(Supplier<PemMaterial> source, Optional<MemberId> to) {
     this.source = source;

@@ -29,16 +29,14 @@ final class ServedRequest implements ClientHandler.Answer {
   private boolean gone;
 
   /**
-   * Makes one.
-   *
-   * @param leave closes the connection, a moment after the last word
+   * @param leave closes the connection shortly after the last packet
    */
   ServedRequest(Connection connection, Runnable leave) {
     this.connection = connection;
     this.leave = leave;
   }
 
-  /** Answers, and tells the client how it ended. */
+  /** Runs the handler and sends the final status to the client. */
   void run(ClientHandler requests, ClientRequest request) {
     Packet end;
     try {
@@ -50,7 +48,7 @@ final class ServedRequest implements ClientHandler.Answer {
     } catch (IOException e) {
       end = Packet.text(Packet.Kind.FAILED, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
-      // The thread goes back to its pool, which clears the mark; nobody above waits for it.
+      // The flag is not restored: the pool would clear it, and no caller checks it.
       end = Packet.text(Packet.Kind.FAILED, "the member closes its network");
     } catch (RuntimeException e) {
       LOG.error("A client's request failed: {}", request, e);
@@ -108,9 +106,7 @@ final class ServedRequest implements ClientHandler.Answer {
     }
   }
 
-  /**
-   * Shows a sign of life where nothing was sent lately. A client that takes nothing is given up.
-   */
+  /** Sends a keepalive if idle, and disconnects a client that has stopped reading. */
   void beat() {
     long now = System.nanoTime();
     long since = writingSince;
@@ -132,10 +128,10 @@ final class ServedRequest implements ClientHandler.Answer {
   }
 
   /**
-   * Hears signs of life until there are none; then the answer is interrupted.
+   * Reads keepalives until they stop, then interrupts the handler.
    *
-   * @throws ConnectionRejectedException it says something else
-   * @throws IOException it has left, or is not heard any more
+   * @throws ConnectionRejectedException the client sent another kind of packet
+   * @throws IOException the client disconnected or timed out
    */
   void hear() throws IOException, ConnectionRejectedException {
     try {

@@ -27,7 +27,7 @@ final class SocketDeadline {
   }
 
   /**
-   * Begins to wait.
+   * Schedules the deadline.
    *
    * @throws RejectedExecutionException the timer has ended
    */

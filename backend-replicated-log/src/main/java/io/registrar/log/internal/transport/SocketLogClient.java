@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks members, from outside the ensemble. Thread-safe.
+ * Sends requests to members from outside the ensemble. Thread-safe.
  *
  * <pre>{@code
  * try (SocketLogClient client = SocketLogClient.open(new Security.LoopbackOnly());
@@ -39,9 +39,9 @@ public final class SocketLogClient implements LogClient {
   }
 
   /**
-   * Makes a client, which connects to nobody yet.
+   * Creates a client without connecting.
    *
-   * @param security with TLS: any certificate of the members' authority
+   * @param security with TLS: any certificate signed by the members' CA
    * @throws IOException the certificate, key or authority cannot be used; says why
    */
   public static SocketLogClient open(Security security) throws IOException {
@@ -61,7 +61,7 @@ public final class SocketLogClient implements LogClient {
     return answer;
   }
 
-  /** Ends every answer. Idempotent. */
+  /** Closes all open responses. Idempotent. */
   @Override
   public void close() {
     threads.close();

@@ -47,9 +47,9 @@ public final class SocketPeerNetwork implements PeerNetwork {
   private boolean closed;
 
   /**
-   * Makes a network that does nothing yet.
+   * Creates a network without starting it.
    *
-   * @param self asked with each new connection, by any thread; must not block
+   * @param self called for each new connection, on any thread; must not block
    */
   public SocketPeerNetwork(NetworkOptions options, Supplier<PeerIdentity> self) {
     this.options = options;
@@ -64,7 +64,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
   }
 
   /**
-   * Has clients answered too, from the start on; without this, they are refused.
+   * Sets the handler for client requests. Without one, clients are rejected.
    *
    * @throws IllegalStateException it has been started
    */
@@ -140,7 +140,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     return book;
   }
 
-  /** Where it listens, with the port that was free if 0 was asked for. Only after the start. */
+  /** The bound address, with the actual port if 0 was requested. Available only after the start. */
   public synchronized InetSocketAddress listening() {
     if (server == null) {
       throw new IllegalStateException("the network does not listen");
@@ -148,13 +148,13 @@ public final class SocketPeerNetwork implements PeerNetwork {
     return server.address();
   }
 
-  /** Until when its certificate is valid, if it has one. */
+  /** The expiry of this member's certificate, if it has one. */
   public Optional<Instant> certificateValidUntil() {
     Transport secured = transport;
     return secured == null ? Optional.empty() : secured.validUntil();
   }
 
-  /** What it has done so far, and whom it reaches. */
+  /** A snapshot of the traffic counters and peer states. */
   public NetworkCounters counters() {
     SortedMap<MemberId, PeerState> peers = new TreeMap<>();
     PeerConnections connected = board;
@@ -206,7 +206,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
       timer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
       threads.await(CLOSE_SECONDS);
     } catch (InterruptedException e) {
-      // Everything has been told to end, and ends without being waited for.
+      // Shutdown has been requested everywhere, and completes without this wait.
       Thread.currentThread().interrupt();
     }
   }

@@ -30,7 +30,7 @@ public final class SocketResponse implements LogClient.Response {
   private static final int AHEAD = 4;
   private static final int UNBOUNDED = 1 << 30;
 
-  /** What came: a part, or the end, which is in order or not. */
+  /** A response part, a failure, or, if both are null, the normal end. */
   private record Event(@Nullable Bytes part, @Nullable IOException failure) {}
 
   private final InetSocketAddress member;
@@ -48,7 +48,7 @@ public final class SocketResponse implements LogClient.Response {
     this.closing = closing;
   }
 
-  /** Connects, asks, and takes in the answer to its end, on this thread. */
+  /** Connects, sends the request and reads the whole response, on this thread. */
   void receive(
       Connector connector,
       InetSocketAddress address,
@@ -97,7 +97,7 @@ public final class SocketResponse implements LogClient.Response {
           events.add(new Event(packet.content(), null));
         }
         case PULSE -> {
-          // It is there, and has nothing to say yet.
+          // A keepalive needs no action.
         }
         case END -> {
           return new Event(null, null);
@@ -144,7 +144,7 @@ public final class SocketResponse implements LogClient.Response {
     return Optional.empty();
   }
 
-  /** Shows the member a sign of life. */
+  /** Sends a keepalive. */
   synchronized void beat() {
     if (connection != null && !closed.get()) {
       try {
@@ -156,7 +156,7 @@ public final class SocketResponse implements LogClient.Response {
     }
   }
 
-  /** Leaves, whether the answer was complete or not. Idempotent. */
+  /** Disconnects, even if the response is incomplete. Idempotent. */
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {

@@ -23,7 +23,7 @@ import javax.net.ssl.TrustManager;
 final class TlsTransport implements Transport {
   private static final String[] VERSIONS = {"TLSv1.3"};
 
-  /** How the JDK tells that the other end has ended a handshake. */
+  /** The JDK's message when the peer aborts a handshake. */
   private static final String REFUSED_THERE = "Received fatal alert";
 
   private final ThrottledLog log = new ThrottledLog();

@@ -20,24 +20,21 @@ interface Transport {
   /**
    * Secures a connection that was dialed; waits for the other end.
    *
-   * @param to who must answer; empty if any member may
-   * @return what to speak over
-   * @throws IOException the two do not trust each other, or the connection is lost or closed
+   * @param to the expected member; empty to accept any member
+   * @return the socket to use
+   * @throws IOException authentication failed, or the connection is lost or closed
    */
   Socket dialed(Socket connected, Optional<MemberId> to) throws IOException;
 
   /**
    * Secures a connection that was accepted; waits for the other end.
    *
-   * @return what to speak over
-   * @throws IOException the two do not trust each other, or the connection is lost or closed
+   * @return the socket to use
+   * @throws IOException authentication failed, or the connection is lost or closed
    */
   Socket accepted(Socket connected) throws IOException;
 
-  /**
-   * The members that the certificate shown on an accepted connection speaks for; empty where there
-   * is no TLS.
-   */
+  /** The member ids in the certificate of an accepted connection; empty without TLS. */
   Optional<Set<MemberId>> certified(Socket accepted) throws IOException;
 
   /**
@@ -48,7 +45,7 @@ interface Transport {
    */
   void failed(Object whom, IOException failure);
 
-  /** Until when its own certificate is valid; empty where there is no TLS. */
+  /** The expiry of the local certificate; empty without TLS. */
   default Optional<Instant> validUntil() {
     return Optional.empty();
   }
@@ -56,7 +53,7 @@ interface Transport {
   /**
    * The transport that a {@link Security} asks for.
    *
-   * @param self whom the certificate must name; empty for a client
+   * @param self the member id that the certificate must name; empty for a client
    * @throws IOException the certificate, key or authority cannot be used; says why
    */
   static Transport of(Security security, Optional<MemberId> self) throws IOException {

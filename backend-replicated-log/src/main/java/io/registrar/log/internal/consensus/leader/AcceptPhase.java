@@ -42,7 +42,7 @@ public final class AcceptPhase extends CoordinatorPhase {
   private enum Origin {
     /** Accepted under an earlier ballot: it may be chosen already. */
     ADOPTED,
-    /** Made here. */
+    /** Created by this coordinator. */
     OWN
   }
 

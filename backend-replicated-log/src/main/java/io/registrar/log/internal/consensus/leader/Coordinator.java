@@ -73,7 +73,7 @@ public final class Coordinator {
     return highest;
   }
 
-  /** Numbers a heartbeat; no two of this start have one number. */
+  /** The next heartbeat round number, unique within this process start. */
   long newRound() {
     return ++rounds;
   }

@@ -35,7 +35,7 @@ public final class LeaderLease {
     }
   }
 
-  /** Ends it when it has run out. */
+  /** Ends the lease if it has expired. */
   void makeProgress() {
     if (told.isPresent() && context.now() >= until) {
       end();

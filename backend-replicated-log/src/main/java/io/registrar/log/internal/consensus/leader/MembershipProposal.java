@@ -45,7 +45,7 @@ public final class MembershipProposal extends PendingProposal {
   /**
    * No membership is proposed before an entry of the coordinator's own ballot is chosen (Ongaro,
    * bug in single-server membership changes, raft-dev 2015). Here the voters of a position are
-   * fixed by the positions before it, so that agreement does not hang on it; it keeps two
+   * fixed by the positions before it, so that agreement does not depend on it; it keeps two
    * coordinators from changing the same membership in turn.
    */
   @Override

@@ -36,7 +36,7 @@ public abstract class PendingProposal {
   /** What to propose at {@code position}, which is free, after all that has been applied. */
   abstract Decision decide(ChosenLog log, Position position, Barrier barrier);
 
-  /** It was chosen. */
+  /** Called when this proposal's entry is chosen. */
   abstract void chosen(Delivery.Chosen chosen, ReplicaContext context);
 
   /** Why it can no longer take effect, if that is certain. Called only when not in flight. */
@@ -46,7 +46,7 @@ public abstract class PendingProposal {
     flight = Optional.of(new Flight(position, entry));
   }
 
-  /** Its caller has given it up: no new entry is made for it. */
+  /** Marks it as cancelled by its caller, so that it gets no new entry. */
   final void abandon() {
     abandoned = true;
   }
@@ -97,7 +97,7 @@ public abstract class PendingProposal {
 
   /** What to do with a proposal at the next free position. */
   sealed interface Decision {
-    /** This is to be proposed. */
+    /** Propose this content. */
     record Propose(Content content) implements Decision {}
 
     /** An entry of the coordinator's own ballot must be chosen first. */

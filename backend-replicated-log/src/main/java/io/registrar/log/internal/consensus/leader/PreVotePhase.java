@@ -30,7 +30,7 @@ final class PreVotePhase extends CoordinatorPhase {
   private final VoteCounter tally;
   private final long until;
 
-  /** How often it has asked since the lease is free here. */
+  /** The number of requests sent since the locally granted lease expired. */
   private int asked;
 
   private long again;

@@ -77,7 +77,7 @@ public final class ProposalQueue {
     return queue.size() + confirmations.size() >= context.config.bounds().pending();
   }
 
-  /** Whether a membership is already to be changed. */
+  /** Whether a membership change is queued. */
   public boolean changesMembership() {
     return queue.stream().anyMatch(MembershipProposal.class::isInstance);
   }
@@ -90,7 +90,7 @@ public final class ProposalQueue {
     return campaign.map(waiting -> Message.Haste.AFTER_LEASE);
   }
 
-  /** The first proposal that is in flight nowhere. */
+  /** The first proposal that is not in flight. */
   Optional<PendingProposal> next() {
     for (PendingProposal proposal : queue) {
       if (!proposal.isInFlight()) {

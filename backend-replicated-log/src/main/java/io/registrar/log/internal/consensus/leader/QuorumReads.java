@@ -40,7 +40,7 @@ public final class QuorumReads {
   private Optional<Round> round = Optional.empty();
   private long numbered;
 
-  /** One question to the voters of a position, on behalf of those who waited when it began. */
+  /** One query to a position's voters, shared by the reads that were waiting when it began. */
   private static final class Round {
     final long number;
     final Position position;

@@ -1,6 +1,6 @@
 /**
- * Who votes: {@link Bootstrap} founds an ensemble, {@link MemberJoin} brings a new or wiped replica
- * in, and {@link MemberReplacement} is the leader's side of that.
+ * Membership: {@link Bootstrap} creates an ensemble, {@link MemberJoin} brings a new or wiped
+ * replica in, and {@link MemberReplacement} is the leader's side of that.
  *
  * <p>Internal: any release may change it.
  */

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message with who sent it, as it crosses the network.
+ * A message with its sender's metadata, as sent over the network.
  *
- * @param version the newest protocol version that the sender speaks
- * @param ensemble of the sender; empty while it has none
- * @param from who sends
- * @param progress of the sender's durable state when it was sent
- * @param observations what the sender has seen of the other members, passed on
- * @param message what it says
+ * @param version the newest protocol version that the sender supports
+ * @param ensemble the sender's ensemble; empty until it has one
+ * @param from the sender
+ * @param progress the sender's durable progress at send time
+ * @param observations the progress that the sender has observed of other members
+ * @param message the payload
  */
 public record Envelope(
     ProtocolVersion version,
@@ -24,10 +24,9 @@ public record Envelope(
     DurableProgress progress,
     List<Observation> observations,
     Message message) {
-  /** More observations than this are not passed on in one message. */
+  /** The maximum number of observations in one message. */
   public static final int MOST_OBSERVATIONS = 32;
 
-  /** Copies the list. */
   public Envelope {
     observations = List.copyOf(observations);
   }

@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class EnvelopeCodec {
   private EnvelopeCodec() {}
 
-  /** Who has sent a frame, as it says itself. */
+  /** The sender that a frame claims. */
   public record Sender(EnsembleId ensemble, Member member) {}
 
   /** Writes a frame in the given version. */
@@ -43,7 +43,7 @@ public final class EnvelopeCodec {
     return decode(frame, ProtocolVersion.NEWEST);
   }
 
-  /** Reads no more than who has sent it; empty without an ensemble, and for what is no frame. */
+  /** Decodes only the sender; empty if it has no ensemble or the frame is malformed. */
   public static Optional<Sender> sender(Bytes frame) {
     WireReader in = new WireReader(frame);
     try {
@@ -57,7 +57,7 @@ public final class EnvelopeCodec {
     }
   }
 
-  /** Reads a frame as a replica does that speaks no later version than this one. */
+  /** Decodes a frame, rejecting protocol versions above the given one. */
   public static Envelope decode(Bytes frame, ProtocolVersion spokenHere) throws MalformedException {
     WireReader in = new WireReader(frame);
     int written = in.u8();

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What replicas say to each other. The network may lose, repeat, delay and reorder messages freely;
+ * The messages between replicas. The network may lose, repeat, delay and reorder messages freely;
  * it must not alter them (a connection is authenticated and its frames are checked).
  *
- * <p>The groups: {@link Voting} decides positions, {@link Leading} keeps a coordinator in its
- * place, {@link Learning} spreads what has been chosen, {@link Initialising} begins an ensemble,
- * {@link Standing} says who is who.
+ * <p>The groups: {@link Voting} decides positions, {@link Leading} maintains leadership, {@link
+ * Learning} spreads chosen entries, {@link Initialising} bootstraps an ensemble, {@link Standing}
+ * exchanges member status.
  */
 public sealed interface Message {
 
@@ -43,7 +43,7 @@ public sealed interface Message {
   /** Auto-initialisation. */
   sealed interface Initialising extends Message permits Found, Holding, Begin {}
 
-  /** Who is who: gossip, recovery, refusals. */
+  /** Member status: gossip, recovery, refusals. */
   sealed interface Standing extends Message
       permits Status, AskPromise, PromiseIs, SetBack, NotAdmitted {}
 
@@ -62,7 +62,7 @@ public sealed interface Message {
   enum Haste implements Coded {
     /** A campaign: members that have granted a lease to another abstain. */
     AFTER_LEASE(0),
-    /** An acquire: takes the place at once, lease or no lease. */
+    /** An acquire: takes over immediately, regardless of any lease. */
     AT_ONCE(1);
 
     private final int code;
@@ -92,7 +92,7 @@ public sealed interface Message {
   /**
    * Phase 2a. {@code previous} is the tag of the entry that was chosen at the position before, so
    * that an acceptor which holds it learns it without a second copy; empty where the position
-   * before is none of the log's.
+   * before is not in the log.
    */
   record Accept(Ballot ballot, Position position, Entry entry, Optional<ProposalTag> previous)
       implements Voting {
@@ -118,7 +118,10 @@ public sealed interface Message {
     }
   }
 
-  /** No vote, and why: silence would leave the coordinator waiting (MESOS-3280). */
+  /**
+   * An explicit abstention with its reason; silence would leave the coordinator waiting
+   * (MESOS-3280).
+   */
   record Abstained(Ballot ballot, Position position, Position chosen, Reason reason)
       implements Voting {
     /** Why an acceptor does not vote. */
@@ -131,7 +134,7 @@ public sealed interface Message {
       CHOSEN(2),
       /** It has granted a lease to another coordinator. */
       LEASED(3),
-      /** The membership in force does not name who asks. */
+      /** The requester is not in the current membership. */
       NOT_A_MEMBER(4);
 
       private final int code;
@@ -153,8 +156,8 @@ public sealed interface Message {
   }
 
   /**
-   * The coordinator of {@code ballot} is here; everything through {@code chosen} is chosen, with
-   * {@code tag} at that position. Also the learn notice, and a confirmation round.
+   * The coordinator of {@code ballot} is alive; everything through {@code chosen} is chosen, with
+   * {@code tag} at that position. Also serves as the commit notice and as a confirmation round.
    */
   record Heartbeat(
       Ballot ballot, long round, Position chosen, Optional<ProposalTag> tag, Lease lease)
@@ -163,7 +166,7 @@ public sealed interface Message {
     public enum Lease implements Coded {
       /** It asks for its lease to be granted or renewed. */
       ASKED(0),
-      /** It coordinates, but is no candidate. */
+      /** It coordinates without being a candidate. */
       NOT_ASKED(1);
 
       private final int code;
@@ -186,11 +189,11 @@ public sealed interface Message {
 
   /** When this was sent, no ballot above {@code ballot} had been promised by the sender. */
   record Following(Ballot ballot, long round, Position chosen, Lease lease) implements Leading {
-    /** What the sender has done about the lease. */
+    /** Whether the sender granted the lease. */
     public enum Lease implements Coded {
-      /** It refuses campaigns of others for a while. */
+      /** Granted: the sender refuses other campaigns for the lease's duration. */
       GRANTED(0),
-      /** It did not: the lease of another coordinator is still running. */
+      /** Not granted, for example because another coordinator's lease is still running. */
       WITHHELD(1);
 
       private final int code;
@@ -211,7 +214,7 @@ public sealed interface Message {
     }
   }
 
-  /** Asks, before a campaign, whether the lease is free: so that it disturbs nobody in vain. */
+  /** Pre-vote request: asks whether the lease is free, so a futile campaign disrupts no leader. */
   record Canvass(long round, Position chosen) implements Leading {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -219,7 +222,7 @@ public sealed interface Message {
     }
   }
 
-  /** The sender has granted no lease that is still running. */
+  /** Pre-vote reply: the sender has no unexpired lease granted to another member. */
   record Canvassed(long round) implements Leading {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -239,7 +242,8 @@ public sealed interface Message {
   }
 
   /**
-   * Asks for chosen entries from a position on; {@link Position#ZERO} if the asker has no log yet.
+   * Asks for chosen entries from a position on; {@link Position#ZERO} if the requester has no log
+   * yet.
    *
    * @param most bytes of payload wanted; protocol version 1 does not carry it
    */
@@ -252,7 +256,6 @@ public sealed interface Message {
 
   /** Chosen entries, in order; {@code chosen} is how far the sender has learned. */
   record Entries(Position from, List<Entry> entries, Position chosen) implements Learning {
-    /** Copies the list. */
     public Entries {
       entries = List.copyOf(entries);
     }
@@ -263,7 +266,7 @@ public sealed interface Message {
     }
   }
 
-  /** What was asked for is cut: go on from this footing. */
+  /** The requested entries were truncated; continue from this snapshot. */
   record StandsOn(Footing footing, Position chosen) implements Learning {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -287,7 +290,7 @@ public sealed interface Message {
     }
   }
 
-  /** The member with the lowest id proposes to found an ensemble. */
+  /** The member with the lowest id proposes to bootstrap an ensemble. */
   record Found(BootstrapRecord founding) implements Initialising {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -303,7 +306,7 @@ public sealed interface Message {
     }
   }
 
-  /** The sender votes: all have been seen to hold this record. */
+  /** The sender is voting: all members are known to hold this bootstrap record. */
   record Begin(BootstrapRecord founding) implements Initialising {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -312,10 +315,10 @@ public sealed interface Message {
   }
 
   /**
-   * How the sender stands.
+   * The sender's status.
    *
-   * @param phase where it is in its life
-   * @param attempt the attempt that it holds, 0 if none
+   * @param phase its lifecycle state
+   * @param attempt the bootstrap attempt that it holds, 0 if none
    * @param chosen how far it has learned
    * @param membership the membership in force after {@code chosen}, if it has a log
    */
@@ -326,7 +329,7 @@ public sealed interface Message {
     public enum Reply implements Coded {
       /** An answer is wanted. */
       ANSWER(0),
-      /** This is one. */
+      /** This status is itself a reply. */
       NOTHING(1);
 
       private final int code;
@@ -363,7 +366,7 @@ public sealed interface Message {
     }
   }
 
-  /** Somebody has seen more of the receiver's incarnation than it shows. */
+  /** The receiver shows less progress than was observed of its incarnation: a rollback. */
   record SetBack(Observation seen) implements Standing {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
@@ -371,7 +374,7 @@ public sealed interface Message {
     }
   }
 
-  /** The place that the receiver asks for is filled by an incarnation that still answers. */
+  /** The member id that the receiver claims belongs to a live incarnation. */
   record NotAdmitted(Member refused, Member answering) implements Standing {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {

@@ -39,10 +39,10 @@ import io.registrar.log.paxos.Position;
 
 /** Reads a message by its kind; {@link MessageWriter} is the other direction. */
 final class MessageCodec {
-  /** A count of entries above this is no message of ours. */
+  /** A message with more entries is malformed. */
   static final int MOST_ENTRIES = 100_000;
 
-  /** What a version 1 replica is taken to want when it fetches. */
+  /** The fetch size assumed for a version 1 replica. */
   static final int FETCH_V1 = 256 << 10;
 
   private MessageCodec() {}

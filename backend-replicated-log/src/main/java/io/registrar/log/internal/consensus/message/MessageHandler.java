@@ -25,7 +25,7 @@ import io.registrar.log.internal.consensus.message.Message.SetBack;
 import io.registrar.log.internal.consensus.message.Message.StandsOn;
 import io.registrar.log.internal.consensus.message.Message.Status;
 
-/** Takes each message by its type: one short method a message. */
+/** A visitor with one method per message type. */
 public interface MessageHandler {
   void onPrepare(Prepare message, Envelope envelope);
 

@@ -8,7 +8,7 @@ package io.registrar.log.internal.consensus.message;
 public enum ProtocolVersion {
   /** The first one. */
   V1,
-  /** {@link Message.Fetch} says how much is wanted. */
+  /** {@link Message.Fetch} carries a size limit. */
   V2;
 
   /** The newest. */

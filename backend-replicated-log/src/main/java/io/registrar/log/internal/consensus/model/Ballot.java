@@ -9,16 +9,16 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 
 /**
- * A ballot, totally ordered: by round, then by who proposes. It names the incarnation and the start
- * that propose, so that no two of them, copies of a directory included, ever use the same one
- * (Paxos Made Simple, section 2.2: "different proposers choose their numbers from disjoint sets").
+ * A ballot, totally ordered: by round, then by proposer. It includes the proposer's incarnation and
+ * process start, so ballots are unique even among copies of one directory (Paxos Made Simple,
+ * section 2.2: "different proposers choose their numbers from disjoint sets").
  *
  * @param round grows; 0 only in {@link #NONE}
- * @param proposer who proposes
+ * @param proposer the proposing member
  * @param nonce of the {@link Start} that proposes
  */
 public record Ballot(long round, Member proposer, long nonce) implements Comparable<Ballot> {
-  /** Below every ballot that is ever used: what an acceptor that never promised has promised. */
+  /** An acceptor's initial promise, lower than every real ballot. */
   public static final Ballot NONE =
       new Ballot(0, new Member(new MemberId(1), new Incarnation(0)), 0);
 

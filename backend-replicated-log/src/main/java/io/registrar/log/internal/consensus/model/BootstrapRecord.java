@@ -12,21 +12,23 @@ import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
 
 /**
- * A founding record: the proposal to begin an ensemble. Votes begin once somebody has seen that
- * every member named in it holds this very record.
+ * A proposal to create an ensemble. Voting begins once some member has seen that every member named
+ * in it holds this exact record.
  *
- * @param ensemble drawn at random for this attempt
+ * @param ensemble generated at random for this attempt
  * @param attempt from 1; a member without a log never goes back to a lower one, unless a member
  *     that already votes shows that it has begun
  * @param membership every member, with the incarnation that it showed; since {@link Position#ZERO}
  */
 public record BootstrapRecord(EnsembleId ensemble, long attempt, Membership membership) {
-  /** What the log that it founds stands on. */
+  /** The base of the new log. */
   public LogBase base() {
     return new LogBase(ensemble, new Position(1), membership, 0, 0);
   }
 
-  /** Who has drawn it: the first to know whether all hold it, so that it begins nowhere before. */
+  /**
+   * The record's proposer. It is the first to learn that all hold it, so it begins voting first.
+   */
   public Member founder() {
     return membership.members().get(0);
   }
@@ -48,7 +50,7 @@ public record BootstrapRecord(EnsembleId ensemble, long attempt, Membership memb
     return founding;
   }
 
-  /** What a log stands on that has never been cut. */
+  /** The footing of a log that has never been truncated. */
   public Footing footing() {
     return new Footing(base(), Position.ZERO);
   }

@@ -13,8 +13,8 @@ import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
 
 /**
- * What an entry says. Every replica reads the log with the same rules ({@link EntryRules}), so that
- * all agree on which entries take effect.
+ * The content of an entry. Every replica reads the log with the same rules ({@link EntryRules}), so
+ * that all agree on which entries take effect.
  */
 public sealed interface Content {
   /** The largest payload that any codec reads, in bytes; {@link Bounds} sets the working limit. */
@@ -29,7 +29,7 @@ public sealed interface Content {
     long epoch();
   }
 
-  /** Nothing: fills a position whose entry, if there was one, was certainly not chosen. */
+  /** Fills a position whose entry, if there was one, was certainly not chosen. */
   record NoOp() implements Content {}
 
   /**
@@ -46,15 +46,15 @@ public sealed interface Content {
    * at its position; then {@code version} is in force.
    *
    * @param epoch of the session that wrote it
-   * @param follows the version that it was made upon
-   * @param version the version that it makes, above {@code follows}
+   * @param follows the version that it is based on
+   * @param version the version that it produces, above {@code follows}
    * @param payload the application's bytes
    */
   record Append(long epoch, long follows, long version, Bytes payload) implements OfApplication {}
 
   /**
-   * A chunk of a snapshot: of the state just before {@code begin}. Chunk 0 opens a snapshot and
-   * gives up one that is open; each further one must be the next, and of the same {@code begin}.
+   * A chunk of a snapshot of the state just before {@code begin}. Chunk 0 opens a snapshot and
+   * abandons any open one; each further one must be the next, and of the same {@code begin}.
    *
    * @param epoch of the session that wrote it
    * @param begin the {@link LogBase#begin} of the snapshot
@@ -64,12 +64,12 @@ public sealed interface Content {
   record Chunk(long epoch, Position begin, int index, Bytes payload) implements OfApplication {}
 
   /**
-   * Cuts the log: every position before {@code base.begin()} is no longer needed. Takes effect only
-   * if its epoch is in force, the snapshot that is open has this begin and exactly this many
+   * Truncates the log: every position before {@code base.begin()} is no longer needed. Takes effect
+   * only if its epoch is in force, the snapshot that is open has this begin and exactly this many
    * chunks, and the begin is above the present one.
    *
    * @param epoch of the session that wrote it
-   * @param base what stands for the positions that go
+   * @param base summarizes the discarded positions
    * @param chunks how many the snapshot has, at least 1
    */
   record Cut(long epoch, LogBase base, int chunks) implements OfApplication {}
@@ -104,10 +104,7 @@ public sealed interface Content {
     }
   }
 
-  /**
-   * How many bytes {@link #write} produces. A batch, which every commit has, is not copied for
-   * that.
-   */
+  /** The number of bytes that {@link #write} produces. Avoids copying a batch on every commit. */
   default int encodedSize() {
     if (this instanceof Append append) {
       return 1 + 3 * Long.BYTES + Integer.BYTES + append.payload.size();

@@ -7,9 +7,9 @@ import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.Position;
 
 /**
- * How far an incarnation's durable state has come: what a member shows of itself with every
- * message, and what the others remember of it. None of it ever falls while the disk is what it was,
- * so an incarnation that shows less than somebody has seen of it has lost something.
+ * The progress of an incarnation's durable state. A member reports it in every message, and the
+ * others record it. It never decreases on an intact disk, so reporting less than was observed means
+ * data loss.
  *
  * @param start the latest start
  * @param promised the highest ballot promised
@@ -20,15 +20,15 @@ public record DurableProgress(Start start, Ballot promised, Position end) {
   public static final DurableProgress NONE =
       new DurableProgress(Start.NONE, Ballot.NONE, Position.ZERO);
 
-  /** Whether these have lost something that was seen: a set-back disk, or the copy of one. */
+  /** Whether this is behind the observed progress, which indicates a rolled-back or copied disk. */
   public boolean lack(DurableProgress seen) {
     return startLacks(seen) || seen.promised.beats(promised) || seen.end.isAfter(end);
   }
 
   /**
-   * Whether a later start, or another process with the same number of start, has been seen, or this
-   * one began with less than had been seen before it. What it lacked it may have made up for since:
-   * a replica promises its own ballots, and may be cut off from those who would notice.
+   * Whether a later start or another process with the same start number was observed, or this start
+   * began behind the progress observed earlier. Current progress can hide such a loss: a replica
+   * promises its own ballots, and may be partitioned from the members that would notice.
    */
   private boolean startLacks(DurableProgress seen) {
     return start.number() < seen.start.number()
@@ -40,7 +40,7 @@ public record DurableProgress(Start start, Ballot promised, Position end) {
     return seen.promised.beats(start.promised()) || seen.end.isAfter(start.end());
   }
 
-  /** The highest of both. Of two starts with one number, the one that was seen first stays. */
+  /** The component-wise maximum. Of two starts with the same number, the first seen is kept. */
   public DurableProgress merge(DurableProgress other) {
     return new DurableProgress(
         other.start.number() > start.number() ? other.start : start,

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica writes to its disk, in the order in which it must be read back. A record is small
- * but for the entry in it.
+ * A record on a replica's disk. Records must be read back in write order, and are small apart from
+ * any entry they contain.
  *
- * <p>The store hands back a prefix of what it was given that holds at least all that was synced;
- * when it cannot, it reports {@link Damage}.
+ * <p>The store returns a prefix of the written records that includes all synced ones; when it
+ * cannot, it reports {@link Damage}.
  *
  * <ol>
  *   <li>{@link Accepted} at a position means that every earlier position of the log is chosen, with
@@ -24,26 +24,23 @@ import java.util.Optional;
  */
 public sealed interface DurableRecord {
 
-  /**
-   * This incarnation has started; the first record of every start, but for the {@link Joined} that
-   * comes before it where a store was lost.
-   */
+  /** The first record of every process start. After a lost store, {@link Joined} precedes it. */
   record Started(Member member, Start start) implements DurableRecord {}
 
-  /** A founding record is held: the replica is no longer free to take a lower attempt. */
+  /** The replica holds a bootstrap record, and may no longer accept a lower attempt. */
   record Held(BootstrapRecord founding) implements DurableRecord {}
 
-  /** The founding record has begun: the replica votes on its log, from the first position. */
+  /** The bootstrap record has begun: the replica votes on its log, from the first position. */
   record Begun(BootstrapRecord founding) implements DurableRecord {}
 
   /**
-   * A learner: it founds no ensemble, and votes only after {@link VotesAfter}.
+   * A learner: it bootstraps no ensemble, and votes only after {@link VotesAfter}.
    *
    * @param ensemble that it learns from; empty while it knows only that it has lost a log
    */
   record Joined(Optional<EnsembleId> ensemble) implements DurableRecord {}
 
-  /** No lower ballot is heard any more. */
+  /** A promise to reject all lower ballots. */
   record Promised(Ballot ballot) implements DurableRecord {}
 
   /** An entry is accepted, and its ballot promised. */
@@ -62,20 +59,19 @@ public sealed interface DurableRecord {
   record Staged(Position position, Entry entry) implements DurableRecord {}
 
   /**
-   * The snapshot is whole: the staged entries are the log, and stand for all that was before. What
-   * was before may be deleted once this record is synced.
+   * The snapshot is complete, and the staged entries replace the log. Earlier data may be deleted
+   * once this record is synced.
    */
   record Installed(Footing footing) implements DurableRecord {}
 
-  /** The log begins here. What is before may be deleted once this record is synced. */
+  /** The log begins here. Earlier data may be deleted once this record is synced. */
   record Truncated(Footing footing) implements DurableRecord {}
 
   /** An admitted replica votes from now on, on later positions, and has adopted this promise. */
   record VotesAfter(Position position, Ballot promised) implements DurableRecord {}
 
-  /** What has been seen of other members; adds to what was seen before. */
+  /** Observed progress of other members, merged with earlier observations. */
   record Seen(List<Observation> observations) implements DurableRecord {
-    /** Copies the list. */
     public Seen {
       observations = List.copyOf(observations);
     }

@@ -6,10 +6,10 @@ import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.Bytes;
 
 /**
- * What is chosen at a position.
+ * The value chosen at a log position.
  *
- * @param tag who made it
- * @param content what it says
+ * @param tag identifies the proposal
+ * @param content the proposed content
  */
 public record Entry(ProposalTag tag, Content content) {
   /** The binary form, as it is stored and sent. */

@@ -5,9 +5,8 @@ import io.registrar.log.internal.consensus.wire.WireReader;
 import io.registrar.log.internal.consensus.wire.WireWriter;
 
 /**
- * Names one proposal of one start, for good: two entries with one tag are the same entry. So a
- * notice that an entry has been chosen needs to carry its tag alone, and a proposer that lost its
- * ballot recognises its own entry.
+ * Uniquely identifies a proposal: entries with equal tags are the same entry. So a commit notice
+ * needs only the tag, and a proposer that lost its ballot recognises its own entry.
  *
  * @param nonce of the {@link Start} that made the entry
  * @param number counts the entries of that start

@@ -23,8 +23,8 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.StopReason;
 
 /**
- * The binary form of a {@link DurableRecord}. It carries no checksum: the store adds one, and the
- * number that tells a missing record.
+ * The binary form of a {@link DurableRecord}. It carries no checksum: the store adds one, and a
+ * sequence number that reveals a missing record.
  */
 public final class RecordCodec {
   private static final int MOST_SEEN = 1024;

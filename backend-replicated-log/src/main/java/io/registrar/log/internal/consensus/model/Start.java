@@ -17,15 +17,15 @@ import io.registrar.log.paxos.Position;
  * @param end the highest position that had been accepted or learned before it
  */
 public record Start(long number, long nonce, Ballot promised, Position end) {
-  /** What a replica that has not started has: below every start. */
+  /** The value before a replica's first start; lower than every start. */
   public static final Start NONE = new Start(0, 0);
 
-  /** The start of one that has promised and learned nothing. */
+  /** A start with no earlier promise or entry. */
   public Start(long number, long nonce) {
     this(number, nonce, Ballot.NONE, Position.ZERO);
   }
 
-  /** The same start, of one that had come so far before it. */
+  /** A copy that records the progress made before this start. */
   public Start from(Ballot promised, Position end) {
     return new Start(number, nonce, promised, end);
   }

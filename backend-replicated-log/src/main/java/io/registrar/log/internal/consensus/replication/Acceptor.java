@@ -72,7 +72,7 @@ public final class Acceptor {
     context.enter(Phase.VOTING);
   }
 
-  /** Begins to vote from the first position: the ensemble has been founded. */
+  /** Starts voting from the first position, after bootstrap. */
   public void found() {
     votesAfter = Position.ZERO;
     context.enter(Phase.VOTING);

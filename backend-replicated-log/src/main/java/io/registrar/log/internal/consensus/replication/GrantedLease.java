@@ -43,7 +43,7 @@ public final class GrantedLease {
     until = now + timing.lease() + timing.grace();
   }
 
-  /** Refuses everybody for as long as a forgotten lease might run. */
+  /** Refuses all candidates for as long as a forgotten lease might run. */
   public void block(long now) {
     holder = Optional.empty();
     until = now + timing.lease() + timing.grace();

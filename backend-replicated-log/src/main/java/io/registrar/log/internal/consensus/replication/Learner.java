@@ -37,7 +37,7 @@ public final class Learner {
 
   private static final int MOST_AHEAD = 64;
 
-  /** Bytes; an answer holds one entry at least, whatever its size. */
+  /** The minimum fetch size in bytes. A reply holds at least one entry, whatever its size. */
   private static final int LEAST_PIECE = 16 << 10;
 
   private final ReplicaContext context;
@@ -55,7 +55,7 @@ public final class Learner {
     this.piece = context.config.bounds().catchUpBytes();
   }
 
-  /** The application is told of the restored log with the first batch. */
+  /** The restored log is delivered to the application with the first batch. */
   public void restore(@Nullable SnapshotStaging unfinished) {
     staging = unfinished;
     toldToRead = context.journal.sequence() + 1;
@@ -119,7 +119,7 @@ public final class Learner {
     }
   }
 
-  /** Installs a snapshot when it is whole; drops one that turns out not to be what it said. */
+  /** Installs a complete snapshot, or drops it if it does not match its footing. */
   private void endStaging(SnapshotStaging now) {
     if (now.isComplete() && context.journal.synced(toldToRead)) {
       staging = null;
@@ -149,7 +149,7 @@ public final class Learner {
     }
   }
 
-  /** Installs what is whole, and asks for what is missing. */
+  /** Installs a complete snapshot, and fetches missing entries. */
   public void makeProgress() {
     SnapshotStaging now = staging;
     if (now != null

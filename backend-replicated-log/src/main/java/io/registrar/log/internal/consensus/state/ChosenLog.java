@@ -57,7 +57,7 @@ public final class ChosenLog {
     deliveries.add(new Delivery.Replay(newFooting, through));
   }
 
-  /** What a restored store holds beyond {@link #chosen}. */
+  /** Restores the vote accepted after {@link #chosen}. */
   public void restoreAccepted(Optional<Vote> vote) {
     accepted = vote;
   }
@@ -98,7 +98,7 @@ public final class ChosenLog {
     return rules().membership();
   }
 
-  /** What is accepted at {@link #next}, chosen or not. */
+  /** The vote accepted at {@link #next}, chosen or not. */
   public Optional<Vote> accepted() {
     return accepted;
   }
@@ -156,7 +156,7 @@ public final class ChosenLog {
     learned.add(staged);
   }
 
-  /** What was learned since this was last asked. */
+  /** Removes and returns the entries learned since the last call. */
   public List<Delivery.Chosen> takeLearned() {
     List<Delivery.Chosen> taken = List.copyOf(learned);
     learned.clear();

@@ -26,7 +26,7 @@ public final class Journal {
     return batch.isEmpty();
   }
 
-  /** Stands for every record written so far. */
+  /** A sequence number that covers every record written so far. */
   public long mark() {
     return batch.isEmpty() ? sequence : sequence + 1;
   }

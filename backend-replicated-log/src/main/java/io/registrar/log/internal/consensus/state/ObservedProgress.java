@@ -48,7 +48,7 @@ public final class ObservedProgress {
     return !shown.lack(of(member));
   }
 
-  /** Forgets whoever does not vote, when there are many. */
+  /** Evicts non-voters once the table is more than half full. */
   public void forgetBut(Membership membership) {
     if (seen.size() > MOST / 2) {
       seen.keySet().removeIf(member -> !membership.names(member));
@@ -56,7 +56,7 @@ public final class ObservedProgress {
     }
   }
 
-  /** What is not written yet; it is written with the batch at hand. */
+  /** Takes the observations not yet persisted, for the current batch. */
   public List<Observation> takeUnwritten() {
     List<Observation> taken = new ArrayList<>();
     unwritten.forEach(member -> taken.add(new Observation(member, of(member))));
@@ -64,7 +64,7 @@ public final class ObservedProgress {
     return taken;
   }
 
-  /** What is passed on: the voters first, as many as a message holds. */
+  /** The observations to forward: those of voters, up to the limit per message. */
   List<Observation> toPassOn(ChosenLog log) {
     List<Observation> passed = new ArrayList<>();
     seen.forEach(
@@ -83,7 +83,7 @@ public final class ObservedProgress {
     return all;
   }
 
-  /** What a restored store remembers. */
+  /** Restores persisted observations. */
   public void restore(List<Observation> observations) {
     observations.forEach(this::merge);
     unwritten.clear();

@@ -61,7 +61,7 @@ public final class Outbox {
     }
   }
 
-  /** Whether a peer has last shown to speak the newest version that this replica does. */
+  /** Whether the peer's last message showed support for this replica's newest version. */
   public boolean isCurrent(MemberId peer) {
     ProtocolVersion shown = spoken.get(peer);
     return shown != null && shown.has(config.version());

@@ -82,7 +82,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     return start;
   }
 
-  /** Notes how far this replica had come before this start. */
+  /** Records the progress made before this start. */
   public void begins(Ballot promised) {
     start = start.from(promised, log.end());
   }
@@ -112,7 +112,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     settle(request, new RequestResult.Refused(reason));
   }
 
-  /** Ends this replica for good. */
+  /** Stops this replica permanently. */
   public void stop(StopReason reason) {
     if (phase != Phase.STOPPED) {
       journal.write(new DurableRecord.Retired(reason));
@@ -148,7 +148,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     }
   }
 
-  /** Everybody that this replica knows of, but itself. */
+  /** All known members except this one. */
   public SortedSet<MemberId> peers() {
     SortedSet<MemberId> peers = new TreeSet<>(config.members());
     peers.addAll(visitors);

@@ -55,7 +55,7 @@ public final class VoteCounter {
     return votes.keySet().stream().filter(this::counts).count() >= membership.quorum();
   }
 
-  /** The voters whose vote is not there, or does not count. */
+  /** The voters whose vote is missing or does not count. */
   public List<Member> missing() {
     return membership.members().stream().filter(member -> !counts(member)).toList();
   }

@@ -3,19 +3,19 @@ package io.registrar.log.internal.consensus.step;
 import io.registrar.log.internal.consensus.model.Content;
 
 /**
- * What keeps memory and messages small.
+ * Limits on memory use and message size.
  *
  * @param entryBytes the largest encoded entry that is proposed
  * @param pending requests that may wait at one replica
  * @param catchUpBytes of entries in one answer to a learner
- * @param distance how many positions a learner may be behind when it is let vote; one that keeps
- *     pace may be further behind
+ * @param distance how many positions a learner may be behind when it becomes a voter; one that
+ *     keeps pace may be further behind
  */
 public record Bounds(int entryBytes, int pending, int catchUpBytes, int distance) {
-  /** For a registry: entries to 4 MiB, 64 requests, 1 MiB a catch-up message. */
+  /** For a registry: entries up to 4 MiB, 64 requests, 1 MiB per catch-up message. */
   public static final Bounds DEFAULT = new Bounds(4 << 20, 64, 1 << 20, 64);
 
-  /** Refuses bounds that no codec reads. */
+  /** Rejects bounds outside the supported range. */
   public Bounds {
     if (entryBytes < 256
         || entryBytes > Content.LARGEST_PAYLOAD / 2

@@ -9,24 +9,24 @@ import io.registrar.log.paxos.Position;
 import io.registrar.log.paxos.StopReason;
 import java.util.Optional;
 
-/** What the core tells the application. */
+/** An event from the consensus core to the application. */
 public sealed interface Delivery {
 
   /** The next chosen entry, each position once, in order, after the last {@link Replay}. */
   record Chosen(Position position, Entry entry, Effect effect) implements Delivery {}
 
-  /** Whether a chosen entry counts. Every replica finds the same. */
+  /** Whether a chosen entry took effect. All replicas agree on this. */
   enum Effect {
     /** It took effect. */
     TAKEN,
-    /** It applies as nothing: its epoch, version or membership was not current. */
+    /** It is a no-op: its epoch, version or membership was not current. */
     NOTHING
   }
 
   /**
-   * The log stands on {@code footing}, and the store holds every entry from its begin through
-   * {@code through}: the application forgets what it knew and reads them from there. Given at start
-   * when there is a log, and after a snapshot was fetched.
+   * The log starts at {@code footing}, and the store holds every entry from its begin through
+   * {@code through}: the application discards its state and replays them. Delivered at start when
+   * there is a log, and after a snapshot was fetched.
    */
   record Replay(Footing footing, Position through) implements Delivery {}
 
@@ -42,13 +42,13 @@ public sealed interface Delivery {
   /** Everything chosen before the request is at or before {@code position}, and delivered. */
   record Readable(RequestId request, Position position) implements Delivery {}
 
-  /** The end of a request. */
+  /** The result of a request. */
   record Settled(RequestId request, RequestResult result) implements Delivery {}
 
   /** This replica holds the lease. */
   record Elected(RequestId request, Ballot ballot) implements Delivery {}
 
-  /** The lease that an {@link Elected} spoke of is over. */
+  /** The lease reported by {@link Elected} has ended. */
   record LeaseEnded(RequestId request) implements Delivery {}
 
   /**
@@ -56,32 +56,32 @@ public sealed interface Delivery {
    * takes no further part until then.
    */
   record StartAnew(Cause cause, Optional<EnsembleId> ensemble) implements Delivery {
-    /** Why. */
+    /** Why the store must be set aside. */
     public enum Cause {
       /** The store reported damage, or its records do not fit together. */
       DAMAGED,
-      /** A member has seen a later state of this incarnation, or its twin. */
+      /** A member has seen a later state of this incarnation, or a copy of it. */
       SET_BACK
     }
   }
 
-  /** The replica takes no part any more, for good. */
+  /** The replica has stopped permanently. */
   record Stopped(StopReason reason) implements Delivery {}
 
-  /** Worth a log line and a metric; nothing else follows. */
+  /** An anomaly to log and count; it requires no other action. */
   record Noticed(Notice notice, MemberId about) implements Delivery {}
 
-  /** What may be noticed. */
+  /** The kinds of anomaly. */
   enum Notice {
-    /** A frame that is no message. */
+    /** A frame that cannot be decoded. */
     MALFORMED,
     /** A message of another ensemble. */
     FOREIGN,
-    /** A message under a place that is not the connection's. */
+    /** A message whose sender id differs from the connection's member id. */
     IMPOSTOR,
-    /** A member shows less than has been seen of it. */
+    /** A member reports less progress than was observed of it. */
     SET_BACK,
-    /** A joining replica asks for a place whose incarnation still answers. */
+    /** A joining replica claims the member id of a live incarnation. */
     TWIN
   }
 }

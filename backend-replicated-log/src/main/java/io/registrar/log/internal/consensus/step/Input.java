@@ -9,13 +9,13 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Timing;
 import java.util.List;
 
-/** All that a {@link Replica} ever hears. */
+/** An input event of a {@link Replica}. */
 public sealed interface Input {
 
   /** The first input, once. */
   record Start() implements Input {}
 
-  /** A step of time; the lengths in {@link Timing} count these. */
+  /** A clock tick, the unit of {@link Timing}. */
   record Tick() implements Input {}
 
   /**
@@ -25,32 +25,34 @@ public sealed interface Input {
   record Persisted(long sequence) implements Input {}
 
   /**
-   * A frame came in over a connection that is authenticated as {@code from}. Whatever its bytes
-   * are, they do no harm.
+   * A frame came in over a connection that is authenticated as {@code from}. Arbitrary bytes are
+   * handled safely.
    */
   record Received(MemberId from, Bytes frame) implements Input {}
 
   /**
-   * The process of this member that was heard before has ended, and no frame of a later one has
-   * come yet. It held no lease any more when it ended; nothing else follows.
+   * This member's last known process has exited, and no frame from a successor has arrived yet. The
+   * only consequence is that its lease is void.
    */
   record Ended(Member member) implements Input {}
 
   /**
-   * What a {@link Output.Load} asked for: one or more entries from its first position on, in order.
+   * The result of an {@link Output.Load}: one or more entries from its first position on, in order.
    */
   record Loaded(Output.Load load, List<Entry> entries) implements Input {
-    /** Copies the list. */
     public Loaded {
       entries = List.copyOf(entries);
     }
   }
 
-  /** The store has found a synced record lost or altered: the replica must start anew. */
+  /**
+   * The store has found a synced record lost or altered: the replica must restart as a new
+   * incarnation.
+   */
   record Damaged() implements Input {}
 
   /**
-   * Takes the coordinator's place at once and begins an epoch. Answered by {@link
+   * Takes over as coordinator immediately and begins an epoch. Answered by {@link
    * Delivery.Acquired} or {@link Delivery.Settled}.
    *
    * @param owner of the session, at most {@value Content#LONGEST_OWNER} bytes
@@ -82,22 +84,22 @@ public sealed interface Input {
   /** Gives up the lease or the campaign: others may be elected at once. */
   record Resign() implements Input {}
 
-  /** An operator changes who votes. Answered by {@link Delivery.Settled}. */
+  /** An operator changes the voters. Answered by {@link Delivery.Settled}. */
   record Reconfigure(RequestId request, Change change) implements Input {}
 
   /**
-   * Gives up a request. One that has not been proposed is settled as withdrawn, certainly without
+   * Cancels a request. One that has not been proposed is settled as withdrawn, certainly without
    * effect; one that has been may still be chosen at the position where it was, and nowhere else:
-   * its outcome is unknown to who gives it up.
+   * its outcome is unknown to the caller.
    */
   record Withdraw(RequestId request) implements Input {}
 
   /** A change of one voter. */
   sealed interface Change {
-    /** Lets a learner vote, once it has caught up. */
+    /** Promotes a learner that has caught up. */
     record Add(MemberId member) implements Change {}
 
-    /** Takes a vote away. */
+    /** Removes a voter. */
     record Remove(MemberId member) implements Change {}
   }
 }

@@ -9,7 +9,7 @@ import io.registrar.log.paxos.Position;
 import java.util.List;
 
 /**
- * What one step asks for. What comes BEFORE what:
+ * The effects of one step, with these ordering rules:
  *
  * <ol>
  *   <li>{@code persist} is appended to the store in the order of steps; several outputs may be
@@ -17,7 +17,7 @@ import java.util.List;
  *       {@code sequence} (or a later one). If a write or a sync fails, the replica is never stepped
  *       again.
  *   <li>{@code send} may go at once: the core has held back every message until all records that it
- *       rests on were reported as synced.
+ *       depends on were reported as synced.
  *   <li>{@code load} may be answered at once, or later, or never.
  *   <li>{@code deliver} is for the application, in order. {@link Delivery.Replay} and {@link
  *       Delivery.Truncated} have been held back until their records were synced.
@@ -31,7 +31,6 @@ public record Output(
     List<Outgoing> send,
     List<Load> load,
     List<Delivery> deliver) {
-  /** Copies the lists. */
   public Output {
     persist = List.copyOf(persist);
     send = List.copyOf(send);
@@ -42,16 +41,16 @@ public record Output(
   /**
    * A message to send. It may be lost; it must not be altered.
    *
-   * @param to the member's place; whoever is connected under it
+   * @param to the recipient's id, whichever incarnation is connected under it
    * @param frame the encoded {@link Envelope} ({@link EnvelopeCodec})
    */
   public record Outgoing(MemberId to, Bytes frame) {}
 
   /**
    * Asks the runtime to read chosen entries from its store, for a peer that catches up. Answered by
-   * {@link Input.Loaded} or {@link Input.Damaged}; at most one is open a peer.
+   * {@link Input.Loaded} or {@link Input.Damaged}; at most one is outstanding per peer.
    *
-   * @param to whom they are for
+   * @param to the receiving peer
    * @param from the first position
    * @param through the last position wanted
    * @param most bytes of entries after which to stop; one entry is always read

@@ -1,8 +1,8 @@
 package io.registrar.log.internal.consensus.step;
 
 /**
- * Where the core takes its entropy from: incarnations, nonces, ensemble ids and the spread of
- * timeouts. In production a {@code SecureRandom}; in a simulation a seeded generator.
+ * The core's source of randomness for incarnations, nonces, ensemble ids and timeout jitter. In
+ * production a {@code SecureRandom}; in a simulation a seeded generator.
  */
 @FunctionalInterface
 public interface RandomSource {

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a replica is told when it is made.
+ * A replica's configuration.
  *
- * @param self its own place
- * @param members every member named by the flags, itself included: whom it may found an ensemble
- *     with, and whom it asks before it knows a membership
+ * @param self its member id
+ * @param members every member named by the flags, itself included: the peers to bootstrap with, and
+ *     to contact before it knows a membership
  * @param timing in ticks
  * @param bounds in bytes and counts
  * @param version the newest protocol version that it speaks; it also speaks the one before
@@ -27,7 +27,7 @@ public record ReplicaConfig(
     Timing timing,
     Bounds bounds,
     ProtocolVersion version) {
-  /** Copies the members, and refuses those that do not hold itself. */
+  /** Rejects a member set that is too large or omits this replica. */
   public ReplicaConfig {
     members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     if (!members.contains(self) || members.size() > Membership.MOST) {
@@ -42,9 +42,8 @@ public record ReplicaConfig(
   }
 
   /**
-   * The same with these members known too: for a replica that starts anew, whose ensemble has grown
-   * since the flags were read. Where that are more than there may be, some of the flags' are left
-   * out.
+   * A copy that also knows these members, for a new incarnation whose ensemble has grown since the
+   * flags were read. If the total exceeds the limit, members from the flags are dropped first.
    */
   public ReplicaConfig knowing(Collection<MemberId> more) {
     SortedSet<MemberId> known = new TreeSet<>(Set.of(self));
@@ -54,12 +53,10 @@ public record ReplicaConfig(
     return new ReplicaConfig(self, known, timing, bounds, version);
   }
 
-  /** The same with other lengths of time. */
   public ReplicaConfig withTiming(Timing changed) {
     return new ReplicaConfig(self, members, changed, bounds, version);
   }
 
-  /** The same with other bounds. */
   public ReplicaConfig withBounds(Bounds changed) {
     return new ReplicaConfig(self, members, timing, changed, version);
   }

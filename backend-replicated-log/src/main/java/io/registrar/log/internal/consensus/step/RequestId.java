@@ -1,4 +1,4 @@
 package io.registrar.log.internal.consensus.step;
 
-/** The caller's name for something that it asked for; the answer carries it. Never used twice. */
+/** A caller-chosen id that matches a result to its request. Never reused. */
 public record RequestId(long number) {}

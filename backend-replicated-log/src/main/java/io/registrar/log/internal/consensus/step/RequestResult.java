@@ -31,14 +31,14 @@ public sealed interface RequestResult {
     /** The caller withdrew it before it was proposed. */
     WITHDRAWN,
     /**
-     * The learner to be added is not there or has not caught up; or too few of those that would
-     * stay have answered lately; or there is nothing to change. A coordinator that is new waits for
-     * a few heartbeats before it says so.
+     * The learner to add is absent or has not caught up, too few remaining voters have responded
+     * recently, or there is nothing to change. A new coordinator waits a few heartbeats before
+     * reporting this.
      */
     NOT_READY,
-    /** The replica has stopped, or must start anew, before it was proposed. */
+    /** The replica stopped, or must restart as a new incarnation, and had not proposed it. */
     STOPPED,
-    /** The content applies as nothing where it was chosen, for another reason. */
+    /** The entry was chosen, but is a no-op for another reason. */
     NO_EFFECT
   }
 }

@@ -55,7 +55,7 @@ public final class WireReader {
     return value;
   }
 
-  /** A number that is counted up from, and is never near the end of its range: not from us. */
+  /** Reads a counter, and rejects values near overflow, which no valid writer produces. */
   public long counter() throws MalformedException {
     long value = natural();
     if (value > Long.MAX_VALUE / 2) {
@@ -102,7 +102,7 @@ public final class WireReader {
     return at == input.size();
   }
 
-  /** Everything must have been read: trailing bytes are no part of any form of ours. */
+  /** Rejects trailing bytes, which no valid encoding has. */
   public void end() throws MalformedException {
     if (!exhausted()) {
       throw new MalformedException((input.size() - at) + " bytes after the end");
