@@ -4,17 +4,17 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Somebody who keeps a process of the server from the head's row, and is not kept waiting itself.
+ * A PostgreSQL backend that blocks access to the head row and is not itself blocked.
  *
- * @param process the server's process that does it; 0 for a prepared transaction, which has none
- * @param who the user, and in brackets the program
- * @param doing what it does
- * @param us who we are to the server, as it is written in SQL
+ * @param process its pid; 0 for a prepared transaction, which has none
+ * @param who its user, with the application name in brackets
+ * @param doing its current activity
+ * @param us our own role, quoted as an SQL identifier
  */
 record BlockingBackend(int process, String who, Doing doing, String us) {
   /**
-   * Who blocks us, through any number of others that wait. While standbys have to confirm commits,
-   * nobody can see whether one that works is about to commit.
+   * Finds the blockers at the root of our lock wait chain. With synchronous replication, any busy
+   * backend counts as committing, because there is no way to see whether it is about to.
    */
   private static final String HOLDERS =
       """
@@ -39,32 +39,34 @@ record BlockingBackend(int process, String who, Doing doing, String us) {
         and cardinality(pg_blocking_pids(blocking.pid)) = 0
       """;
 
-  /** Looks again within the statement: it may have gone on since, and be about to commit. */
+  /**
+   * Rechecks within the statement, because the backend may have moved on and be about to commit.
+   */
   private static final String END =
       "select pg_terminate_backend(pid) from ("
           + HOLDERS
           + ") as holder where pid = :pid and doing = :doing";
 
-  /** What a holder does. */
+  /** A lock holder's activity. */
   enum Doing {
     /** It waits for its client. */
     NOTHING,
-    /** It works, and nobody waits for a standby here. */
+    /** It is busy, and synchronous replication is off. */
     WORKING,
     /** It waits for a synchronous standby, or is perhaps about to. */
     COMMITTING,
-    /** It is none of a client: it applies what another server sends, or cleans up. */
+    /** A background process, such as a replication worker or vacuum. */
     BACKGROUND,
-    /** The server does not show us. */
+    /** We lack permission to see its activity. */
     HIDDEN,
     /** It is a prepared transaction. */
     PREPARED
   }
 
   /**
-   * Looks for them.
+   * Finds the blockers of a backend.
    *
-   * @param waiting the server's process that is kept from the row
+   * @param waiting the pid of the blocked backend
    */
   static List<BlockingBackend> find(Handle handle, int waiting) {
     return handle
@@ -80,7 +82,7 @@ record BlockingBackend(int process, String who, Doing doing, String us) {
         .list();
   }
 
-  /** Ends it, if it still does what it did; whether it was told to. */
+  /** Terminates the backend if its activity is unchanged, and returns whether it was signalled. */
   boolean end(Handle handle, int waiting) {
     return handle
         .createQuery(END)
@@ -92,7 +94,7 @@ record BlockingBackend(int process, String who, Doing doing, String us) {
         .orElse(false);
   }
 
-  /** Why it is let be, and what a person can do. */
+  /** Explains why it was not terminated, and what an operator can do. */
   String advice() {
     String byHand = "to end it, run SELECT pg_terminate_backend(" + process + ")";
     return this

@@ -12,14 +12,14 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * A commit in one statement, whatever the batch's size: the head moves if it is still the one that
- * the session knows, and the records change if the head has moved. One round trip, after which the
- * server holds nothing.
+ * Commits a batch of any size in one statement: the head is updated if it matches the session's,
+ * and the records change only if that succeeds. It takes one round trip, after which the server
+ * holds no locks.
  *
- * <p>What is to be deleted is looked up key by key, which {@code offset 0} keeps from being made a
- * join: a plan lasts as long as the session, and one made for an empty registry may otherwise scan
- * every record. The places found hold, for whoever changes records moves the head, and then this
- * statement finds none.
+ * <p>Deletions are looked up key by key, and {@code offset 0} stops the planner from turning this
+ * into a join. A plan is cached for the session, and one made for an empty registry might otherwise
+ * scan every record. The ctids cannot be stale: any other writer of records also updates the head,
+ * and then this statement matches no rows.
  */
 final class CommitStatement implements AutoCloseable {
   /**
@@ -62,10 +62,11 @@ final class CommitStatement implements AutoCloseable {
   }
 
   /**
-   * Runs it. An exception leaves the outcome open, unless the server says that it has undone it.
+   * Executes the commit. After an exception the outcome is unknown, unless the server reports a
+   * rollback.
    *
-   * @param known the head that it follows
-   * @param next the version that it makes
+   * @param known the expected head
+   * @param next the new version
    * @return whether it took effect
    */
   boolean run(Batch batch, HeadRow known, long next) throws SQLException {

@@ -13,27 +13,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends whoever keeps us from the head's row. A server works on a commit whose last bytes have not
- * come, and holds the row for a master that may be stopped, or cut off, for ever.
+ * Terminates backends that block our access to the head row. The server starts executing a commit
+ * before its last bytes arrive, so a paused or partitioned master could hold the row lock forever.
  *
  * <p>May be used by any thread.
  */
 final class HeadLock {
   private static final Logger LOG = LoggerFactory.getLogger(HeadLock.class);
 
-  /** How long one that waits for its client is let be, and how often we look. */
+  /** The grace period for a backend that waits for its client, and the polling interval. */
   private static final Duration PATIENCE = Duration.ofMillis(200);
 
   /**
-   * How long a busy backend is spared, where a takeover or a resolution waits for it; and how long
-   * one that is not ended may hold the row before the log says who it is.
+   * The grace period for a busy backend that blocks a takeover or commit resolution. Also the delay
+   * before a blocker that is not terminated is logged.
    */
   private static final Duration WORK = Duration.ofSeconds(2);
 
-  /** The same where a commit does: longer than any takes. It has nobody to fence. */
+  /** The grace period when a commit is blocked: effectively unlimited, as it need not fence. */
   private static final Duration ANY_WORK = Duration.ofDays(1);
 
-  /** How long one look may take: on a connection that is lost it would last as long as the wait. */
+  /** The timeout of one poll, so that a dead connection does not use up the whole wait. */
   private static final Duration LOOK = Duration.ofSeconds(5);
 
   private final ReadPool pool;
@@ -45,15 +45,15 @@ final class HeadLock {
   }
 
   /**
-   * Watches over a takeover or a resolution, until the guard is closed.
+   * Watches for blockers of a takeover or commit resolution until the guard is closed.
    *
-   * @param waiting on which it is about to run
+   * @param waiting the connection that is about to run it
    */
   Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline) throws SQLException {
     return watch(waiting, deadline, WORK);
   }
 
-  /** Watches over a commit: whoever holds the row and works is let be. */
+  /** Watches for blockers of a commit; busy backends are not terminated. */
   Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline) throws SQLException {
     return watch(waiting, deadline, ANY_WORK);
   }
@@ -100,12 +100,12 @@ final class HeadLock {
     }
   }
 
-  /** Ends who may be ended; the others. */
+  /** Terminates the eligible blockers and returns the rest. */
   private List<BlockingBackend> end(int pid, Deadline work, Deadline deadline, CountDownLatch done)
       throws SQLException {
     try (BoundedConnection connection = pool.borrow(deadline)) {
-      // Once the statement is through, its process may do other things, and is none of ours to
-      // free; and a connection may have been long in coming.
+      // Borrowing may have been slow. Once our statement has finished, its backend may be doing
+      // other work, whose blockers we must not terminate.
       if (done.getCount() == 0) {
         return List.of();
       }
@@ -126,7 +126,7 @@ final class HeadLock {
     }
   }
 
-  /** False if we may not, or it has gone on to something else. */
+  /** Returns false if permission is denied or the backend's activity has changed. */
   private static boolean end(
       BlockingBackend holder, int pid, BoundedConnection connection, Deadline deadline)
       throws SQLException {

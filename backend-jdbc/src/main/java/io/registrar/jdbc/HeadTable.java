@@ -15,7 +15,7 @@ import org.jdbi.v3.core.statement.StatementContext;
  * one statement, so that the server never waits for us while it holds the row.
  */
 final class HeadTable {
-  /** How many epochs are remembered: as far back a commit in doubt can be told from a later one. */
+  /** The number of epochs retained, which limits how far back a commit in doubt can be resolved. */
   private static final int KEPT_EPOCHS = 1000;
 
   private static final String COLUMNS = "epoch, version, fence, header, system_id, timeline";
@@ -31,7 +31,7 @@ final class HeadTable {
       on conflict (name) do nothing
       """;
 
-  /** Conditional on what was read, so that one that arrives late takes nothing from anybody. */
+  /** Conditional on the epoch that was read, so that a delayed takeover fences no later session. */
   private static final String TAKE =
       """
       with head as (
@@ -47,7 +47,7 @@ final class HeadTable {
       select * from head
       """;
 
-  /** Says the same however often it arrives: a second resolution that is late changes nothing. */
+  /** Idempotent, so that a delayed duplicate resolution changes nothing. */
   private static final String OUTDATE =
       """
       update registrar_head
@@ -68,7 +68,7 @@ final class HeadTable {
     name = registry.text();
   }
 
-  /** All of them, for whoever wants to see their plans. */
+  /** All statements, for inspecting their query plans. */
   static List<String> statements() {
     return List.of(READ, CREATE, TAKE, OUTDATE, NEXT_EPOCH);
   }
@@ -77,7 +77,7 @@ final class HeadTable {
     return handle.createQuery(READ).bind("name", name).map(HeadTable::head).findOne();
   }
 
-  /** Makes the head of an empty registry, unless there is one, or records without one. */
+  /** Creates an empty registry's head, unless a head or orphaned records exist. */
   void create(Handle handle, ServerState server) {
     handle
         .createUpdate(CREATE)
@@ -87,7 +87,7 @@ final class HeadTable {
         .execute();
   }
 
-  /** Raises the epoch, if it is still the one seen; empty if somebody else was faster. */
+  /** Raises the epoch if it is unchanged; empty if another takeover won. */
   Optional<HeadRow> take(
       Handle handle, HeadRow seen, long epoch, String owner, ServerState server) {
     return handle
@@ -103,7 +103,7 @@ final class HeadTable {
         .findOne();
   }
 
-  /** Makes every commit that names an earlier guard impossible; empty if the epoch is over. */
+  /** Invalidates all commits with an earlier guard; empty if the epoch has ended. */
   Optional<HeadRow> outdate(Handle handle, long epoch, long commitGuard, ServerState server) {
     return handle
         .createQuery(OUTDATE)
@@ -115,7 +115,7 @@ final class HeadTable {
         .findOne();
   }
 
-  /** The version at which the epoch after this one began; empty if that is forgotten. */
+  /** The version at which the epoch after this one began; empty if no longer retained. */
   OptionalLong versionAtNextEpoch(Handle handle, long epoch) {
     return handle
         .createQuery(NEXT_EPOCH)

@@ -3,8 +3,8 @@ package io.registrar.jdbc;
 import io.registrar.spi.DamagedException;
 
 /**
- * The furthest position that this process has seen of a registry. A head that lies behind it says
- * that the database was set back: restored, or replaced by a standby that lacked the last commits.
+ * The furthest position that this process has seen of a registry. An earlier head means that the
+ * database was rolled back: restored, or replaced by a standby that lacked the last commits.
  *
  * <p>May be used by any thread.
  */
@@ -17,7 +17,7 @@ final class HighWaterMark {
     this.address = address;
   }
 
-  /** What any head that is read from now on must reach. */
+  /** The lower bound for any head read from now on. */
   synchronized Mark mark() {
     return new Mark(epoch, version, address);
   }
@@ -32,11 +32,11 @@ final class HighWaterMark {
    *
    * @param epoch the latest epoch
    * @param version the latest version
-   * @param address where
+   * @param address the database
    */
   record Mark(long epoch, long version, DatabaseAddress address) {
     /**
-     * @throws DamagedException if the head lies behind
+     * @throws DamagedException if the head is behind this mark
      */
     HeadRow require(HeadRow head) throws DamagedException {
       if (!head.isAtLeast(epoch, version)) {

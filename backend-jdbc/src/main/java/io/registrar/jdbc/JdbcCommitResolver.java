@@ -13,10 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds out what became of a commit whose answer was lost. Reading alone could not say that it had
- * no effect, for it may still be on its way: so the head's commit guard is raised first, on a
- * connection of its own, after which a straggler finds another guard than the one it names (rule
- * 5.2).
+ * Resolves a commit whose reply was lost (rule 5.2). A read cannot prove that it had no effect,
+ * because it may still be in flight. So the head's commit guard is raised first, on a new
+ * connection, which makes a delayed commit fail its condition.
  */
 final class JdbcCommitResolver {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -27,9 +26,9 @@ final class JdbcCommitResolver {
   private final SQLException lost;
 
   /**
-   * @param known the head that the commit was to follow
-   * @param next the version that it was to make
-   * @param lost how its answer was lost
+   * @param known the head that the commit expected
+   * @param next the commit's version
+   * @param lost the failure that lost the reply
    */
   JdbcCommitResolver(Database database, HeadRow known, long next, SQLException lost) {
     this.database = database;
@@ -39,18 +38,18 @@ final class JdbcCommitResolver {
   }
 
   /**
-   * What was found.
+   * The result of the resolution.
    *
    * @param head the head after the resolution
-   * @param writer a new connection for the session, if the epoch goes on
+   * @param writer a new connection for the session, if the epoch is still current
    */
   record Settled(HeadRow head, Optional<WriteConnection> writer) {}
 
   /**
-   * Tries until the deadline, for a server that is being started again answers only after a while.
+   * Retries until the deadline, because the server may be restarting.
    *
-   * @return the head: at the commit's version if it took effect, else as it was known
-   * @throws CommitUnknownException if it could not be found out
+   * @return the head: at the commit's version if it took effect, else at the previous version
+   * @throws CommitUnknownException if the outcome could not be determined
    * @throws FencedException if the commit had no effect, and the epoch is over
    * @throws DamagedException if the head is neither as before nor as after the commit
    */
@@ -114,7 +113,7 @@ final class JdbcCommitResolver {
     return new Settled(moved.get(), Optional.of(writer));
   }
 
-  /** The epoch is over, and with it every straggler; the history says where it ended. */
+  /** A later epoch has fenced any delayed commit. The epoch history shows our last version. */
   private Settled overtaken(Handle handle) throws StorageException {
     HeadRow head = database.head(handle);
     if (head.epoch() < known.epoch()) {

@@ -16,7 +16,7 @@ final class JdbcFencing {
   private final Floor floor;
 
   /**
-   * @param least where the head must be at least
+   * @param least the lower bound for the head
    */
   JdbcFencing(Database database, HighWaterMark.Mark least, String owner, Floor floor) {
     this.database = database;
@@ -26,10 +26,10 @@ final class JdbcFencing {
   }
 
   /**
-   * The fence.
+   * A successful takeover.
    *
-   * @param head as the takeover left it
-   * @param writer the connection to write on, the caller's own
+   * @param head the resulting head
+   * @param writer the write connection, now owned by the caller
    */
   record Taken(HeadRow head, WriteConnection writer) {}
 

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One epoch: its calls one after the other, and its end. */
+/** The session of one epoch. Serializes its calls and releases its resources. */
 final class JdbcSession implements StorageSession, JdbcStorage.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSession.class);
 
@@ -99,7 +99,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     }
   }
 
-  /** Looks after the connection, unless a call uses it. */
+  /** Probes the connection unless a call is using it. */
   private Duration keepAlive() {
     if (!calls.tryLock()) {
       return ReconnectingWriter.QUIET;

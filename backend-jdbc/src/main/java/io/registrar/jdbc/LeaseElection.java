@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Who waits for the lease asks for it a few times a second. May be used by any thread. */
+/** A lease election in which candidates poll a few times per second. Thread-safe. */
 final class LeaseElection implements Election, JdbcStorage.Resource {
   static final Duration ASK_AGAIN = Duration.ofMillis(200);
 
@@ -33,9 +33,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     do {
-      // The lease began later than this, by any clock.
+      // Taken before the request, so the lease cannot have started earlier.
       long asked = System.nanoTime();
-      // A connection that is dead says nothing: it may cost a lease's time, not the campaign's.
+      // A dead connection hangs silently. Limit the wait to one lease, not the whole campaign.
       Deadline question = deadline.atMost(database.settings().lease());
       OptionalLong term = ask("campaign", question, handle -> leases.win(handle, candidate));
       if (term.isPresent()) {
@@ -66,7 +66,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     }
   }
 
-  /** Waits a little; true when the time is over. */
+  /** Pauses between polls, and returns whether the deadline has passed. */
   private boolean pause(Deadline deadline) throws StorageException {
     try {
       if (closed.await(pauseOf(deadline.left()).toNanos(), TimeUnit.NANOSECONDS)) {
@@ -80,14 +80,14 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   }
 
   /**
-   * A question that began just before the end would be cut off, and pass for an election that
-   * cannot be reached: so the last pause lasts until the end.
+   * The last pause extends to the deadline. A poll started just before it would time out and be
+   * mistaken for an unreachable election.
    */
   static Duration pauseOf(Duration left) {
     return left.compareTo(ASK_AGAIN.multipliedBy(2)) < 0 ? left : ASK_AGAIN;
   }
 
-  /** Wakes those who wait; called when the storage has been closed. */
+  /** Wakes waiting candidates; called when the storage has been closed. */
   @Override
   public void close() {
     closed.countDown();

@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lease that was won. A thread of its own renews it three times a lease; whether it still counts
- * is decided without that thread, by how long ago the last successful renewal was sent.
+ * A held lease, renewed by a dedicated thread three times per lease period. Validity does not rely
+ * on that thread: it is computed from the send time of the last successful renewal.
  */
 final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseLeadership.class);
   private static final Duration RESIGN = Duration.ofSeconds(5);
 
-  /** We stop a little before the database hands on: our clock may run this much slower. */
+  /** The lease expires earlier here than in the database, in case our clock runs slow. */
   private static final int OWN_PERCENT = 90;
 
   private final Database database;
@@ -42,7 +42,6 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     this.validUntil = validFrom(asked);
   }
 
-  /** Begins to renew. */
   void start(Consumer<JdbcStorage.Resource> atEnd) {
     Thread thread =
         new Thread(
@@ -85,7 +84,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     }
   }
 
-  /** One attempt; false if it failed, and another is to follow soon. */
+  /** Tries to renew once; false means that it should be retried soon. */
   private boolean renew() {
     long sent = System.nanoTime();
     Deadline deadline = Deadline.after(lease.dividedBy(3));
@@ -110,7 +109,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private void extend(long sent) {
     lock.lock();
     try {
-      // One that had run out meanwhile stays so, for somebody may have been told.
+      // An expired lease stays expired, because a caller may already have seen it end.
       if (holds()) {
         validUntil = validFrom(sent);
       }

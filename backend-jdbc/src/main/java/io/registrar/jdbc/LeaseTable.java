@@ -48,7 +48,7 @@ final class LeaseTable {
     watch = new LeaseWatch(lease);
   }
 
-  /** All of them, for whoever wants to see their plans. */
+  /** All statements, for inspecting their query plans. */
   static List<String> statements() {
     return List.of(LEADER, WIN, RENEW, GIVE_BACK);
   }
@@ -61,11 +61,9 @@ final class LeaseTable {
         .findOne();
   }
 
-  /**
-   * Takes the lease if nobody holds it, or only a clock that was set back; the term that was won.
-   */
+  /** Takes the lease if it is free, or abandoned after a clock rollback. Returns the new term. */
   OptionalLong win(Handle handle, Candidate candidate) {
-    // Looked at first, for the attempt itself writes, and those who wait make one again and again.
+    // Read first: the attempt itself is a write, and waiting candidates poll constantly.
     Optional<String> held =
         handle
             .createQuery(LEADER)
@@ -88,7 +86,7 @@ final class LeaseTable {
         .orElse(OptionalLong.empty());
   }
 
-  /** Holds it for another lease from now; false if it was lost. */
+  /** Extends the lease to one period from now; false if it was lost. */
   boolean renew(Handle handle, long term) {
     return handle
             .createUpdate(RENEW)
@@ -99,7 +97,7 @@ final class LeaseTable {
         == 1;
   }
 
-  /** Gives it back, so that the next who asks wins it. */
+  /** Releases the lease, so that the next candidate wins. */
   int giveBack(Handle handle, long term) {
     return handle.createUpdate(GIVE_BACK).bind("name", name).bind("term", term).execute();
   }

@@ -6,13 +6,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognises a lease that nobody renews and that yet does not run out, for the database's clock was
- * set back since. Leaders renew three times a lease; those of others may be longer than our own.
+ * Detects an abandoned lease that does not expire because the database's clock was set back.
+ * Leaders renew three times per lease period, and their period may be longer than ours.
  *
  * <p>May be used by any thread.
  */
 final class LeaseWatch {
-  /** So many of our leases: a leader whose lease is up to thirty times as long renews in time. */
+  /**
+   * In our own lease periods: a leader whose lease is up to thirty times as long renews in time.
+   */
   private static final int PATIENCE = 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaseWatch.class);
@@ -22,16 +24,16 @@ final class LeaseWatch {
   private Deadline renewal = Deadline.after(Duration.ZERO);
 
   /**
-   * @param lease our own
+   * @param lease this master's lease period
    */
   LeaseWatch(Duration lease) {
     patience = lease.multipliedBy(PATIENCE);
   }
 
   /**
-   * Whether somebody should have renewed this lease long ago.
+   * Whether this lease is long overdue for renewal.
    *
-   * @param end of one that has not run out; each renewal changes it
+   * @param end the expiry of an unexpired lease; each renewal changes it
    */
   synchronized boolean isAbandoned(String end) {
     if (!end.equals(seen)) {

@@ -11,17 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a session writes on, whatever becomes of its connections. One that has been quiet is asked
- * for a sign of life, which keeps firewalls and balancers on the way from forgetting it; one that
- * gives none was lost, and is replaced before anything is sent on it.
+ * Maintains a session's write connection. An idle connection is probed, so that firewalls and load
+ * balancers do not drop it. If the probe fails, the connection is replaced before anything is sent.
  *
  * <p>Driven by one thread at a time; {@link #end} by any.
  */
 final class ReconnectingWriter {
-  /** After how long: the most impatient balancers forget a connection within half a minute. */
+  /** The idle time before a probe. Some load balancers drop a connection within 30 seconds. */
   static final Duration QUIET = Duration.ofSeconds(3);
 
-  /** How long a sign of life may take. */
+  /** The probe's timeout. */
   private static final Duration SIGN = Duration.ofSeconds(2);
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -37,8 +36,8 @@ final class ReconnectingWriter {
   }
 
   /**
-   * The connection to write on. While no server can be reached it tries again until the deadline:
-   * one that is being started again, or replaced, costs time alone.
+   * The write connection. Retries until the deadline while no server is reachable, so that a
+   * restart or failover causes only a delay.
    */
   WriteConnection get(Deadline deadline) throws SQLException {
     keepAlive(deadline);
@@ -62,7 +61,7 @@ final class ReconnectingWriter {
     }
   }
 
-  /** Asks one that has been quiet for a sign of life; how soon to do it again. */
+  /** Probes the connection if it is idle, and returns the delay until the next probe. */
   Duration keepAlive(Deadline deadline) {
     WriteConnection quiet = held;
     if (quiet == null) {
@@ -79,7 +78,7 @@ final class ReconnectingWriter {
     return QUIET;
   }
 
-  /** Puts another in the place of one that was lost. */
+  /** Replaces a lost connection. */
   void replace(Optional<WriteConnection> by) {
     drop();
     held = by.orElse(null);
@@ -88,7 +87,7 @@ final class ReconnectingWriter {
     }
   }
 
-  /** Ends the connection, whatever is going on there; the next use makes another. */
+  /** Aborts the connection; the next use reconnects. */
   void drop() {
     WriteConnection lost = held;
     if (lost != null) {
@@ -97,13 +96,13 @@ final class ReconnectingWriter {
     }
   }
 
-  /** Ends the call that is under way, and gives no connection any more. */
+  /** Aborts any call in progress and prevents reconnection. */
   void end() {
     ended = true;
     drop();
   }
 
-  /** Takes leave of the server. */
+  /** Closes the connection gracefully. */
   void close() {
     WriteConnection idle = held;
     if (idle != null) {

@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which server the registry is on, and in which of its histories, and refuses any other. Each
- * promotion of a standby begins a new timeline, with the next number: a higher one is accepted and
- * announced, and a lower one is a primary that was replaced and has come back. May be used by any
+ * Tracks the system identifier and timeline of the registry's server, and rejects other servers.
+ * Each promotion of a standby begins a new timeline, with the next number: a higher one is accepted
+ * and logged, and a lower one is a primary that was replaced and has come back. May be used by any
  * thread.
  */
 final class ServerIdentityGuard {
@@ -30,12 +30,12 @@ final class ServerIdentityGuard {
   }
 
   /**
-   * Begins to guard: from now on the server and the timeline that the head names, or the accepted
-   * server as it is.
+   * Starts requiring the system and timeline recorded in the head, or this server's if the operator
+   * has accepted it explicitly.
    *
    * @param head the head as it was found
    * @param server the server on which it was found
-   * @throws UnfitServerException if they do not belong together
+   * @throws UnfitServerException if they do not match
    */
   synchronized void expect(HeadRow head, ServerState server) throws UnfitServerException {
     anew = accepted.isPresent() && accepted.get() == server.systemId();
@@ -55,9 +55,9 @@ final class ServerIdentityGuard {
   }
 
   /**
-   * Takes up what an earlier start has seen, unless the server was accepted as it is.
+   * Adopts the timeline seen by an earlier run, unless the operator has accepted this server.
    *
-   * @param seen as {@link #toRemember} had said it
+   * @param seen an earlier result of {@link #toRemember}
    */
   synchronized void recall(Map<String, Long> seen) {
     long last = seen.getOrDefault(TIMELINE, 0L);
@@ -66,7 +66,7 @@ final class ServerIdentityGuard {
     }
   }
 
-  /** The furthest that was seen of this server. */
+  /** The system identifier and the highest timeline seen. */
   synchronized Map<String, Long> toRemember() {
     return systemId == null || timeline == 0
         ? Map.of()
@@ -126,12 +126,12 @@ final class ServerIdentityGuard {
     }
   }
 
-  /** Whether it is known where the registry is. */
+  /** Whether the registry's server has been identified. */
   synchronized boolean isGuarding() {
     return systemId != null;
   }
 
-  /** Whether a later history of this server has been seen. */
+  /** Whether a later timeline of this server has been seen. */
   synchronized boolean isReplaced(ServerState server) {
     return server.timeline() != 0 && server.timeline() < timeline;
   }
@@ -141,7 +141,7 @@ final class ServerIdentityGuard {
     return systemId != null && isExpected(server.systemId()) && !isReplaced(server);
   }
 
-  /** Whether the registry is rather on this primary than on one that comes before it in order. */
+  /** Whether this primary is more likely to hold the registry than one listed earlier. */
   synchronized boolean prefers(ServerState server, ServerState earlier) {
     boolean expected = isExpected(server.systemId());
     return expected == isExpected(earlier.systemId())
@@ -149,13 +149,13 @@ final class ServerIdentityGuard {
         : expected;
   }
 
-  /** A server that does not say which it is may be any. */
+  /** An unknown system identifier matches any. */
   private boolean isExpected(long system) {
     long expected = systemId == null ? accepted.orElse(0L) : systemId;
     return expected == 0 || system == 0 || expected == system;
   }
 
-  /** The server's timeline, and how often a new one was accepted since this began to guard. */
+  /** The server's timeline, and the number of timeline changes accepted so far. */
   synchronized Map<String, Long> gauges() {
     return Map.of(TIMELINE, (long) timeline, "timeline_changes", promotions);
   }

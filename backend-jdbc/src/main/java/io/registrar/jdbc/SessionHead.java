@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The head as one session left it, and moves it from there. Driven by one thread at a time. */
+/** Tracks and advances the head for one session. Used by one thread at a time. */
 final class SessionHead {
   private static final Logger LOG = LoggerFactory.getLogger(SessionHead.class);
 
-  /** Of a commit's timeout, what the request may take; the rest is for settling a doubt. */
+  /** The request's share of a commit's timeout; the rest is for resolving a lost reply. */
   private static final int REQUEST_PERCENT = 50;
 
-  /** What must be left of it for a request and its resolution; with less, nothing is sent. */
+  /** The share of the timeout that must remain to start a request and resolve it. */
   private static final int ATTEMPT_PERCENT = 25;
 
   private final Database database;
@@ -31,7 +31,7 @@ final class SessionHead {
   private @Nullable FencedException successor;
 
   /**
-   * @param fence as the takeover left the head
+   * @param fence the head after the takeover
    * @param floor the version that the first commit must exceed
    */
   SessionHead(
@@ -49,8 +49,8 @@ final class SessionHead {
   }
 
   /**
-   * Makes the next version. A request that had no effect, and never will have one, is followed by
-   * another, which names the commit guard that the resolver has raised.
+   * Commits the next version. A request that can no longer take effect is retried with the commit
+   * guard that the resolver has raised.
    */
   long commit(Batch batch, Deadline deadline) throws StorageException {
     long next = Math.max(known.version(), floor) + 1;
@@ -71,7 +71,9 @@ final class SessionHead {
         lost);
   }
 
-  /** One request, and its resolution; how it was lost if it had no effect, null if it had. */
+  /**
+   * Sends one request and resolves a lost reply. Returns null if it took effect, else the failure.
+   */
   private @Nullable SQLException send(Batch batch, long next, Deadline deadline)
       throws StorageException {
     WriteConnection to =
@@ -104,7 +106,7 @@ final class SessionHead {
         new JdbcCommitResolver(database, known, next, lost).settle(deadline);
     writer.replace(settled.writer());
     if (settled.writer().isEmpty()) {
-      // It took effect just before a later acquire: this answer is good, and the next is refused.
+      // It took effect just before a later acquire: this call succeeds, and the next is fenced.
       successor =
           new FencedException("epoch " + epoch + " was fenced by epoch " + settled.head().epoch());
       return true;
@@ -123,7 +125,7 @@ final class SessionHead {
     highWater.raise(head);
   }
 
-  /** Who has fenced the session just after its last commit took effect. */
+  /** The pending failure, if the session was fenced just after its last commit took effect. */
   Optional<FencedException> successor() {
     return Optional.ofNullable(successor);
   }
@@ -147,7 +149,7 @@ final class SessionHead {
     }
   }
 
-  /** Reads it; once more if the connection was lost meanwhile, for reading changes nothing. */
+  /** Reads the head, retrying after a lost connection, since a read has no side effects. */
   private HeadRow read(String tried, Deadline deadline) throws StorageException {
     while (true) {
       try {

@@ -11,16 +11,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 
-/** What the driver's exceptions mean for the caller. */
+/** Classifies the driver's exceptions and maps them to storage exceptions. */
 final class SqlFailures {
   /**
-   * Classes of SQLState with which a server refuses a statement while its session lives on: what
-   * the statement had done is undone. Everything else leaves a commit in doubt.
+   * SQLState classes that mean the statement was rolled back and the session survives. Other
+   * failures leave a commit in doubt.
    */
   private static final Set<String> UNDONE =
       Set.of("0A", "21", "22", "23", "40", "42", "53", "54", "55", "P0");
 
-  /** Cancelled by its timeout, or by a person; and "read only". */
+  /** Cancelled by a timeout or an operator; read-only transaction. */
   private static final Set<String> UNDONE_STATES = Set.of("57014", "25006");
 
   /** Data or index corrupted: the server's own checksums and checks. */
@@ -29,7 +29,7 @@ final class SqlFailures {
   /** Login refused: password, no such user, not allowed from here, no such database. */
   private static final Set<String> LOGIN_REFUSED = Set.of("28000", "28P01", "3D000", "08004");
 
-  /** Classes of SQLState: the connection, want of memory or disk, a person or the system. */
+  /** SQLState classes: connection, insufficient resources, operator intervention, system error. */
   private static final Set<String> TROUBLE = Set.of("08", "53", "57", "58");
 
   /** Shut down, or not yet started. */
@@ -41,7 +41,7 @@ final class SqlFailures {
 
   private SqlFailures() {}
 
-  /** Whether the server itself said that it has undone the statement. */
+  /** Whether the server reported that it rolled the statement back. */
   static boolean certainlyUndone(SQLException e) {
     String state = e.getSQLState();
     return e instanceof PSQLException failure
@@ -52,7 +52,7 @@ final class SqlFailures {
         && (UNDONE.contains(state.substring(0, 2)) || UNDONE_STATES.contains(state));
   }
 
-  /** Whether a login failed for want of a server that may be used, and may soon succeed. */
+  /** Whether the failure means that no usable server is available, so a retry may succeed. */
   static boolean isOutage(SQLException e) {
     if (e instanceof UnfitServerException unfit) {
       return unfit.mayPass();
@@ -70,7 +70,7 @@ final class SqlFailures {
     return "42501".equals(e.getSQLState());
   }
 
-  /** Whether a server that works does not answer this question, for whatever reason of its own. */
+  /** Whether a healthy server refused the query, for any reason. */
   static boolean isWithheld(SQLException e) {
     String state = e.getSQLState();
     return e instanceof PSQLException failure
@@ -80,7 +80,7 @@ final class SqlFailures {
         && !TROUBLE.contains(state.substring(0, 2));
   }
 
-  /** A call that had no effect, or whose effect does not matter. */
+  /** Maps the failure of a call that had no effect, or whose effect does not matter. */
   static StorageException of(String tried, DatabaseAddress against, Deadline within, Exception e) {
     String message =
         tried + " at " + against + " failed within " + within.length() + ": " + reason(e);
@@ -96,7 +96,7 @@ final class SqlFailures {
         : new UnavailableException(message, e);
   }
 
-  /** The first login: what is wrong with the settings is no reason to try again. */
+  /** Maps a failure of the first login. Configuration errors are not retryable. */
   static StorageException ofOpening(DatabaseAddress against, Deadline within, Exception e) {
     SQLException sql = find(e, SQLException.class);
     boolean refused =
@@ -110,13 +110,13 @@ final class SqlFailures {
         : of("opening", against, within, e);
   }
 
-  /** The exception of JDBC inside one of Jdbi. */
+  /** Unwraps the JDBC exception from a Jdbi exception. */
   static SQLException sqlOf(Exception e) {
     SQLException sql = find(e, SQLException.class);
     return sql != null ? sql : new SQLException(e);
   }
 
-  /** The innermost sentence; Jdbi's own would quote the statement and everything bound to it. */
+  /** The innermost message; Jdbi's own would quote the statement and everything bound to it. */
   static String reason(Exception e) {
     SQLException sql = find(e, SQLException.class);
     Throwable said = sql == null ? e : sql;

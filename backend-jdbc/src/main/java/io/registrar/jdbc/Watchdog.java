@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Aborts connections whose call has not ended in time. A socket's own timeout bounds reading alone:
- * a write to a server that does not read would hang.
+ * Aborts connections whose call has not ended in time. A socket's own timeout covers only reads: a
+ * write to a server that does not read would hang.
  *
- * <p>One thread, until it is closed and no call is under way, and one for each connection while it
- * is aborted. All methods may be called by any thread.
+ * <p>Uses one timer thread, which ends once this is closed and no call remains, and a temporary
+ * thread per abort. All methods may be called by any thread.
  */
 final class Watchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
@@ -38,22 +38,22 @@ final class Watchdog implements AutoCloseable {
   /**
    * Aborts this connection when the deadline passes, unless the guard was closed before.
    *
-   * @throws SQLException this is closed: nobody would end a call that hangs
+   * @throws SQLException the watchdog is closed, so a hung call could not be aborted
    */
   Guard guard(Connection connection, Deadline deadline) throws SQLException {
     AtomicBoolean decided = new AtomicBoolean();
     Guard planned = after(deadline, () -> endBeside(connection, decided));
     return () -> {
       planned.close();
-      // A thread that is slow to begin must not end the connection in the hands of its next user.
+      // A late abort thread must not hit the connection's next user.
       decided.set(true);
     };
   }
 
   /**
-   * Has something short done when the deadline passes, unless the guard was closed before.
+   * Runs a short task when the deadline passes, unless the guard was closed before.
    *
-   * @throws SQLException this is closed
+   * @throws SQLException the watchdog is closed
    */
   Guard after(Deadline deadline, Runnable task) throws SQLException {
     try {
@@ -64,9 +64,7 @@ final class Watchdog implements AutoCloseable {
     }
   }
 
-  /**
-   * On a thread of its own: a closing that takes its time must not keep other calls from ending.
-   */
+  /** Aborts on a separate thread, so that a slow abort does not delay other timeouts. */
   private static void endBeside(Connection connection, AtomicBoolean decided) {
     Runnable end =
         () -> {
@@ -79,7 +77,7 @@ final class Watchdog implements AutoCloseable {
     thread.start();
   }
 
-  /** Ends whatever waits on this connection; its server learns of it when it next looks. */
+  /** Unblocks any call on this connection. The server notices at its next I/O. */
   static void abort(Connection connection) {
     try {
       connection.abort(Runnable::run);
@@ -88,13 +86,13 @@ final class Watchdog implements AutoCloseable {
     }
   }
 
-  /** Guards no more calls; those that are under way still end in time. */
+  /** Rejects new guards; existing deadlines still fire. */
   @Override
   public void close() {
     timer.shutdown();
   }
 
-  /** Takes back what was planned. */
+  /** Cancels the scheduled action when closed. */
   interface Guard extends AutoCloseable {
     @Override
     void close();

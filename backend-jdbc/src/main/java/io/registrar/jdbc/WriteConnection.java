@@ -34,24 +34,24 @@ final class WriteConnection {
     return server;
   }
 
-  /** Commits; an exception leaves the outcome open, unless the server says that it undid it. */
+  /** Commits. After an exception the outcome is unknown, unless the server reports a rollback. */
   boolean commit(Batch batch, HeadRow known, long next, Deadline deadline) throws SQLException {
     try (Watchdog.Guard guard = headLock.watchCommit(connection, deadline)) {
       return connection.call(deadline, raw -> commit.run(batch, known, next));
     }
   }
 
-  /** Whether nothing can be written here any more: a server that was replaced counts as gone. */
+  /** Whether the connection is closed or its server has been replaced. */
   boolean isClosed() {
     return connection.isClosed() || system.isReplaced(server);
   }
 
-  /** Ends the connection, whatever is going on there. */
+  /** Aborts the connection, even during a call. */
   void abort() {
     connection.abort();
   }
 
-  /** Takes leave of the server; idempotent. */
+  /** Closes the connection gracefully. Idempotent. */
   void close() {
     try (BoundedConnection ended = connection;
         CommitStatement statement = commit) {

@@ -14,7 +14,7 @@ import org.apache.zookeeper.OpResult;
 
 /** Reads the journal: which nodes the latest commits touched. */
 final class CommitJournal {
-  /** So many entries, each as long as can be, are a fair answer. */
+  /** Keeps a response reasonably small even if every entry has the maximum size. */
   private static final int SLOTS_A_REQUEST = 32;
 
   private final EnsembleClient ensemble;

@@ -5,14 +5,14 @@ import java.util.List;
 import org.apache.zookeeper.Op;
 
 /**
- * Fence and head as they were read or written at some moment.
+ * The fence and head nodes as read or written at one moment.
  *
- * @param fence what the fence node said
- * @param fenceCount how often ZooKeeper had counted it as written: what a condition expects
- * @param head what the head node said
- * @param headCount how often the head had been written
- * @param zxid the latest transaction that had written either, which only grows: whatever else the
- *     same request read before them is as of that transaction or a later one
+ * @param fence the fence node's content
+ * @param fenceCount its znode version, which conditional operations expect
+ * @param head the head node's content
+ * @param headCount its znode version
+ * @param zxid the latest transaction that wrote either node; it only grows. Anything that the same
+ *     request read before them is as of that transaction or a later one
  */
 record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCount, long zxid) {
   /** This session's epoch. */
@@ -34,12 +34,12 @@ record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCoun
     return other.zxid > zxid ? other : this;
   }
 
-  /** The conditions that hold as long as nobody has moved fence or head. */
+  /** Checks that succeed only while the fence and head are unchanged. */
   List<Op> checks(Layout layout) {
     return List.of(Op.check(layout.fence(), fenceCount), Op.check(layout.head(), headCount));
   }
 
-  /** The operations that write the fence if it still stands. */
+  /** The operations that write the fence if it is unchanged. */
   List<Op> replaceFence(Layout layout, FenceNode next) {
     return replace(layout.fence(), next.encode(), fenceCount);
   }
@@ -62,10 +62,10 @@ record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCoun
   }
 
   /**
-   * Writes a node if its count is as expected.
+   * Writes a node if its znode version matches.
    *
-   * <p>The count is 32 bits and comes round to -1, which to ZooKeeper means "whatever it is". No
-   * node is ever left at -1: the step past it is taken inside the same request.
+   * <p>The 32-bit version eventually wraps to -1, which ZooKeeper treats as "any version". A second
+   * write in the same request skips that value.
    */
   private static List<Op> replace(String path, byte[] data, int count) {
     Op step = Op.setData(path, data, count);

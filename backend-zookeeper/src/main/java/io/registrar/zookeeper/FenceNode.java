@@ -7,18 +7,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the fence node says: a line such as {@code 1c9f2b00 epoch=7 session=5d.. owner=m1}. Only
- * takeovers write it, and every commit has the condition that nobody has written it since; so a
- * takeover does not compete with the commits that it ends.
+ * The fence node's content: a line such as {@code 1c9f2b00 epoch=7 session=5d.. owner=m1}. Only
+ * takeovers write it, and every commit is conditional on it being unchanged, so a takeover does not
+ * contend with the commits that it fences.
  *
  * @param epoch of the latest takeover
- * @param session drawn at random by the takeover, so that it knows its own write again
- * @param owner who took over, for people to read
+ * @param session a random value by which the takeover recognises its own write
+ * @param owner a human-readable label of the new holder
  */
 record FenceNode(long epoch, long session, String owner) {
   static final FenceNode OF_NEW_REGISTRY = new FenceNode(0, 0, "nobody");
 
-  /** Version 0.1 has written the epoch in the digits of the machine's language. */
+  /** Release 0.1 wrote the epoch in the default locale's digits. */
   private static final Pattern LINE =
       Pattern.compile("epoch=(\\p{Nd}{1,19}) session=([0-9a-f]{16}) owner=([^\\n]*)\\n");
 

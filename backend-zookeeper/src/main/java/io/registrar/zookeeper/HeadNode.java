@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the head node says: a line such as {@code 1c9f2b00 version=42 epoch=7} and then the
- * registrar's header as it is. Every commit writes it on the condition that nobody has written it
+ * The head node's content: a line such as {@code 1c9f2b00 version=42 epoch=7} and then the
+ * registrar's header verbatim. Every commit writes it on the condition that nobody has written it
  * since the session's own latest commit.
  *
  * @param version of the latest commit

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one commit touched: the entry of version <i>v</i> lies in slot <i>v</i> modulo {@value
- * #SLOTS} and is written by the same request, so the latest {@value #SLOTS} commits are known. A
- * reader that was overtaken by commits reads again what they name.
+ * The nodes that one commit changed: the entry of version <i>v</i> lies in slot <i>v</i> modulo
+ * {@value #SLOTS} and is written by the same request, so the latest {@value #SLOTS} commits are
+ * known. A reader that was overtaken by commits rereads the nodes that they list.
  *
  * @param version the commit's
  * @param previous the version before it; not always one less, because of floors

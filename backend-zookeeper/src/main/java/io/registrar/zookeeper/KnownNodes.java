@@ -15,8 +15,8 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * Which nodes exist, as a session has to know: to ZooKeeper, creating a node, changing it and
- * deleting it are different operations, and one that does not fit fails the whole request.
+ * Tracks which nodes exist. ZooKeeper has separate create, update and delete operations, and using
+ * the wrong one fails the whole request.
  *
  * <p>Driven by one thread.
  */
@@ -42,7 +42,7 @@ final class KnownNodes {
     slots.addAll(listing.slots());
   }
 
-  /** The request that commits a batch: the head's move first, then the journal, then records. */
+  /** The request that commits a batch: the head update first, then the journal, then records. */
   PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
     HeadNode next = new HeadNode(version, from.epoch(), batch.header());
     List<Op> moves = from.replaceHead(layout, next);

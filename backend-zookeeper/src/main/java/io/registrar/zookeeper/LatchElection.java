@@ -21,7 +21,7 @@ import org.apache.zookeeper.OpResult;
 /**
  * Elections by Curator's leader latch: each candidate has an ephemeral node, and the oldest leads.
  * The lease is the ZooKeeper session; it is given up as soon as the connection is lost, long before
- * the ensemble gives the session up.
+ * the ensemble expires the session.
  */
 final class LatchElection implements Election {
   private final OpenCalls calls;
@@ -52,7 +52,7 @@ final class LatchElection implements Election {
       candidacy.stand();
       candidacies.add(candidacy);
     }
-    // The wait itself is no call that a close has to let end: it is ended by the close.
+    // The wait is not registered as an open call: close() cancels it instead of waiting.
     boolean won = candidacy.awaitElection(deadline);
     if (won) {
       return Optional.of(candidacy);
@@ -75,9 +75,9 @@ final class LatchElection implements Election {
   }
 
   /**
-   * Returns if we may make ephemeral nodes below the election's, as the latch does: Curator would
-   * try again for ever, and tell nobody. The node that is made for it is gone before anyone can see
-   * it.
+   * Checks that we may create ephemeral nodes under the election node; otherwise Curator would
+   * silently retry forever. The trial node is deleted in the same transaction, so it is never
+   * visible.
    */
   private void requireElectionPermission(Deadline deadline) throws StorageException {
     if (mayStand) {

@@ -15,7 +15,7 @@ import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One candidacy: waits to lead, leads, and ends for good when it leads no more. */
+/** One candidacy. It ends permanently once it loses leadership. */
 final class LatchLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
@@ -37,7 +37,7 @@ final class LatchLeadership implements Leadership {
 
           @Override
           public void notLeader() {
-            // The latch would stand again by itself, and lead without anybody who knows.
+            // Otherwise the latch would rejoin the election and could win unnoticed.
             resign();
           }
         });

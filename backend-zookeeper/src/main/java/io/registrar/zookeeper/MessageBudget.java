@@ -10,32 +10,32 @@ import org.apache.jute.BinaryInputArchive;
 
 /**
  * How large a batch may be so that the request that commits it is within the servers' {@code
- * jute.maxbuffer}. A server ends the connection over a larger one, which would look like a network
- * fault and be tried for ever; so every byte is accounted for in advance, at its worst.
+ * jute.maxbuffer}. A server drops the connection on a larger one, which would look like a network
+ * fault and be retried forever, so the budget assumes the worst case for every byte.
  *
- * @param maxRequestBytes the largest request that the servers take
- * @param limits what follows for batches and values
- * @param usual the largest batch whose request every server takes by default
+ * @param maxRequestBytes the largest request that the servers accept
+ * @param limits the resulting batch and value limits
+ * @param usual the largest batch whose request every server accepts by default
  */
 record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
   /** ZooKeeper's default for {@code jute.maxbuffer}, in bytes. */
   static final int DEFAULT_BYTES = 0xfffff;
 
-  /** The largest that may be asked for: larger values would not fit a size class. */
+  /** The largest configurable buffer: larger values would not fit a size class. */
   static final int MOST_BYTES = 64 << 20;
 
-  /** How many bytes of batch a key is expected to bring at least, when keys are counted. */
+  /** The request bytes budgeted per key when deriving the key limit. */
   private static final int BYTES_PER_KEY = DEFAULT_BYTES / Limits.LEAST_BATCH_KEYS;
 
-  /** What the wire adds to one operation: its kind, lengths of path and data, a version. */
+  /** The wire overhead of one operation: its kind, lengths of path and data, a version. */
   private static final int OPERATION_BYTES = 9 + 4 + 4 + 4;
 
-  /** What a batch counts for a key besides kind, id and value (rule 2.4). */
+  /** The bytes counted per key in addition to its kind, id and value (rule 2.4). */
   private static final int COUNTED_OVERHEAD = 64;
 
   /**
    * @param root the registry's root node: its length is part of every path
-   * @throws IncompatibleException if the least batch of the contract does not fit; the message says
+   * @throws IncompatibleException if the contract's minimum batch does not fit; the message says
    *     what does
    */
   static MessageBudget of(int maxRequestBytes, String root, Access access)
@@ -78,7 +78,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
         maxRequestBytes > DEFAULT_BYTES ? usual(limits, root, access) : BatchSize.largest(limits));
   }
 
-  /** Below a long path, so many keys would leave too little for what they hold. */
+  /** Lowers the key count if a long root path would leave too little room for values. */
   private static BatchSize usual(Limits limits, String root, Access access) {
     int keys = DEFAULT_BYTES / BYTES_PER_KEY;
     while (keys > 1 && batchBytes(DEFAULT_BYTES, keys, root, access) < DEFAULT_BYTES / 3) {
@@ -88,7 +88,9 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
     return new BatchSize(Math.min(bytes, limits.maxBatchBytes()), keys);
   }
 
-  /** Empty for a path so long that more keys always take more than a larger buffer brings. */
+  /**
+   * The smallest sufficient buffer; empty if the path is so long that key overhead outgrows any.
+   */
   private static Optional<Integer> least(String root, Access access) {
     for (int bytes = DEFAULT_BYTES; bytes <= MOST_BYTES; bytes += 64 << 10) {
       int keys = Math.max(Limits.LEAST_BATCH_KEYS, bytes / BYTES_PER_KEY);

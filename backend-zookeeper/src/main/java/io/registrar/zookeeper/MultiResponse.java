@@ -6,12 +6,12 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.OpResult;
 
 /**
- * What the ensemble answered to a request of several operations: one result each. A write has taken
- * effect whole if none failed, and not at all otherwise; a read answers for each operation.
+ * The response to a {@code multi}. A write took effect entirely if no operation failed, and
+ * otherwise not at all; a read has an independent result per operation.
  *
- * @param results one for each operation
- * @param session the ZooKeeper session that it came by: no answer of a session is older than those
- *     before, for its client refuses servers that lag behind what it has seen
+ * @param results one per operation
+ * @param session the ZooKeeper session. Reads within a session are monotonic, because a client does
+ *     not use a server that is behind what it has seen
  */
 record MultiResponse(List<OpResult> results, long session) {
   /** The operation that made a request fail. */

@@ -7,22 +7,22 @@ import java.util.Optional;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Finds out what became of a commit whose answer was lost (rule 5.2).
+ * Resolves a commit whose reply was lost (rule 5.2).
  *
- * <p>It writes the old head once more, on the same condition that the commit has. If that succeeds,
- * the commit can never take effect, however late it arrives. If it does not, somebody has moved the
- * head: the commit itself, this resolution in an attempt whose answer was lost too, or a takeover.
+ * <p>It rewrites the old head under the commit's own condition. If that succeeds, the commit can
+ * never take effect, however late it arrives. If it fails, the cause is the commit itself, an
+ * earlier resolution attempt whose reply was also lost, or a takeover.
  */
 final class ZooKeeperCommitResolver {
-  /** What became of it. */
+  /** The commit's outcome. */
   sealed interface Verdict {
-    /** It took effect, and this is the position now. */
+    /** It took effect; carries the current position. */
     record TookEffect(FenceAndHead now) implements Verdict {}
 
-    /** It did not and never will, and this is the position now. */
+    /** It had no effect and never will; carries the current position. */
     record NoEffect(FenceAndHead now) implements Verdict {}
 
-    /** It did not and never will, for another has taken over. */
+    /** It had no effect and never will, because another session has taken over. */
     record Fenced(FenceNode by) implements Verdict {}
   }
 
@@ -38,8 +38,8 @@ final class ZooKeeperCommitResolver {
 
   /**
    * @param from the position that the commit expects
-   * @param next the head that it makes
-   * @throws NoAnswerException if it could not be found out in time
+   * @param next the head that it writes
+   * @throws NoAnswerException if the outcome could not be determined in time
    */
   Verdict of(FenceAndHead from, HeadNode next, Deadline deadline)
       throws StorageException, NoAnswerException {
@@ -72,7 +72,7 @@ final class ZooKeeperCommitResolver {
     throw foreign(layout, from, now);
   }
 
-  /** The commit may have taken effect before the takeover: the version's author tells. */
+  /** The commit may have preceded the takeover; the epoch that wrote its version decides. */
   private Verdict overtaken(HeadNode next, FenceAndHead now, Deadline deadline)
       throws StorageException, NoAnswerException {
     if (now.version() < next.version()) {

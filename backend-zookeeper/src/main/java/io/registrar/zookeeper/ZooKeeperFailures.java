@@ -7,7 +7,7 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import org.apache.zookeeper.KeeperException.Code;
 
-/** Words for what went wrong, the same in every call. */
+/** Maps ZooKeeper failures to storage exceptions with consistent messages. */
 final class ZooKeeperFailures {
   private final EnsembleClient ensemble;
 

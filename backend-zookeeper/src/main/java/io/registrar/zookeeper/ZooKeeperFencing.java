@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Raises the epoch in the fence: from then on, every commit that an earlier session has sent, and
- * every takeover that began before, finds another fence than it expects (rules 3.1 and 3.4).
+ * Raises the epoch in the fence node, so that all commits of earlier sessions and all earlier
+ * takeovers fail their condition (rules 3.1 and 3.4).
  */
 final class ZooKeeperFencing {
   private final EnsembleClient ensemble;

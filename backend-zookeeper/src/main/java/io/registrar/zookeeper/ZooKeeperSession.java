@@ -26,7 +26,7 @@ final class ZooKeeperSession implements StorageSession {
   /** The rest of the time is kept for resolving a lost reply (rule 5.2). */
   private static final int REQUEST_PERCENT = 50;
 
-  /** Requests up to this size no server refuses. */
+  /** Every server accepts requests up to this size. */
   private static final int SMALL_REQUEST_BYTES = 64 << 10;
 
   private final OpenCalls calls;
@@ -88,8 +88,8 @@ final class ZooKeeperSession implements StorageSession {
   }
 
   /**
-   * Sends the batch, and sends it again when it is certain that what was sent before can take no
-   * effect any more, as long as there is time to settle the next doubt, too.
+   * Sends the batch. Retries once the previous attempt can no longer take effect, as long as enough
+   * time remains to resolve another lost reply.
    */
   private long commit(Batch batch, Deadline deadline) throws StorageException {
     limits.check(batch);
@@ -145,7 +145,7 @@ final class ZooKeeperSession implements StorageSession {
         failure.code());
   }
 
-  /** The head is not as this session left it: who moved it? */
+  /** Determines whether an unexpected head means fencing or damage. */
   private StorageException headMoved(Deadline deadline) throws StorageException {
     try {
       FenceAndHead now = nodes.latest(deadline);
@@ -183,7 +183,7 @@ final class ZooKeeperSession implements StorageSession {
     return false;
   }
 
-  /** Whatever keeps us from finding out, damage and missing rights included, leaves the doubt. */
+  /** Any failure to resolve, including damage or denied permission, leaves the outcome unknown. */
   private ZooKeeperCommitResolver.Verdict verdict(
       PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
       throws CommitUnknownException {
@@ -205,7 +205,7 @@ final class ZooKeeperSession implements StorageSession {
     }
   }
 
-  /** A server that finds a request too large only ends the connection. */
+  /** A server drops the connection without an error if a request is too large. */
   private void requireSizeIsNotToBlame(PlannedCommit plan, Deadline deadline)
       throws StorageException {
     int bytes = WireSize.of(plan.request());
