@@ -15,14 +15,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main {
   private Main() {}
 
-  /** Does what the verb says. */
+  /** Runs the given verb and exits. */
   public static void main(String[] arguments) {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     System.exit(run(out, err, arguments));
   }
 
-  /** The same within this process; answers the exit status. */
+  /** Runs the given verb and returns the exit status. */
   static int run(PrintWriter out, PrintWriter err, String... arguments) {
     CommandLine line;
     try {
@@ -59,7 +59,7 @@ public final class Main {
     return ExitStatus.FAULT.status();
   }
 
-  /** A flag as it is declared: {@code --time-factor=2} is {@code --time_factor=2}. */
+  /** Normalizes a flag's name: {@code --time-factor=2} becomes {@code --time_factor=2}. */
   static String underscored(String argument) {
     int equals = argument.indexOf('=');
     int end = equals < 0 ? argument.length() : equals;

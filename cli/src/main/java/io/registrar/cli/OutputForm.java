@@ -1,6 +1,6 @@
 package io.registrar.cli;
 
-/** For whom a verb prints what it has found. */
+/** A verb's output format. */
 public enum OutputForm {
   /** For people. */
   TABLE,

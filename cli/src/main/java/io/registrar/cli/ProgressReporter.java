@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Says every few seconds how far a long work has come; of a short one, nothing. */
+/** Prints progress every few seconds, so short tasks print nothing. */
 public final class ProgressReporter implements Progress {
   private static final long EVERY_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -14,7 +14,7 @@ public final class ProgressReporter implements Progress {
   private long said = System.nanoTime();
 
   /**
-   * @param done what has become of the records, such as {@code saved}
+   * @param done the verb for the message, such as {@code saved}
    */
   public ProgressReporter(PrintWriter out, String done) {
     this.out = out;

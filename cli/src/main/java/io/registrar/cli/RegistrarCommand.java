@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command itself, which only knows its verbs. A new verb is a class, and a line here. */
+/** The root command. To add a verb, write its class and register it here. */
 @Command(
     name = "registrar",
     description = "Inspects and administers a cluster master's registry.",
@@ -51,7 +51,7 @@ final class RegistrarCommand implements Callable<Integer> {
 
   private RegistrarCommand() {}
 
-  /** The command with its verbs, which know the storages of this catalog. */
+  /** Builds the command and its verbs for the storages in this catalog. */
   static CommandLine with(StorageCatalog catalog) {
     CommandLine line = new CommandLine(new RegistrarCommand());
     line.getCommandSpec().usageMessage().exitCodeList(exitStatuses());

@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /**
- * A registry in a storage that a verb opens by itself: {@code --registry} with its options, {@code
- * --registry_name} and {@code --work_dir}, as a master is given them.
+ * The location of a registry that a verb opens directly: {@code --registry} with its options,
+ * {@code --registry_name} and {@code --work_dir}, as for a master.
  */
 public final class RegistryLocation {
   /** How long a storage may take for one call. */
@@ -65,7 +65,7 @@ public final class RegistryLocation {
   }
 
   /**
-   * The place that a master's flags file names; flags that say something else are left out.
+   * Reads the location from a master's flags file, ignoring unrelated flags.
    *
    * @throws CannotRunException if it cannot be read, or names no storage
    */
@@ -89,7 +89,7 @@ public final class RegistryLocation {
     }
   }
 
-  /** Declares the flags for a verb that can do without. */
+  /** Declares the flags for a verb whose storage is optional. */
   static RegistryLocation takenBy(CommandSpec verb, StorageCatalog catalog) {
     RegistryLocation place = new RegistryLocation(catalog, verb);
     place.storage.addOptionalTo(verb);
@@ -121,7 +121,7 @@ public final class RegistryLocation {
   }
 
   /**
-   * Opens a storage that is there.
+   * Opens a storage whose work directory, if given, must exist.
    *
    * @throws CannotRunException if it cannot be opened; the message says why
    */
@@ -134,7 +134,7 @@ public final class RegistryLocation {
   }
 
   /**
-   * Opens a storage that may have to be made.
+   * Opens a storage, creating the work directory if necessary.
    *
    * @throws CannotRunException if it cannot be opened; the message says why
    */
@@ -174,7 +174,7 @@ public final class RegistryLocation {
         "the storage --registry=" + provider.name() + " cannot be opened: " + e.getMessage(), e);
   }
 
-  /** One that keeps files in the work directory needs to be told which. */
+  /** Opens a storage without a work directory, and fails if it turns out to need one. */
   private Storage openWithoutFiles(StorageProvider provider)
       throws CannotRunException, StorageException, IOException {
     Path none = Files.createTempDirectory("registrar");
@@ -203,13 +203,13 @@ public final class RegistryLocation {
     return StorageSettings.read(provider, name, directory.toAbsolutePath(), storage.options());
   }
 
-  /** Where masters of this work directory remember the registry, if there is one. */
+  /** The witness file in the work directory, if one was given. */
   public Optional<Witness> witness() throws CannotRunException {
     String name = storage.provider().name();
     return Optional.ofNullable(workDirectory).map(directory -> Witness.in(directory, name));
   }
 
-  /** Has the work directory, if there is one, know the registry that this command has put there. */
+  /** Records the newly written registry in the witness file, if a work directory was given. */
   public void remember(Storage filled) throws CannotRunException, StorageException {
     Optional<Witness> witness = witness();
     try {
@@ -222,7 +222,7 @@ public final class RegistryLocation {
     }
   }
 
-  /** As a master is told of it. */
+  /** This location as JSON, for a request to a master. */
   public ObjectNode toJson() throws CannotRunException {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("registry", storage.provider().name()).put("registryName", registryName);
@@ -234,12 +234,12 @@ public final class RegistryLocation {
     return json;
   }
 
-  /** As a registry that moves is told of it. */
+  /** This location as an endpoint of a migration. */
   public RegistryMove.Place place() throws CannotRunException {
     return new RegistryMove.Place(storage.provider().name(), flags());
   }
 
-  /** The flags with which a master finds it. */
+  /** The master flags that select this location. */
   public String flags() throws CannotRunException {
     StringBuilder flags = new StringBuilder("--registry=").append(storage.provider().name());
     storage.options().forEach((name, text) -> flags.append(" --" + name + "=" + text));

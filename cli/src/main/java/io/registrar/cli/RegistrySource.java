@@ -19,8 +19,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Where a verb reads a registry: at a running master, the leader or a standby, or in a storage that
- * the command opens by itself. Nobody is fenced.
+ * Where a verb reads a registry from: a running master, leader or standby, or a directly opened
+ * storage. Reading fences no session.
  */
 public final class RegistrySource {
   private final CommandSpec verb;
@@ -39,7 +39,7 @@ public final class RegistrySource {
     return new RegistrySource(verb, catalog);
   }
 
-  /** Whether a master is asked; else a storage is opened. */
+  /** Whether the source is a master rather than a storage. */
   public boolean isMaster() {
     if (master.isGiven() && place.isGiven()) {
       throw misused("give --master or --registry, not both: which is to be read?");
@@ -47,15 +47,15 @@ public final class RegistrySource {
     return !place.isGiven();
   }
 
-  /** What a master answers at this path, as it comes. */
+  /** Streams the master's response for this path. */
   public InputStream download(String path) throws CannotRunException, InterruptedException {
     return master.client(verb.commandLine(), "registrar snapshot save").download(path);
   }
 
   /**
-   * The registry as it is now; closing it closes what it was read from.
+   * Opens a current snapshot; closing it also closes the source.
    *
-   * @param only which records are needed; others may come too
+   * @param only the records needed; others may be included
    */
   public Snapshot open(Selection only)
       throws CannotRunException, StorageException, InterruptedException {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** {@code --registry}, and the options of every storage on the class path, of a verb. */
+/** A verb's {@code --registry} flag and the options of every storage on the class path. */
 public final class StorageFlags {
   private static final String REGISTRY = "--registry";
 
@@ -26,12 +26,12 @@ public final class StorageFlags {
     this.catalog = catalog;
   }
 
-  /** Declares the flags for a verb that needs a storage; once. */
+  /** Declares the flags for a verb that needs a storage. Call it once. */
   public void addTo(CommandSpec spec) {
     declare(spec, registry().required(true));
   }
 
-  /** Declares the flags for a verb that can do without a storage; once. */
+  /** Declares the flags for a verb whose storage is optional. Call it once. */
   void addOptionalTo(CommandSpec spec) {
     declare(spec, registry());
   }
@@ -74,7 +74,7 @@ public final class StorageFlags {
     CommandSpec spec = verb();
     try {
       StorageProvider provider = catalog.named(spec.findOption(REGISTRY).getValue());
-      // Only to have them read: a wrong option is told before anything is opened.
+      // Parse the options now, to report an invalid one before anything is opened.
       StorageSettings.read(provider, RegistryName.DEFAULT, Path.of(""), options());
       return provider;
     } catch (IllegalArgumentException e) {
@@ -118,7 +118,7 @@ public final class StorageFlags {
         .arity("1")
         .type(String.class)
         .paramLabel(option.placeholder())
-        // Texts of a third party: a percent sign is no instruction to the formatter.
+        // Third-party text: escape percent signs, which the formatter would interpret.
         .description((option.description() + preset).replace("%", "%%"))
         .build();
   }

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** Verbs about one thing, such as {@code registrar member}; by itself it does nothing. */
+/** A group of related verbs, such as {@code registrar member}, that requires a subcommand. */
 public abstract class VerbGroup implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -23,7 +23,7 @@ public abstract class VerbGroup implements Callable<Integer> {
   private final String verbs;
 
   /**
-   * @param verbs all of them, as a sentence names them
+   * @param verbs the verbs' names, joined for an error message
    */
   protected VerbGroup(String verbs) {
     this.verbs = verbs;
@@ -34,27 +34,26 @@ public abstract class VerbGroup implements Callable<Integer> {
     throw misused("what is to be done? " + verbs);
   }
 
-  /** The group was called in a way that it does not take. */
+  /** A usage error of the group itself. */
   protected final ParameterException misused(String why) {
     return new ParameterException(spec.commandLine(), why);
   }
 
-  /** One of its verbs was. */
+  /** A usage error of one of its verbs. */
   protected final ParameterException misused(String verb, String why) {
     return new ParameterException(spec.subcommands().get(verb), why);
   }
 
-  /** The group, as its command knows it. */
   protected final CommandLine commandLine() {
     return spec.commandLine();
   }
 
-  /** Where results go. */
+  /** Standard output, for results. */
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }
 
-  /** Where everything else goes: what is being done, and what went wrong. */
+  /** Standard error, for progress and errors. */
   protected final PrintWriter err() {
     return spec.commandLine().getErr();
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar credential}: lets somebody log in, by a line in the masters' file. */
+/** {@code registrar credential}: adds logins to the masters' credentials file. */
 @Command(
     name = "credential",
     sortOptions = false,
@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
     })
 public final class CredentialVerb implements Callable<Integer> {
   private static final String INPUT = "-";
-  private static final int MOST_PASSWORD_BYTES = 72; // bcrypt hashes no more
+  private static final int MOST_PASSWORD_BYTES = 72; // bcrypt's input limit
   private static final int LEAST_PASSWORD = 8;
 
   private enum Role {
@@ -98,7 +98,6 @@ public final class CredentialVerb implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
-  /** Made by the command line. */
   public CredentialVerb() {}
 
   @Override

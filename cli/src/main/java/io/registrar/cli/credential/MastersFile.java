@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The masters' credentials file, a line for each who can log in. It is changed as a whole. */
+/** The masters' credentials file, with one credential per line. It is replaced atomically. */
 record MastersFile(Path path) {
   private static final Set<PosixFilePermission> OWNER_ALONE =
       PosixFilePermissions.fromString("rw-------");
 
-  /** What becomes of lines that a name had. */
+  /** What to do with a name's existing lines. */
   enum Before {
     KEPT,
     TAKEN_AWAY
@@ -28,7 +28,7 @@ record MastersFile(Path path) {
   /**
    * Adds lines at the end.
    *
-   * @param lines by the names that they begin with
+   * @param lines keyed by login name
    */
   void add(Map<String, String> lines, Before before) throws IOException {
     Path real = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
@@ -53,7 +53,7 @@ record MastersFile(Path path) {
     Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Whoever could read the file can read the next: masters are users of their own. */
+  /** Copies owner, group and permissions, because masters may run as a different user. */
   private static void belongAs(Path file, Path next) throws IOException {
     PosixFileAttributes was = Files.readAttributes(file, PosixFileAttributes.class);
     PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);

@@ -1,5 +1,5 @@
 /**
- * Who can log in to masters: {@code registrar credential} writes their credentials file.
+ * {@code registrar credential} writes the masters' credentials file.
  *
  * <p>Internal: any release may change it.
  */

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code registrar log}: what a member of a replicated log has on its disk. Only {@link
- * RecoverVerb} writes.
+ * {@code registrar log}: inspects a replicated log member's files. Only {@link RecoverVerb} writes.
  */
 @Command(
     name = "log",
@@ -28,7 +27,6 @@ import picocli.CommandLine.Parameters;
       "DIR is the log's directory: WORK_DIR/replicated_log/registry.log"
     })
 public final class LogVerb extends VerbGroup {
-  /** Made by the command line. */
   public LogVerb() {
     super("status, read, verify or recover");
   }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar log recover}: one member that is left goes on alone. A person decides it. */
+/** {@code registrar log recover}: lets an operator make a surviving member the only member. */
 @Command(
     name = "recover",
     sortOptions = false,
@@ -36,7 +36,7 @@ public final class RecoverVerb implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private Mode mode = new Mode();
 
-  /** Whether it is only looked at, or done. */
+  /** Selects a dry run or the actual recovery. */
   static final class Mode {
     @Option(
         names = "--dry_run",

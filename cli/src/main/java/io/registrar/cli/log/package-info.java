@@ -1,5 +1,5 @@
 /**
- * {@code registrar log}: looks at a member's log that no process has open.
+ * {@code registrar log}: inspects a member's log that no process has open.
  *
  * <p>Internal: any release may change it.
  */

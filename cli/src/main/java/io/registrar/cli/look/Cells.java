@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a record as texts for people, whatever kind it is of. */
+/** Formats the fields of a record of any kind as table cells. */
 final class Cells {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int SHOWN_BYTES = 32;
 
   private Cells() {}
 
-  /** The texts by the names of the fields, in their order; the id comes first. */
+  /** The cells by field name, in field order, with the id first. */
   static Map<String, String> of(StoredRecord record) {
     Map<String, String> cells = new LinkedHashMap<>();
     cells.put("id", printable(record.key().id()));
@@ -59,7 +59,7 @@ final class Cells {
         + (shown < value.length ? "..." : "");
   }
 
-  /** What agents and users have written must not steer the terminal. */
+  /** Escapes control characters, so that stored text cannot send terminal escape sequences. */
   static String printable(String text) {
     return text.codePoints()
         .mapToObj(

@@ -40,7 +40,7 @@ public final class HistoryVerb extends LookVerb {
     return new Selection(Optional.of(reading.kind()), Optional.empty());
   }
 
-  /** Decisions are kept apart, so that routine work does not push them out. */
+  /** Merges two kinds: decisions are stored separately, so routine entries cannot evict them. */
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     reading = AuditEntry.DECISION;

@@ -39,15 +39,15 @@ abstract class LookVerb implements Callable<Integer> {
     source = RegistrySource.of(spec, catalog);
   }
 
-  /** The verb as its command knows it. */
+  /** The picocli model to register with the root command. */
   public final CommandSpec spec() {
     return spec;
   }
 
-  /** Which records it needs. */
+  /** The records that this verb needs. */
   abstract Selection selection();
 
-  /** Prints what it was asked for; the records are those that were selected. */
+  /** Prints the result for the selected records. */
   abstract ExitStatus print(Found found) throws CannotRunException, StorageException;
 
   @Override

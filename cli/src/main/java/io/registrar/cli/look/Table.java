@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Prints rows in columns. The first rows decide which columns there are, and how wide; so it takes
- * the same memory however many come.
+ * Prints rows in columns. The first rows fix the columns and their widths, so memory use is
+ * bounded.
  */
 final class Table {
   private static final int DECIDING = 200;
@@ -35,7 +35,7 @@ final class Table {
     }
   }
 
-  /** Prints what was kept back. */
+  /** Prints any buffered rows. */
   void finish() {
     if (!decided && !first.isEmpty()) {
       decide();

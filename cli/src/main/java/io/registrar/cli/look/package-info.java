@@ -1,6 +1,6 @@
 /**
- * Verbs that look at the records of a registry, and change nothing: {@code registrar get}, {@code
- * list}, {@code history}, {@code watch} and {@code verify}.
+ * Read-only verbs for a registry's records: {@code registrar get}, {@code list}, {@code history},
+ * {@code watch} and {@code verify}.
  *
  * <p>Internal: any release may change it.
  */

@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What all masters of a cluster have answered, together. */
+/** The status reports of all masters in a cluster. */
 record Cluster(List<MasterReport> masters) {
-  /** The master that leads, if one does that has answered. */
+  /** The leader, if it responded. */
   Optional<MasterReport> leader() {
     return masters.stream().filter(MasterReport::leads).findFirst();
   }
 
-  /** The leader knows best; else whoever has answered. */
+  /** The leader's status, or else that of the first master that responded. */
   private JsonNode best() {
     return leader()
         .or(() -> masters.stream().filter(MasterReport::isThere).findFirst())
@@ -22,7 +22,7 @@ record Cluster(List<MasterReport> masters) {
         .orElse(MissingNode.getInstance());
   }
 
-  /** Who keeps the registry; none where it is not kept by members. */
+  /** The storage's members; missing if it has none. */
   JsonNode members() {
     return best().path("members");
   }
@@ -42,14 +42,14 @@ record Cluster(List<MasterReport> masters) {
         : Duration.ZERO;
   }
 
-  /** By how much that may be wrong: a master that is slow to answer tells an older time. */
+  /** The error bound of the clock offset: half of each request's round-trip time. */
   Duration clockDoubt(MasterReport master) {
     return leader()
         .map(leads -> leads.took().plus(master.took()).dividedBy(2))
         .orElse(Duration.ZERO);
   }
 
-  /** How long a certificate is valid yet, by this machine's clock. */
+  /** A certificate's remaining validity, by this machine's clock. */
   static Optional<Duration> certificateLeft(MasterReport master, String flag) {
     return MasterReport.time(master.status().path("certificates"), flag)
         .map(until -> Duration.between(Instant.now(), until));

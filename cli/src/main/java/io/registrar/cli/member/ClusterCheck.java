@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a person should look after in a cluster: a sentence each; none if all is well. */
+/** Lists the problems in a cluster that need an operator's attention, one sentence each. */
 final class ClusterCheck {
   static final Duration CERTIFICATE_SOON = Duration.ofDays(14);
   static final Duration CLOCK_MOST = Duration.ofSeconds(2);
@@ -117,7 +117,7 @@ final class ClusterCheck {
         : "it was not heard of late; stop no other one before it is back";
   }
 
-  /** Twice the interval: one may be under way. */
+  /** Allows twice the interval, because a backup may be in progress. */
   private void backup() {
     Optional<MasterReport> leader = cluster.leader();
     if (leader.isEmpty()) {

@@ -17,11 +17,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Asks every master of a cluster how it is: those that were given, and those that these tell of,
- * all at once, so that a machine that is gone is waited for once.
+ * Queries the status of the given masters and of those they report. Requests run in parallel, so
+ * that the timeouts of unreachable machines overlap.
  */
 final class ClusterProbe {
-  /** More masters than any cluster has: who answers may tell of masters without end. */
+  /** Bounds discovery, since responses could name new masters indefinitely. */
   private static final int MOST = 64;
 
   private final MasterClient client;
@@ -30,7 +30,7 @@ final class ClusterProbe {
     this.client = client;
   }
 
-  /** What each has answered, in the order in which they became known. */
+  /** Each master's report, in discovery order. */
   List<MasterReport> ask(List<URI> given) throws InterruptedException {
     Map<String, MasterReport> answers = new LinkedHashMap<>();
     Set<URI> next = new LinkedHashSet<>(given);
@@ -81,11 +81,11 @@ final class ClusterProbe {
         others.add(uri);
       }
     } catch (IllegalArgumentException e) {
-      return; // whoever says that it is there is shown without it
+      return; // skip a malformed address; the master that reported it is still shown
     }
   }
 
-  /** One may be known by the address where it was asked, and by the one that it tells itself. */
+  /** Matches both the address that was queried and the one that the master advertises. */
   private static boolean isKnown(URI master, Map<String, MasterReport> answers) {
     return answers.containsKey(place(master))
         || answers.values().stream()

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a cluster is, for people and for programs.
+ * Formats a cluster's status as tables or JSON.
  *
- * @param found what is to be looked after
+ * @param found the problems that need attention
  */
 record ClusterReport(Cluster cluster, List<String> found) {
   private static final String LINE = "%-28s %-10s %-21s %-16s %-10s %-10s %s";
@@ -89,7 +89,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
     return String.format(Locale.ROOT, "%+.1fs", tenths / 10.0);
   }
 
-  /** Of each field there is. */
+  /** Computes a number for a named field. */
   private interface Measure {
     long of(String field);
   }
@@ -99,7 +99,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
     return names.map(measure::of).min(Long::compare);
   }
 
-  /** One object: what each master has told, the members as the leader knows them, and the rest. */
+  /** The whole report as one object, with each master's status and the leader's member list. */
   ObjectNode json() {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     cluster.leader().ifPresent(leads -> all.put("leader", leads.address()));

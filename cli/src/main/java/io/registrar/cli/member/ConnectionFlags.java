@@ -68,8 +68,8 @@ public final class ConnectionFlags {
   /**
    * A client for the master.
    *
-   * @param verb that takes these flags
-   * @param telling the command that tells afterwards whether something was done
+   * @param verb the verb that has these flags
+   * @param telling the command to suggest for checking an unknown outcome
    */
   public MasterClient client(CommandLine verb, String telling) throws CannotRunException {
     return client(verb, telling, MasterClient.PATIENCE);

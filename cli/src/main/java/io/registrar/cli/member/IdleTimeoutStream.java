@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A stream from elsewhere that fails when nothing comes for too long: a read would wait for ever.
- * The reader's own time does not count.
+ * A network stream whose reads time out instead of blocking forever. Time between reads does not
+ * count.
  */
 final class IdleTimeoutStream extends FilterInputStream {
   private static final long NOT_WAITING = Long.MIN_VALUE;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar leader}: who leads, and has another master lead. */
+/** {@code registrar leader}: transfers leadership to another master. */
 @Command(
     name = "leader",
     sortOptions = false,
@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
 public final class LeaderVerb extends MasterVerb {
   private static final long LOOKS_AGAIN_MILLIS = 200;
 
-  /** Made by the command line. */
   public LeaderVerb() {
     super("transfer", "registrar status");
   }
@@ -83,7 +82,7 @@ public final class LeaderVerb extends MasterVerb {
     return ExitStatus.OK.status();
   }
 
-  /** Who leads, if that is another one than before. */
+  /** The leader's address, if it differs from the previous one. */
   private Optional<String> next(String before) throws CannotRunException, InterruptedException {
     JsonNode status = client().ask("GET", "/status", BodyPublishers.noBody());
     return Optional.of(status.path("leader").asText())

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar logging}: how much one master logs, shown and changed while it runs. */
+/** {@code registrar logging}: shows and changes a running master's log levels. */
 @Command(
     name = "logging",
     sortOptions = false,
@@ -46,7 +46,6 @@ public final class LoggingVerb implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
-  /** Made by the command line. */
   public LoggingVerb() {}
 
   @Override

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks to a master over HTTP; a standby sends it on to the leader. */
+/** An HTTP client for a master. Follows a standby's redirect to the leader. */
 public final class MasterClient {
   private static final Duration CONNECTS_WITHIN = Duration.ofSeconds(10);
   static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -50,19 +50,17 @@ public final class MasterClient {
 
   private record Question(String method, String path, BodyPublisher body, Duration within) {}
 
-  /** Gives up a body that nobody reads. */
+  /** Discards an unread response body. */
   @FunctionalInterface
   private interface Unread<T> {
     void close(T body) throws IOException;
   }
 
   /**
-   * A client that is as patient as this.
-   *
-   * @param masters at least one; the first that can be reached is asked
-   * @param access how it gets in
-   * @param telling the command that tells afterwards whether something was done
-   * @param patience how long an answer may take, beyond what was allowed for the change itself
+   * @param masters at least one; the first reachable one is used
+   * @param access the credentials and TLS settings
+   * @param telling the command to suggest for checking an unknown outcome
+   * @param patience the response timeout, in addition to the time allowed for the change itself
    */
   MasterClient(List<URI> masters, MasterAccess access, String telling, Duration patience) {
     this(
@@ -83,16 +81,16 @@ public final class MasterClient {
     this.http = http;
   }
 
-  /** The same for another master; a secret is shown there only if it may be known there. */
+  /** A client for another master, which receives the secret only if its address is trusted. */
   MasterClient at(URI other) {
     return new MasterClient(List.of(other), access, telling, patience, http);
   }
 
   /**
-   * Asks, and answers the JSON that came back.
+   * Sends a request and returns the JSON response.
    *
-   * @throws CannotRunException if the master is not reached, or refuses: the message is its own; or
-   *     if its answer broke off
+   * @throws CannotRunException if the master is unreachable, refuses (with its own message), or
+   *     sends a truncated response
    */
   JsonNode ask(String method, String path, BodyPublisher body)
       throws CannotRunException, InterruptedException {
@@ -101,18 +99,18 @@ public final class MasterClient {
   }
 
   /**
-   * Asks for something that takes a while.
+   * Sends a long-running request and follows its progress.
    *
-   * @param waiting is told each sentence about what is waited for
-   * @throws CannotRunException also if it ended in an error, or the answer broke off or stood
-   *     still: then it is not known whether it was done
+   * @param waiting receives each progress message
+   * @throws CannotRunException if the request fails; if the response was truncated or stalled, the
+   *     outcome is unknown
    */
   void askAndFollow(String method, String path, Duration most, Consumer<String> waiting)
       throws CannotRunException, InterruptedException {
     askAndFollow(method, path, BodyPublishers.noBody(), most, waiting);
   }
 
-  /** As above, with a body. */
+  /** Sends a long-running request with a body, and follows its progress. */
   public void askAndFollow(
       String method, String path, BodyPublisher body, Duration most, Consumer<String> waiting)
       throws CannotRunException, InterruptedException {
@@ -135,10 +133,10 @@ public final class MasterClient {
   }
 
   /**
-   * Asks for something long, which comes as it is made.
+   * Streams a large response.
    *
-   * @return the answer's body; reading it fails if nothing comes for a while
-   * @throws CannotRunException if the master is not reached, or refuses: the message is its own
+   * @return the response body; reading fails after an idle timeout
+   * @throws CannotRunException if the master is unreachable, or refuses (with its own message)
    */
   public InputStream download(String path) throws CannotRunException, InterruptedException {
     Question question = new Question("GET", path, BodyPublishers.noBody(), patience);
@@ -207,7 +205,7 @@ public final class MasterClient {
               + "' tells, if --master=URL is its address",
           e);
     }
-    // The request's own timeout ends with the headers, which come before what takes a while.
+    // The request timeout covers only the headers, so the body needs its own.
     CompletableFuture.delayedExecutor(within.toMillis(), TimeUnit.MILLISECONDS)
         .execute(response.body()::close);
     if (response.statusCode() != 200) {
@@ -217,7 +215,7 @@ public final class MasterClient {
     return response;
   }
 
-  /** Asks the first master to which there is a connection: those before it were asked nothing. */
+  /** Tries the masters in order. Moves on only if connecting failed, when nothing has been sent. */
   private <T> HttpResponse<T> follow(Question question, BodyHandler<T> form, Unread<T> unread)
       throws IOException, InterruptedException {
     Iterator<URI> next = masters.iterator();
@@ -232,7 +230,7 @@ public final class MasterClient {
     }
   }
 
-  /** Asks, and asks again where it is sent; a secret goes only where it may be known. */
+  /** Sends the request and follows redirects. Only trusted addresses receive the secret. */
   private <T> HttpResponse<T> follow(
       URI first, Question question, BodyHandler<T> form, Unread<T> unread)
       throws IOException, InterruptedException {

@@ -9,20 +9,20 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * How one master is, as it says itself.
+ * One master's self-reported status.
  *
- * @param asked where it was asked
- * @param status what it has answered; missing if it has not
- * @param failure why it has not answered; empty if it has
- * @param clock by how much its clock is ahead of this machine's
- * @param took how long it took to ask: so exact is that
+ * @param asked the address that was queried
+ * @param status its response; a missing node if there was none
+ * @param failure why there was no response; empty on success
+ * @param clock how far its clock is ahead of this machine's
+ * @param took the round-trip time, which bounds the error of {@code clock}
  */
 record MasterReport(URI asked, JsonNode status, String failure, Duration clock, Duration took) {
   /**
-   * An answer that has come.
+   * A report from a successful response.
    *
-   * @param sent when it was asked for, by this machine's clock
-   * @param received when it was here
+   * @param sent when the request was sent, by this machine's clock
+   * @param received when the response arrived
    */
   static MasterReport of(URI asked, JsonNode status, Instant sent, Instant received) {
     Duration took = Duration.between(sent, received);
@@ -45,12 +45,12 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
     return status.path("state").asText().equals("leading");
   }
 
-  /** Where it says that it is, or else where it was asked. */
+  /** The advertised address, or else the one that was queried. */
   String address() {
     return status.path("address").asText(asked.toString());
   }
 
-  /** A time that it tells, if it does. */
+  /** A timestamp from the status, if present. */
   Optional<Instant> time(String field) {
     return time(status, field);
   }
@@ -59,7 +59,7 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
     try {
       return in.has(field) ? Optional.of(Instant.parse(in.get(field).asText())) : Optional.empty();
     } catch (DateTimeParseException e) {
-      return Optional.empty(); // a later release may tell it otherwise
+      return Optional.empty(); // a later release may use another format
     }
   }
 }

@@ -5,15 +5,15 @@ import io.registrar.cli.VerbGroup;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 
-/** Verbs that a live master answers. */
+/** A group of verbs that send requests to a running master. */
 abstract class MasterVerb extends VerbGroup {
   private final String telling;
 
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   /**
-   * @param verbs all of them, as a sentence names them
-   * @param telling the command that tells afterwards whether something was done
+   * @param verbs the verbs' names, joined for an error message
+   * @param telling the command to suggest for checking an unknown outcome
    */
   MasterVerb(String verbs, String telling) {
     super(verbs);
@@ -24,7 +24,7 @@ abstract class MasterVerb extends VerbGroup {
     return client(MasterClient.PATIENCE);
   }
 
-  /** One that is as patient as this. */
+  /** A client with the given response timeout. */
   final MasterClient client(Duration patience) throws CannotRunException {
     return master.client(commandLine(), telling, patience);
   }

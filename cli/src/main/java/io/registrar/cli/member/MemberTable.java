@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** The members of a registry for people, a line each. What a master does not tell is left out. */
+/** Prints one table row per member, omitting values that the master does not report. */
 final class MemberTable {
   private static final String LINE = "%-6s %-12s %-24s %-10s %-8s %-10s %-8s %s";
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar member}: lists and changes, one at a time, who keeps a registry. */
+/** {@code registrar member}: lists a storage's members, and changes them one at a time. */
 @Command(
     name = "member",
     sortOptions = false,
@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
           + " 'promote' it."
     })
 public final class MemberVerb extends MasterVerb {
-  /** Made by the command line. */
   public MemberVerb() {
     super("list, add, promote, move or remove", "registrar member list");
   }
@@ -54,7 +53,7 @@ public final class MemberVerb extends MasterVerb {
     return check && !areHealthy(members) ? ExitStatus.NOT_KEPT.status() : ExitStatus.OK.status();
   }
 
-  /** A learner counts for no majority. One whose master cannot tell is not taken for healthy. */
+  /** Ignores learners, which are in no quorum. A voter in an unknown state counts as unhealthy. */
   private static boolean areHealthy(JsonNode members) {
     boolean healthy = !members.isEmpty();
     for (JsonNode member : members) {

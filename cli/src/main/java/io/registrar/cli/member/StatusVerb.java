@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar status}: one look at a whole cluster, from any of its masters. */
+/** {@code registrar status}: an overview of a whole cluster, from any of its masters. */
 @Command(
     name = "status",
     sortOptions = false,
@@ -40,7 +40,6 @@ public final class StatusVerb implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
-  /** Made by the command line. */
   public StatusVerb() {}
 
   @Override

@@ -8,9 +8,7 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * {@code registrar upgrade}: how far the formats of a registry have grown, and the word to go on.
- */
+/** {@code registrar upgrade}: shows a registry's feature level, and finishes an upgrade. */
 @Command(
     name = "upgrade",
     sortOptions = false,
@@ -22,7 +20,6 @@ import picocli.CommandLine.Option;
 public final class UpgradeVerb extends MasterVerb {
   private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(60);
 
-  /** Made by the command line. */
   public UpgradeVerb() {
     super("status or finish", "registrar upgrade status");
   }

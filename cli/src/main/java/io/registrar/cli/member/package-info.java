@@ -1,6 +1,6 @@
 /**
- * What a live master is asked and told: {@code registrar member}, who keeps the registry, and
- * {@code registrar upgrade}, how far its formats have grown.
+ * Verbs that query and administer running masters, such as {@code registrar member} and {@code
+ * registrar upgrade}.
  *
  * <p>Internal: any release may change it.
  */

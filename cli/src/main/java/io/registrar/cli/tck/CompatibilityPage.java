@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reports side by side, a storage a column: what it declares, rule by rule, and how fast. */
+/** A page with one column per storage: capabilities, results by rule, and speed. */
 final class CompatibilityPage {
-  /** What the names of storages follow that are not shown. */
+  /** The prefix of the list of storages that have no report. */
   static final String WITHOUT = "Storages without a report: ";
 
   private static final String INTRODUCTION =
@@ -35,9 +35,9 @@ final class CompatibilityPage {
   }
 
   /**
-   * The page.
+   * Renders the page.
    *
-   * @param known names of storages; those without a report are told to have none
+   * @param known names of storages; those without a report are listed as such
    */
   static String of(List<TckReport> reports, Collection<String> known) {
     CompatibilityPage page = new CompatibilityPage(reports);

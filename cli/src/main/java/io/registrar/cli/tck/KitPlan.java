@@ -11,13 +11,13 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What the kit is to be run on. Thread-safe.
+ * The configuration of a test kit run. Thread-safe.
  *
- * @param provider the storage's
- * @param options its options that were given
- * @param faults what the kit may do to it
- * @param only the numbers of rules, or names of tests, that are to be run; all if it is empty
- * @param registries tells registries of this run from those of others, in an engine that is shared
+ * @param provider the storage's provider class
+ * @param options the storage options that were given
+ * @param faults the faults that the kit may inject
+ * @param only the rule numbers or test names to run; empty for all
+ * @param registries generates names that do not collide with other runs in a shared engine
  */
 record KitPlan(
     Class<? extends StorageProvider> provider,
@@ -26,7 +26,7 @@ record KitPlan(
     List<String> only,
     Registries registries) {
 
-  /** A registry that nobody has opened before. */
+  /** A target with a fresh registry. */
   StorageTarget target(Path directory) {
     return new StorageTarget(provider, options, registries.next(), directory);
   }
@@ -41,7 +41,7 @@ record KitPlan(
                         || test.startsWith("rule_" + wanted.replace('.', '_') + "_"));
   }
 
-  /** Names of registries, no two alike. Thread-safe. */
+  /** Generates unique registry names. Thread-safe. */
   static final class Registries {
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private final AtomicInteger count = new AtomicInteger();

@@ -15,7 +15,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** One run of the kit, which tells how each test ended. */
+/** One run of the kit. Prints each test's result. */
 final class KitRun implements TestExecutionListener {
   private final PrintWriter out;
   private final AtomicInteger tests = new AtomicInteger();
@@ -43,7 +43,7 @@ final class KitRun implements TestExecutionListener {
     return tests.get();
   }
 
-  /** How many tests, and steps around them, failed. */
+  /** The number of failed tests, including failures in setup and teardown. */
   int failures() {
     return failures.get();
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The kit's class for a storage of which only the name and the options are known. */
 final class StorageByName extends StorageTck {
-  /** JUnit makes the instances, so what they are to test cannot be handed to them. */
+  /** Static, because JUnit creates the instances. */
   private static final AtomicReference<KitPlan> PLAN = new AtomicReference<>();
 
   StorageByName() {}

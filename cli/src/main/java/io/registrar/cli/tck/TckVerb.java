@@ -116,7 +116,7 @@ public final class TckVerb implements Callable<Integer> {
     storage.addTo(spec);
   }
 
-  /** The verb as its command knows it. */
+  /** The picocli model to register with the root command. */
   public CommandSpec spec() {
     return spec;
   }
@@ -160,7 +160,7 @@ public final class TckVerb implements Callable<Integer> {
         provider.getClass(), storage.options(), faults, only, new KitPlan.Registries());
   }
 
-  /** The kit destroys what is there, so it must be what the kit has made itself. */
+  /** The kit destroys these files, so they must be inside a directory that it created. */
   private void mustStayBelow(Path below) {
     if (below.isAbsolute() || below.normalize().startsWith("..")) {
       throw new ParameterException(
@@ -184,7 +184,7 @@ public final class TckVerb implements Callable<Integer> {
     }
   }
 
-  /** The kit is JUnit's, and is told by system properties, which it reads when it is loaded. */
+  /** The kit runs under JUnit, and reads its settings from system properties when it is loaded. */
   private void setProperties(Path directory) {
     System.setProperty("registrar.tck.report", directory.toString());
     System.setProperty("registrar.tck.profile", Boolean.toString(profile));
@@ -199,7 +199,7 @@ public final class TckVerb implements Callable<Integer> {
     }
   }
 
-  /** Not to be told seventy times that an engine cannot be reached. */
+  /** Fails early, instead of in every test, if the engine is unreachable. */
   private static void mustOpen(KitPlan plan) throws CannotRunException {
     try {
       Path directory = Files.createTempDirectory("registrar-tck");
@@ -215,11 +215,11 @@ public final class TckVerb implements Callable<Integer> {
     }
   }
 
-  /** Not to be told after the whole kit that its report has no place. */
+  /** Fails before the run if the report cannot be written. */
   private static void mustTakeTheReport(Path directory) throws CannotRunException {
     try {
       Files.createDirectories(directory);
-      // One that is there is of an earlier run, and must not be taken for this one's.
+      // An earlier run's report must not be mistaken for this run's.
       Files.deleteIfExists(directory.resolve("report.json"));
       Files.delete(Files.createTempFile(directory, "report", ".tmp"));
     } catch (IOException e) {

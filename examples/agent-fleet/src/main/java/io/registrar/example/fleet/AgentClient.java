@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 
-/** The master that leads, over HTTP, as its agents see it. Thread-safe. */
+/** The agents' HTTP client for the leading master. Thread-safe. */
 final class AgentClient implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(AgentClient.class.getName());
   private static final byte[] NOTHING = {};
@@ -36,9 +36,9 @@ final class AgentClient implements AutoCloseable {
   private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param masters where masters are, one of which leads
-   * @param access how to get in
-   * @param askers threads that ask, each waiting for its answer: as many as requests are in flight
+   * @param masters the masters' addresses
+   * @param access the credentials and TLS settings
+   * @param askers runs the blocking requests; needs one thread per request in flight
    */
   AgentClient(List<URI> masters, MasterAccess access, Population population, Executor askers) {
     this.access = access;
@@ -70,12 +70,12 @@ final class AgentClient implements AutoCloseable {
     }
     busy.add(connection);
     try {
-      // Whoever has found another leader since has not seen this connection.
+      // A thread that has just found a new leader may have missed closing this connection.
       return leader.last().equals(master)
           ? ask(connection, master, agent, target)
           : new Answer.NeverSent();
     } catch (IOException e) {
-      // The others were opened to the same master, which is likely to have gone.
+      // The idle connections lead to the same master, which is probably down.
       close();
       return new Answer.Missing(e.toString());
     } finally {
@@ -124,8 +124,8 @@ final class AgentClient implements AutoCloseable {
   }
 
   /**
-   * Finds the master that leads, to ask that one from now on. If it is another than before, nothing
-   * more is waited for from that one: it may be stopped, and answer never.
+   * Finds the leader and directs later requests to it. If the leader has changed, aborts requests
+   * to the old one, which may be paused and never respond.
    *
    * @return the epoch in which it leads
    * @throws IOException if none leads, or it cannot be reached
@@ -157,7 +157,7 @@ final class AgentClient implements AutoCloseable {
     return response.body();
   }
 
-  /** What came back for a request. */
+  /** The result of a request. */
   sealed interface Answer {
     /** The master answered. */
     record Status(int code, String body) implements Answer {}

@@ -1,23 +1,23 @@
 package io.registrar.example.fleet;
 
 /**
- * How an agent stands with the master.
+ * An agent's state at the master.
  *
- * @param presence whether the master has it, and as what
- * @param generation which description of itself it gave last, from 0
+ * @param presence whether it is absent, registered or unreachable
+ * @param generation the version of its last reported details, from 0
  */
 record AgentStatus(Presence presence, int generation) {
-  /** Before an agent was ever heard of. */
+  /** The initial state. */
   static final AgentStatus NEVER_SEEN = new AgentStatus(Presence.ABSENT, 0);
 
-  /** Whether the master has an agent, and as what. */
+  /** The state of the agent's record. */
   enum Presence {
     ABSENT,
     REGISTERED,
     UNREACHABLE
   }
 
-  /** Whether a master's record can tell this status from the other. */
+  /** Whether the two statuses are indistinguishable in a master's records. */
   boolean looksLike(AgentStatus other) {
     return presence == other.presence
         && (presence == Presence.ABSENT || generation == other.generation);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Decides what becomes of the agents: which change next, and how. Not thread-safe. */
+/** Chooses which agent changes next, and how. Not thread-safe. */
 final class Churn {
   private final SplittableRandom random;
   private final int agents;
@@ -43,8 +43,8 @@ final class Churn {
   }
 
   /**
-   * What an agent asks for: what it asked for before, if that was not answered; else what is
-   * planned for it; else to be registered as it is.
+   * The agent's next request: a retry of an unanswered one, else its planned change, else a plain
+   * re-registration.
    */
   AgentStatus target(int agent, Account account) {
     if (!account.isCertain()) {

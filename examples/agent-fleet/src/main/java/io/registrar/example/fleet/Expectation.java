@@ -4,11 +4,11 @@ import io.registrar.example.fleet.AgentClient.Answer;
 import io.registrar.example.fleet.AgentStatus.Presence;
 
 /**
- * What a request may be answered with by a master that keeps its word.
+ * The responses that a correct master may give to a request.
  *
  * @param certain whether the status before the request was certain
  * @param before that status, or one of those possible
- * @param target what was asked for
+ * @param target the requested status
  */
 record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
   /** What an answer means. */
@@ -19,7 +19,7 @@ record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
     NO_EFFECT,
     /** It may have had an effect. */
     UNKNOWN,
-    /** It cannot be, if the master has kept what it acknowledged. */
+    /** The response contradicts what the master acknowledged earlier. */
     BROKEN_WORD
   }
 
@@ -37,7 +37,7 @@ record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
     return Verdict.UNKNOWN;
   }
 
-  /** A repeated request finds its own work done; one that is asked for the first time does not. */
+  /** A retry may find that its change is already applied; a first attempt must not. */
   private boolean isPossible(int code) {
     boolean wasThere = before.presence() != Presence.ABSENT;
     return switch (target.presence()) {

@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * What may be true of each agent, from what was sent and what was answered. An answer that did not
- * come leaves two truths possible: the one before, and the one that was asked for.
+ * The possible states of each agent, derived from requests and responses. After an unanswered
+ * request, both the previous and the requested state are possible.
  *
  * <p>Not thread-safe.
  */
 final class ExpectedStates {
   private final Map<Integer, Account> accounts = new TreeMap<>();
 
-  /** The account of an agent, opened if there was none. */
+  /** The agent's entry, created if missing. */
   Account account(int agent) {
     return accounts.computeIfAbsent(agent, number -> new Account());
   }
@@ -33,20 +33,20 @@ final class ExpectedStates {
     accounts.forEach(reader);
   }
 
-  /** What may be true of one agent. */
+  /** The possible states of one agent. */
   static final class Account {
     private List<AgentStatus> possible = List.of(AgentStatus.NEVER_SEEN);
     private List<AgentStatus> before = possible;
     private AgentStatus asked = AgentStatus.NEVER_SEEN;
 
-    /** A request is about to be sent that is to bring the agent here. */
+    /** Records that a request for this status is about to be sent. */
     void sent(AgentStatus target) {
       before = possible;
       asked = target;
       mayBecome(target);
     }
 
-    /** The agent may be here as well by now. */
+    /** Adds a possible status. */
     void mayBecome(AgentStatus target) {
       if (!possible.contains(target)) {
         List<AgentStatus> more = new ArrayList<>(possible);
@@ -69,7 +69,7 @@ final class ExpectedStates {
       return possible;
     }
 
-    /** What was asked for last. */
+    /** The last requested status. */
     AgentStatus asked() {
       return asked;
     }

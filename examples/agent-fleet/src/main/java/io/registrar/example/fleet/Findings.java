@@ -20,15 +20,15 @@ final class Findings {
   /** How many agents the master has marked unreachable, as it may if they do not come back. */
   int givenUp;
 
-  /** How many agents of others there are, which are not compared. */
+  /** The number of agents outside this fleet, which are not compared. */
   int others;
 
-  /** Something about the registry as a whole. */
+  /** Records a property of the whole registry. */
   void about(String what, String value) {
     registry.put(what, value);
   }
 
-  /** An agent is as it was acknowledged or, where an answer had not come, as it may be. */
+  /** Counts an agent that matches its acknowledged state or, if unanswered, a possible one. */
   void agreed(boolean acknowledged) {
     if (acknowledged) {
       certain++;
@@ -48,7 +48,7 @@ final class Findings {
     return problemCount == 0;
   }
 
-  /** The first problems, and whether there are more. */
+  /** The first problems found, up to the display limit. */
   List<String> problems() {
     return List.copyOf(problems);
   }

@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The agents of a fleet at work: a bounded number of requests in flight, at most one an agent.
- * While the master is away nothing is sent; when it is back, in a new epoch, every agent that was
- * registered registers again.
+ * Runs the agents with a bounded number of requests in flight, at most one per agent. Sends nothing
+ * while the master is unavailable. When it returns in a new epoch, all registered agents
+ * re-register.
  *
- * <p>Invariants: 1. what is sent is in the journal before; 2. an agent whose last answer did not
- * come repeats that request, and no other, until it is answered, so that a request that arrives
- * late changes nothing; 3. an agent is in the queue or in flight at most once.
+ * <p>Invariants: 1. a request is journaled before it is sent; 2. an agent retries an unanswered
+ * request, and sends no other, until it is answered, so that a delayed request changes nothing; 3.
+ * an agent is queued or in flight at most once.
  *
- * <p>Thread-safe: one lock guards all state, and no answer is waited for under it.
+ * <p>Thread-safe: one lock guards all state, and is never held while waiting for a response.
  */
 final class Fleet {
   private final FleetPlan plan;
@@ -53,7 +53,6 @@ final class Fleet {
     }
   }
 
-  /** What has happened so far. */
   FleetCounters tally() {
     return fleetCounters;
   }
@@ -81,13 +80,13 @@ final class Fleet {
     wait(millis);
   }
 
-  /** The master is there, and leads in the epoch that it led in before. */
+  /** Resumes sending after the master has returned in the same epoch. */
   synchronized void masterIsBack() {
     away = false;
     pump();
   }
 
-  /** The master has restarted: whoever was registered registers again. */
+  /** Re-registers all registered agents after a master restart. */
   synchronized void masterRestarted() {
     fleetCounters.restarts++;
     for (int agent = 0; agent < plan.agents(); agent++) {
@@ -99,7 +98,7 @@ final class Fleet {
     masterIsBack();
   }
 
-  /** Sends as much as may be in flight. */
+  /** Sends requests up to the concurrency limit. */
   private void pump() {
     while (!away && inFlight < plan.concurrency()) {
       Optional<Integer> next = Optional.ofNullable(queue.poll()).or(this::churned);

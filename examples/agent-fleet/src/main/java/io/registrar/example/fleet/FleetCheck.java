@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Compares a master's records with a fleet's ledger: what was acknowledged must be there, whole and
- * unchanged; what was never asked for must not.
+ * Compares a master's records with a fleet's expected states. Acknowledged records must be present
+ * and unchanged, and records that were never requested must be absent.
  */
 final class FleetCheck {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,10 +28,8 @@ final class FleetCheck {
   }
 
   /**
-   * Compares.
-   *
    * @param registry the master's whole registry as JSON
-   * @throws IOException if it cannot be read, or is not whole
+   * @throws IOException if it cannot be read, or is truncated
    */
   static Findings of(byte[] registry, Population population, ExpectedStates expectedStates)
       throws IOException {
@@ -106,16 +104,14 @@ final class FleetCheck {
     if (!record.path("state").asText().equals(status.presence().name())) {
       return false;
     }
-    // Beside what the agent says of itself there may be what the master keeps for its own use.
+    // The record may have fields of the master's own besides those that the agent reported.
     JsonNode said = population.description(agent, status.generation());
     return record.has("since") == (status.presence() == Presence.UNREACHABLE)
         && said.properties().stream()
             .allMatch(field -> field.getValue().equals(record.get(field.getKey())));
   }
 
-  /**
-   * Whether the agent was registered like this, and has not come back to a later master in time.
-   */
+  /** Whether the agent had this registration, but was marked unreachable after a failover. */
   private boolean isGivenUp(int agent, AgentStatus status, JsonNode record) {
     return status.presence() == Presence.REGISTERED
         && matches(agent, new AgentStatus(Presence.UNREACHABLE, status.generation()), record);

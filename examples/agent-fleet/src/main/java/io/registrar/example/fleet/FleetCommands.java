@@ -13,24 +13,24 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What a fleet can be told to do: to work, and to check what came of it.
+ * The fleet's two commands: run the agents, and check the results.
  *
- * @param masters where masters are, one of which leads
- * @param access how to get in
+ * @param masters the masters' addresses
+ * @param access the credentials and TLS settings
  * @param file the fleet's journal
  */
 record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
-  /** One that does not log in. */
+  /** Commands without credentials. */
   FleetCommands(List<URI> masters, Path file) throws IOException {
     this(masters, MasterAccess.open(masters, MasterAccess.Files.NONE, Map.of()), file);
   }
 
   /**
-   * Lets a fleet work until its plan is done.
+   * Runs a fleet until its plan is complete.
    *
-   * @param seed who the agents are
-   * @param progress told once a second how it goes
-   * @throws TimeoutException if the master was away for longer than the plan is patient
+   * @param seed the seed for generating agents
+   * @param progress receives a progress line every second
+   * @throws TimeoutException if the master was unavailable for longer than the plan allows
    */
   FleetCounters work(long seed, FleetPlan plan, PrintStream progress)
       throws IOException, InterruptedException, TimeoutException {
@@ -48,7 +48,7 @@ record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
     }
   }
 
-  /** Compares the master's records with the journal; the fleet may be at work meanwhile. */
+  /** Compares the master's records with the journal; the fleet may be running meanwhile. */
   Findings check() throws IOException, InterruptedException {
     try (FileChannel journal = FileChannel.open(file)) {
       JournalReader journalReader = JournalReader.of(journal);

@@ -3,7 +3,7 @@ package io.registrar.example.fleet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a fleet has seen so far. Written under the fleet's lock, and read by anyone for show. */
+/** A fleet's statistics. Written under the fleet's lock; any thread may read them for display. */
 final class FleetCounters {
   private static final int MOST_SHOWN = 20;
 
@@ -14,7 +14,7 @@ final class FleetCounters {
   private final List<String> broken = new ArrayList<>();
   private int brokenCount;
 
-  /** The master has not kept its word. */
+  /** Records a violation: a response that contradicts an earlier acknowledgement. */
   synchronized void broken(String how) {
     brokenCount++;
     if (broken.size() < MOST_SHOWN) {
@@ -22,12 +22,12 @@ final class FleetCounters {
     }
   }
 
-  /** How often the master has not kept its word. */
+  /** The number of violations. */
   synchronized int brokenCount() {
     return brokenCount;
   }
 
-  /** The first times that the master has not kept its word. */
+  /** The first violations, up to the display limit. */
   synchronized List<String> broken() {
     return List.copyOf(broken);
   }

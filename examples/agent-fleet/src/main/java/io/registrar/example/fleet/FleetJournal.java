@@ -10,9 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * The file in which a fleet remembers: a line before each request, and one after each answer, each
- * handed to the operating system before the fleet goes on. So it survives the fleet's death at any
- * moment; a last line without its end is none.
+ * A fleet's journal: one line before each request and one after each response. Each is passed to
+ * the operating system before the fleet continues, so the journal survives a process crash. An
+ * unterminated last line is ignored.
  *
  * <p>The first line names the fleet by its seed. Not thread-safe.
  */
@@ -26,10 +26,10 @@ final class FleetJournal implements AutoCloseable {
   }
 
   /**
-   * Opens a file to append to, new or of the same fleet.
+   * Opens a new journal, or one with the same seed, for appending.
    *
-   * @param expectedStates learns what an earlier run of the fleet has written
-   * @throws IOException also if another fleet is at work on it
+   * @param expectedStates receives the entries of earlier runs
+   * @throws IOException also if another fleet is using the file
    */
   static FleetJournal append(Path path, long seed, ExpectedStates expectedStates)
       throws IOException {
@@ -53,7 +53,7 @@ final class FleetJournal implements AutoCloseable {
     }
   }
 
-  /** Held until the file is closed; whoever only reads it is not kept from that. */
+  /** Locks the file until it is closed, without blocking readers. */
   private static void requireAlone(FileChannel file, Path path) throws IOException {
     boolean alone;
     try {

@@ -16,11 +16,11 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * One connection to a master, kept for many requests: as much of HTTP/1.1 as an agent needs. The
- * JDK's client costs several times the processor time of the master that it talks to, and here both
- * share one machine.
+ * A persistent connection to a master, with the minimal HTTP/1.1 that an agent needs. The JDK's
+ * client costs several times the processor time of the master that it talks to, and here both share
+ * one machine.
  *
- * <p>Used by one thread at a time, but closed by any. After an exception it is of no more use.
+ * <p>Used by one thread at a time, but closed by any. After an exception it is unusable.
  */
 final class HttpConnection implements AutoCloseable {
   private static final int MAX_LINE_BYTES = 8_192;
@@ -38,10 +38,8 @@ final class HttpConnection implements AutoCloseable {
   }
 
   /**
-   * Connects.
-   *
-   * @param tls for masters whose addresses begin with https
-   * @param timeout to connect within, and later the longest wait for an answer
+   * @param tls used for https addresses
+   * @param timeout the read timeout for responses
    */
   static HttpConnection to(URI master, SSLContext tls, Duration connect, Duration timeout)
       throws IOException {

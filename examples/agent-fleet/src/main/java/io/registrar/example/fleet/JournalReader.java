@@ -14,20 +14,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * What a {@link FleetJournal}'s file held when it was looked at. It stays in the file, and is read
- * a line at a time: a fleet may have asked millions of times.
+ * A view of a {@link FleetJournal} up to its length when opened. It is streamed line by line,
+ * because it may hold millions of requests.
  *
- * @param file open as long as this is used
+ * @param file must stay open while this is used
  * @param seed the fleet's seed
- * @param bytes how much of the file the whole lines take
+ * @param bytes the total length of the complete lines
  */
 record JournalReader(FileChannel file, long seed, long bytes) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Looks at a file; a fleet may be writing to it.
+   * Opens a view of the file; a fleet may be writing to it.
    *
-   * @throws IOException if it cannot be read, or is no fleet's
+   * @throws IOException if it cannot be read, or is not a fleet journal
    */
   static JournalReader of(FileChannel file) throws IOException {
     String first = reader(file, 0).readLine();
@@ -47,7 +47,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
     return end;
   }
 
-  /** Tells a ledger all of it. */
+  /** Replays the whole journal into the expected states. */
   void tell(ExpectedStates expectedStates) throws IOException {
     forEach(
         0,
@@ -63,8 +63,8 @@ record JournalReader(FileChannel file, long seed, long bytes) {
   }
 
   /**
-   * Tells a ledger that knows an earlier look what may have happened since: whatever was sent may
-   * be true by now, and what was true may still be.
+   * Adds the target of every request since an earlier view as a possible state. Earlier possible
+   * states remain.
    */
   void tellSince(JournalReader earlier, ExpectedStates expectedStates) throws IOException {
     forEach(
@@ -97,7 +97,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
     }
   }
 
-  /** Not closed, for that would close the file. */
+  /** The reader must not be closed, because that would close the file. */
   private static BufferedReader reader(FileChannel file, long from) throws IOException {
     return new BufferedReader(
         new InputStreamReader(

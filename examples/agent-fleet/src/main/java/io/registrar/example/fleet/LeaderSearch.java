@@ -55,7 +55,8 @@ final class LeaderSearch {
   /**
    * Looks for the leader.
    *
-   * @throws IOException if there is none, or it cannot be reached; what the first one asked said
+   * @throws IOException if there is none, or it cannot be reached; this is the failure of the first
+   *     master tried
    */
   Found find() throws IOException, InterruptedException {
     Set<URI> all = new LinkedHashSet<>();
@@ -102,7 +103,7 @@ final class LeaderSearch {
     return new Found(master, epoch.longValue());
   }
 
-  /** Where a master says that the leader is, if it does; without the path. */
+  /** The leader's base URL, if this master redirects to it. */
   private Optional<URI> redirected(URI master) throws IOException, InterruptedException {
     HttpResponse<String> answer = get(master.resolve("/redirect"));
     Optional<String> location = answer.headers().firstValue("Location");

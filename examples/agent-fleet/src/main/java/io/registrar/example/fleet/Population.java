@@ -8,9 +8,8 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
- * Who the agents of a fleet are: everything about an agent follows from the fleet's seed, its
- * number and its generation, so that a record can be compared without having been kept.
- * Thread-safe.
+ * Generates a fleet's agents from the seed, the agent's number and its generation, so that expected
+ * records need not be stored. Thread-safe.
  */
 final class Population {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -37,21 +36,21 @@ final class Population {
     return prefix + number;
   }
 
-  /** The number of the agent with this id, or empty if it is none of this fleet. */
+  /** The number of the agent with this id, or empty if it is not in this fleet. */
   OptionalInt number(String id) {
     String digits = id.startsWith(prefix) ? id.substring(prefix.length()) : "";
     boolean canonical = digits.matches("0|[1-9][0-9]{0,8}");
     return canonical ? OptionalInt.of(Integer.parseInt(digits)) : OptionalInt.empty();
   }
 
-  /** Whether this looks like an id of this fleet, even if it is no agent's. */
+  /** Whether the id has this fleet's prefix, even if it names no agent. */
   boolean claims(String id) {
     return id.startsWith(prefix);
   }
 
-  /** What an agent says of itself: hostname, port, attributes, resources; about 300 bytes. */
+  /** An agent's reported details: hostname, port, attributes, resources; about 300 bytes. */
   JsonNode description(int number, int generation) {
-    // What the machine is stays; what it offers and runs changes from one generation to the next.
+    // The machine is fixed; its resources and software vary by generation.
     SplittableRandom machine = new SplittableRandom(seed * 1_000_003 + number);
     SplittableRandom state = new SplittableRandom((seed * 1_000_003 + number) * 31 + generation);
     int rack = machine.nextInt(1, 200);

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Watches the master while a fleet works: sees that it has restarted, waits for it with growing
- * pauses while it is away, and shows the progress once a second.
+ * Polls the master while a fleet runs: detects restarts, backs off while it is unavailable, and
+ * prints progress once a second.
  */
 final class RestartWatcher {
   private static final long SHORTEST_PAUSE_MILLIS = 50;
@@ -35,9 +35,9 @@ final class RestartWatcher {
   }
 
   /**
-   * Blocks until the fleet has done all it had to, and has held on as long as planned.
+   * Blocks until the fleet has finished its work and its hold time.
    *
-   * @throws TimeoutException if the master was away for longer than the fleet is patient
+   * @throws TimeoutException if the master was unavailable for longer than the plan allows
    * @throws IOException if the journal cannot be written
    */
   void untilDone() throws IOException, InterruptedException, TimeoutException {

@@ -5,13 +5,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** A line about the work, with its time and level where the master's log has them. */
+/** A log line with its time and level in the same layout as the master's log. */
 record TimedLine(Instant time, Level level, String text) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** How grave it is. */
+  /** The severity. */
   enum Level {
     INFO,
     ERROR

@@ -1,6 +1,6 @@
 /**
- * Simulated agents that register with a master, come and go, and remember what was acknowledged to
- * them: the tool that shows whether a master keeps its word. Start with {@link
+ * Simulated agents that register with a master, leave and return, and journal each acknowledgement,
+ * to check that the master keeps all acknowledged changes. Start with {@link
  * io.registrar.example.fleet.Main}.
  *
  * <p>Internal: any release may change it.

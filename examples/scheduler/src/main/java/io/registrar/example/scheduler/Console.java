@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** What people type, and what they are answered. */
+/** Parses console commands and formats their results. */
 final class Console {
   private static final AgentInfo HERE = new AgentInfo("localhost", 1, Map.of(), Map.of());
   private final Scheduler scheduler;
@@ -15,7 +15,7 @@ final class Console {
     this.scheduler = scheduler;
   }
 
-  /** Blocks until what the line asks for is durable. */
+  /** Runs a command, and blocks until its change is durable. */
   String answer(String line) throws InterruptedException, ExecutionException {
     String[] words = line.strip().split("\\s+");
     return switch (words[0] + " " + (words.length - 1)) {

@@ -6,9 +6,10 @@ import io.registrar.RegistryEdit;
 import java.util.Optional;
 
 /**
- * Takes a worker's word that a job is done; only the history knows the job afterwards.
+ * Records that a worker has finished a job, which then remains only in the history.
  *
- * <p>Refused if the worker does not have the job: it was given up, and the job to another.
+ * <p>Refused if the worker does not have the job, as when it became unreachable and the job was
+ * reassigned.
  */
 record FinishJob(String id, String worker, String result) implements Operation<Job> {
   @Override

@@ -3,7 +3,7 @@ package io.registrar.example.scheduler;
 import io.registrar.record.RecordType;
 
 /**
- * How many jobs ever came, so that no number is given twice; there is one record of this kind.
+ * A singleton counter of submitted jobs, so that no job number is reused.
  *
  * @param submitted the number of the last job
  */

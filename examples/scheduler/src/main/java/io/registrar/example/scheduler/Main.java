@@ -45,7 +45,7 @@ final class Main implements LeaderListener, FailoverListener {
       elector.ended().thenAccept(Main::ended);
       Scanner lines = new Scanner(System.in, UTF_8);
       while (lines.hasNextLine()) {
-        try { // a command that comes before this master leads waits for that
+        try { // blocks until this master leads
           System.out.println(main.console.get().answer(lines.nextLine()));
         } catch (ExecutionException e) {
           System.out.println("not done: " + e.getMessage());

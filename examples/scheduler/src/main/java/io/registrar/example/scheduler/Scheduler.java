@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A master for batch jobs: workers are the registry's agents, jobs are records of its own, and all
- * that it must not forget is in the registry. Each answer comes once it is durable. Thread-safe;
+ * durable state is in the registry. Each future completes once its change is durable. Thread-safe;
  * ends with its registrar.
  */
 final class Scheduler {
@@ -31,7 +31,7 @@ final class Scheduler {
     this.failover = AgentFailover.start(registrar, options, listener, Clock.systemUTC());
   }
 
-  /** How its registrar is to be recovered. */
+  /** The options for recovering the scheduler's registrar. */
   static RegistrarOptions.Builder leading(MasterInfo me) {
     return RegistrarOptions.leading(me).types(List.of(Job.TYPE, JobCount.TYPE));
   }
@@ -40,7 +40,7 @@ final class Scheduler {
     return failover.register(worker, new RegisterAgent(worker, info), Principal.MASTER);
   }
 
-  /** Takes a job on, under the next number. An operation this small needs no class of its own. */
+  /** Submits a job under the next number. An operation this small needs no class of its own. */
   CompletableFuture<Outcome<Job>> submit(String command) {
     return perform(
         edit -> {

@@ -8,8 +8,8 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Gives a worker the oldest job that is with no registered worker; none, if there is no such job.
- * So a job whose worker is given up goes to another without a change to its record before.
+ * Assigns a worker the oldest job that no registered worker has, if any. An unreachable worker's
+ * job is thus reassigned without first updating its record.
  *
  * <p>Refused if the worker is not registered.
  */
