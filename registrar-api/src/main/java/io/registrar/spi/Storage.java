@@ -109,9 +109,9 @@ public interface Storage extends AutoCloseable {
    * older releases can read.
    *
    * <p>The level is already durable in the header. This is called when the operator finishes an
-   * upgrade, and by every new leader, to complete an interrupted one. Each step must be atomic or
-   * idempotent, even if two processes run it concurrently. Open sessions remain usable. May be
-   * called by any thread.
+   * upgrade, and by every leader before it starts leading, to complete an interrupted one. Each
+   * step must be atomic or idempotent, even if two processes run it concurrently. Open sessions
+   * remain usable. May be called by any thread.
    *
    * @param level 1 or more
    * @param timeout the call's time limit, more than zero

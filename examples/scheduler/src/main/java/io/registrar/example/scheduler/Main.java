@@ -25,7 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/** The program: {@code scheduler STORAGE WORK_DIR [OPTION=VALUE...]}, then commands, one a line. */
+/**
+ * The program: {@code scheduler STORAGE WORK_DIR [OPTION=VALUE...]}, then commands, one per line.
+ */
 final class Main implements LeaderListener, FailoverListener {
   private volatile CompletableFuture<Console> console = new CompletableFuture<>();
 

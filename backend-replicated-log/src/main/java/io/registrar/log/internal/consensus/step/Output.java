@@ -47,8 +47,8 @@ public record Output(
   public record Outgoing(MemberId to, Bytes frame) {}
 
   /**
-   * Asks the runtime to read chosen entries from its store, for a peer that catches up. Answered by
-   * {@link Input.Loaded} or {@link Input.Damaged}; at most one is outstanding per peer.
+   * Asks the runtime to read chosen entries from its store, for a peer that is catching up.
+   * Answered by {@link Input.Loaded} or {@link Input.Damaged}; at most one is outstanding per peer.
    *
    * @param to the receiving peer
    * @param from the first position

@@ -7,7 +7,7 @@ public sealed interface RequestResult {
   /** Chosen at this position, and in effect. */
   record Taken(Position position) implements RequestResult {}
 
-  /** Certainly without effect, now and for ever. */
+  /** The request had no effect and never will. */
   record Refused(Reason reason) implements RequestResult {}
 
   /**
