@@ -108,7 +108,7 @@ public final class MovedRegistry {
     RegistryOrigin there =
         change(
             target,
-            found -> found.movedTo(back, "back to " + place.flags()),
+            found -> found.movedTo(back, "back to " + place.redactedFlags()),
             found -> requireNotLed(arrived(found, left), left));
     // So machines that were told of the new place know the old one again.
     UnaryOperator<RegistryHeader> again = found -> found.from(there).as(RegistryState.ACTIVE, "");

@@ -15,6 +15,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +28,10 @@ final class Recovery {
 
   private final Storage storage;
   private final RegistrarOptions options;
-  private final Optional<WarmRegistry> warm;
+  private final LongFunction<Optional<Records>> warm;
   private final RegistryValidation registryValidation;
 
-  private Recovery(Storage storage, RegistrarOptions options, Optional<WarmRegistry> warm)
+  private Recovery(Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
       throws RecoveryException {
     this.storage = storage;
     this.options = options;
@@ -39,10 +40,11 @@ final class Recovery {
   }
 
   /**
-   * @param warm what may be known of the registry already
+   * @param warm the records at a version, if this process has them in memory
    * @throws RecoveryException if the registry may not or cannot be led; no session is left open
    */
-  static Recovered run(Storage storage, RegistrarOptions options, Optional<WarmRegistry> warm)
+  static Recovered run(
+      Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
       throws RecoveryException {
     Recovery recovery = new Recovery(storage, options, warm);
     try {
@@ -94,7 +96,7 @@ final class Recovery {
 
   /** What is known already is verified by the header, as what is read is. */
   private FetchedRegistry fetch(Snapshot snapshot) throws StorageException, RecoveryException {
-    Optional<Records> known = warm.flatMap(copy -> copy.at(snapshot.version()));
+    Optional<Records> known = warm.apply(snapshot.version());
     Optional<FetchedRegistry> fetched =
         known.isPresent()
             ? FetchedRegistry.known(snapshot, registryValidation, known.get())

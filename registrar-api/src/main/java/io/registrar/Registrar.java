@@ -2,6 +2,7 @@ package io.registrar;
 
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +118,7 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return lead(storage, options, Optional.empty());
+    return lead(storage, options, version -> Optional.empty());
   }
 
   /**
@@ -127,12 +129,18 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      return lead(storage, options, Optional.of(warm));
+      return lead(storage, options, warm::at);
     }
   }
 
+  /** Recovers without reading the records if {@code known} matches the stored count and digest. */
+  public static Registrar recover(Storage storage, RegistrarOptions options, Records known)
+      throws RecoveryException {
+    return lead(storage, options, version -> Optional.of(known));
+  }
+
   private static Registrar lead(
-      Storage storage, RegistrarOptions options, Optional<WarmRegistry> warm)
+      Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
       throws RecoveryException {
     Recovery.Recovered recovered = Recovery.run(storage, options, warm);
     try {

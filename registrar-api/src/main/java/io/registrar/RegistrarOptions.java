@@ -100,6 +100,13 @@ public final class RegistrarOptions {
     return Optional.ofNullable(set.witness);
   }
 
+  /** These options for a registry that has moved to the named storage provider. */
+  public RegistrarOptions movedTo(String backend) {
+    Builder moved = set.copy();
+    witness().ifPresent(old -> moved.witness(old.forBackend(backend)));
+    return moved.build();
+  }
+
   /** Tells the time of decisions; durations never rest on it. */
   public Clock clock() {
     return set.clock;

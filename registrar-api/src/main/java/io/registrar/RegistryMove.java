@@ -48,7 +48,14 @@ public final class RegistryMove {
    * @param backend the name of the storage provider
    * @param flags for people, all that a master is to be started with
    */
-  public record Place(String backend, String flags) {}
+  public record Place(String backend, String flags) {
+    /**
+     * The flags without credentials in URLs, for text that is stored, logged or sent to clients.
+     */
+    String redactedFlags() {
+      return flags.replaceAll("://[^/]*@", "://...@");
+    }
+  }
 
   /**
    * What came of it.
@@ -100,7 +107,7 @@ public final class RegistryMove {
               }
               edit.depart(
                   new MoveCommit(
-                      "to " + place.flags(),
+                      "to " + place.redactedFlags(),
                       filled.successor(place.backend()),
                       version -> {
                         filled.activate(epoch, version);

@@ -38,7 +38,11 @@ public final class Witness {
   private final Path file;
   private final String backend;
 
-  private Witness(Path file, String backend) {
+  /** Shared with {@link #forBackend} copies, which write the same file. */
+  private final Object writeLock;
+
+  private Witness(Path file, String backend, Object writeLock) {
+    this.writeLock = writeLock;
     this.file = file;
     this.backend = backend;
   }
@@ -50,7 +54,11 @@ public final class Witness {
    * @param backend the name of the storage provider in use
    */
   public static Witness in(Path workDirectory, String backend) {
-    return new Witness(workDirectory.resolve(FILE_NAME), backend);
+    return new Witness(workDirectory.resolve(FILE_NAME), backend, new Object());
+  }
+
+  Witness forBackend(String other) {
+    return new Witness(file, other, writeLock);
   }
 
   /** The file, whether it exists or not. */
@@ -195,7 +203,13 @@ public final class Witness {
   }
 
   /** Replaces the file as one, synced, so that a crash leaves the old one or the new one. */
-  synchronized void write(Sighting seen) throws IOException {
+  void write(Sighting seen) throws IOException {
+    synchronized (writeLock) {
+      replace(seen);
+    }
+  }
+
+  private void replace(Sighting seen) throws IOException {
     Path fresh = file.resolveSibling(FILE_NAME + ".new");
     byte[] bytes = CODEC.encode(seen, null);
     try (FileChannel channel =

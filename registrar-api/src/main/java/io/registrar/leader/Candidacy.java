@@ -119,6 +119,17 @@ final class Candidacy {
     }
   }
 
+  /** Campaigns for one round at once. After a move there is no leader or copy to wait for. */
+  Optional<Leadership> campaignNow(Election election)
+      throws StorageException, InterruptedException {
+    try {
+      return stepDownSignal.cutShort(() -> election.campaign(standby.self(), ROUND));
+    } catch (UnavailableException e) {
+      LOG.warn("the election on the move's target is unreachable: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
   /** Why the election cannot be reached; empty if it can. */
   String trouble() {
     return warning.latest();

@@ -1,12 +1,18 @@
 package io.registrar.leader;
 
+import io.registrar.Progress;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
+import io.registrar.RegistryMove;
 import io.registrar.leader.LeaderHealth.State;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +28,6 @@ final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
   private static final long STOPS_WITHIN_SECONDS = 10;
 
-  private final StorageSource source;
   private final LeaderOptions options;
   private final LeaderListener listener;
   private final StandbyState standby;
@@ -38,6 +43,9 @@ final class ElectorLoop {
   // The thread's own.
   private final Backoff backoff = new Backoff();
   private Optional<Registry> known = Optional.empty();
+  private StorageSource source;
+  private RegistrarOptions registrarOptions;
+  private Optional<Records> justMoved = Optional.empty();
   private boolean standsBy;
   private boolean hasRehearsed;
 
@@ -45,6 +53,7 @@ final class ElectorLoop {
       StorageSource source, LeaderOptions options, LeaderListener listener, StandbyState standby) {
     this.source = source;
     this.options = options;
+    this.registrarOptions = options.registrar();
     this.listener = listener;
     this.standby = standby;
     this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
@@ -77,6 +86,20 @@ final class ElectorLoop {
 
   CompletableFuture<LeaderEnd> ended() {
     return ended;
+  }
+
+  RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
+      throws StorageException, RegistrarException, InterruptedException {
+    if (isCalledFromWithin()) {
+      throw new IllegalStateException("a move waits for the listener; call it on another thread");
+    }
+    Term now =
+        term.filter(current -> !current.isOver())
+            .orElseThrow(() -> new UnavailableException("this master does not lead"));
+    OpenStorage opened =
+        OpenStorage.openTarget(target, options.registrar().movedTo(place.backend()));
+    return new PendingMove(target, opened)
+        .run(now, standby.self(), opened.moveHere(place, progress));
   }
 
   void resign() {
@@ -136,6 +159,10 @@ final class ElectorLoop {
       if (!why.standsByAgain(options.afterLostLead())) {
         return why;
       }
+      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
+        standBy();
+        continue;
+      }
       warning.say("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
         standby.closeStorage();
@@ -173,8 +200,7 @@ final class ElectorLoop {
     if (open.isPresent()) {
       return open.get();
     }
-    OpenStorage opened =
-        stepDownSignal.cutShort(() -> OpenStorage.open(source, options.registrar()));
+    OpenStorage opened = stepDownSignal.cutShort(() -> OpenStorage.open(source, registrarOptions));
     standby.opened(opened);
     return opened;
   }
@@ -188,12 +214,7 @@ final class ElectorLoop {
     Election election = storage.election().get();
     election.announce(standby.self());
     warning.isTriedAgain();
-    storage.keepWarm(known);
-    known = Optional.empty();
-    standBy();
-    warmUp();
-
-    Leadership won = candidacy.campaign(storage, election);
+    Leadership won = win(storage, election);
     ElectionLease lease =
         new ElectionLease(
             won,
@@ -202,6 +223,22 @@ final class ElectorLoop {
             pauseDetector);
     lease.watch();
     return Optional.of(lease);
+  }
+
+  private Leadership win(OpenStorage storage, Election election)
+      throws StorageException, RecoveryException, InterruptedException {
+    if (justMoved.isPresent()) {
+      Optional<Leadership> won = candidacy.campaignNow(election);
+      if (won.isPresent()) {
+        return won.get();
+      }
+      justMoved = Optional.empty();
+    }
+    storage.keepWarm(known);
+    known = Optional.empty();
+    standBy();
+    warmUp();
+    return candidacy.campaign(storage, election);
   }
 
   private TermEnd lead(OpenStorage storage, Optional<ElectionLease> lease)
@@ -216,11 +253,25 @@ final class ElectorLoop {
     warning.isOver();
     standsBy = false;
     long begun = System.nanoTime();
-    TermEnd why = now.serve();
-    backoff.led(System.nanoTime() - begun);
-    known = Optional.of(registrar.registry());
-    term = Optional.empty();
-    return why;
+    try {
+      TermEnd why = now.serve();
+      backoff.led(System.nanoTime() - begun);
+      if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
+        follow(now.move().orElseThrow(), registrar.registry().records());
+      } else {
+        known = Optional.of(registrar.registry());
+      }
+      term = Optional.empty();
+      return why;
+    } finally {
+      now.move().ifPresent(PendingMove::release);
+    }
+  }
+
+  private void follow(PendingMove move, Records records) {
+    source = move.switchOver(standby);
+    registrarOptions = move.options();
+    justMoved = Optional.of(records);
   }
 
   private Registrar recover(OpenStorage storage, Optional<ElectionLease> lease)
@@ -229,7 +280,7 @@ final class ElectorLoop {
     known = storage.followed(); // should this fail, the next try does not read it again
     boolean recovered = false;
     try {
-      Registrar registrar = storage.recover();
+      Registrar registrar = storage.recover(justMoved);
       recovered = true;
       known = Optional.empty();
       LOG.info(
@@ -238,6 +289,7 @@ final class ElectorLoop {
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
       return registrar;
     } finally {
+      justMoved = Optional.empty();
       if (!recovered) {
         lease.ifPresent(ElectionLease::resign);
       }

@@ -1,7 +1,11 @@
 package io.registrar.leader;
 
+import io.registrar.Progress;
 import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.RegistryMove;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
@@ -103,6 +107,25 @@ public final class LeaderElector implements AutoCloseable {
    */
   public void handOver() {
     life.handOver();
+  }
+
+  /**
+   * Moves the registry as {@link RegistryMove} does, and then leads it on the target without
+   * reading the records again. The listener sees one term end ({@link LeaderEnd#hasMoved}, with
+   * {@link LeaderEnd.Next#STANDS_BY}) and another begin. Standbys end, as after any move; so does
+   * this elector if it loses leadership at the moment of the move.
+   *
+   * <p>Blocks until the registry has moved and the old storage is closed; the new term may begin
+   * later. Must not be called from the {@link LeaderListener}. The process must be configured with
+   * the target before its next start.
+   *
+   * @param target opens the empty target, now and whenever the elector reopens its storage
+   * @throws StorageException if this master does not lead, or the target fails or is not empty
+   * @throws RegistrarException as {@link RegistryMove#run}
+   */
+  public RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
+      throws StorageException, RegistrarException, InterruptedException {
+    return life.move(target, place, progress);
   }
 
   /**

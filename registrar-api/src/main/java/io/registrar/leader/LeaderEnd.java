@@ -16,7 +16,7 @@ public record LeaderEnd(Reason reason, String explanation, Next next, Optional<T
   public enum Reason {
     /** The elector was told to stand down, or closed. */
     CLOSED,
-    /** It was told to hand over. */
+    /** It was told to hand over, or to {@linkplain LeaderElector#move move} the registry. */
     RESIGNED,
     /** Another master has taken over, or the lease was lost. */
     LOST_LEAD,

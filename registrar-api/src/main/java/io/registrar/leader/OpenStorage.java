@@ -1,14 +1,18 @@
 package io.registrar.leader;
 
+import io.registrar.Progress;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.RegistryMove;
 import io.registrar.RegistryReader;
 import io.registrar.WarmRegistry;
 import io.registrar.Witness;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
+import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
@@ -19,6 +23,8 @@ import org.slf4j.LoggerFactory;
 /** The storage from one opening to the next, with the copy that is followed in it meanwhile. */
 final class OpenStorage implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStorage.class);
+
+  private static final long LINGER_MILLIS = 1_000;
 
   private final Storage storage;
   private final RegistrarOptions options;
@@ -49,10 +55,22 @@ final class OpenStorage implements AutoCloseable {
     } else if (witness.isPresent()) {
       witness.get().requireSameBackend();
     }
+    return open(source, options, mayHaveMoved ? Optional.empty() : witness);
+  }
+
+  /** Opens the target of a move, which the witness cannot know yet. */
+  static OpenStorage openTarget(StorageSource source, RegistrarOptions options)
+      throws StorageException, RecoveryException {
+    return open(source, options, Optional.empty());
+  }
+
+  private static OpenStorage open(
+      StorageSource source, RegistrarOptions options, Optional<Witness> witness)
+      throws StorageException, RecoveryException {
     Storage storage = source.open();
     boolean kept = false;
     try {
-      if (witness.isPresent() && !mayHaveMoved) {
+      if (witness.isPresent()) {
         witness.get().remind(storage);
       }
       Optional<Election> election =
@@ -66,6 +84,15 @@ final class OpenStorage implements AutoCloseable {
         storage.close();
       }
     }
+  }
+
+  RegistrarOptions options() {
+    return options;
+  }
+
+  /** Prepares a move into this storage. */
+  RegistryMove moveHere(RegistryMove.Place place, Progress progress) {
+    return new RegistryMove(storage, place, progress, options.storeTimeout());
   }
 
   /** The election, where the storage has one. */
@@ -119,13 +146,33 @@ final class OpenStorage implements AutoCloseable {
     return last.isPresent() ? reader.readAfter(last.get()) : reader.read();
   }
 
-  /** Takes the registry over; what was followed has done its work. */
-  Registrar recover() throws RecoveryException {
+  /**
+   * Takes the registry over and stops following it.
+   *
+   * @param moved the records, if this process has just moved them here
+   */
+  Registrar recover(Optional<Records> moved) throws RecoveryException {
+    if (moved.isPresent()) {
+      return Registrar.recover(storage, options, moved.get());
+    }
     Optional<WarmRegistry> followed = warm;
     warm = Optional.empty();
     return followed.isPresent()
         ? Registrar.recover(storage, options, followed.get())
         : Registrar.recover(storage, options);
+  }
+
+  /** A replica stays up briefly: its peers may need it to learn of the commit that says "moved". */
+  void closeAfterMove() {
+    try {
+      if (storage instanceof MembershipAdmin) {
+        Thread.sleep(LINGER_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      close();
+    }
   }
 
   @Override

@@ -54,6 +54,16 @@ final class StandbyState {
     opened.close();
   }
 
+  /** Switches storages and returns the one to close: the old one, or the new one after shutdown. */
+  synchronized OpenStorage replaceStorage(OpenStorage next) {
+    OpenStorage old = storage;
+    if (closed || old == null) {
+      return next;
+    }
+    storage = next;
+    return old;
+  }
+
   /** The storage, if it is open. */
   synchronized Optional<OpenStorage> storage() {
     return Optional.ofNullable(storage);

@@ -2,6 +2,8 @@ package io.registrar.leader;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.Termination;
+import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +29,7 @@ final class Term {
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
   private final Thread master = daemon(this::lead, "leader");
   private boolean starting = true;
+  private volatile Optional<PendingMove> move = Optional.empty();
 
   Term(
       Registrar registrar,
@@ -63,9 +66,32 @@ final class Term {
     over.complete(lease.isPresent() ? why : why.withoutElection());
   }
 
+  /** Registers a move, of which only one may run at a time. */
+  synchronized void begin(PendingMove next) throws UnavailableException {
+    if (move.isPresent() && move.get().succeeded().getNow(true)) {
+      throw new UnavailableException("another move is in progress");
+    }
+    move = Optional.of(next);
+  }
+
+  /** The latest move begun in this term. */
+  Optional<PendingMove> move() {
+    return move;
+  }
+
+  private void registrarEnded(Termination termination) {
+    TermEnd why = TermEnd.of(termination);
+    Optional<PendingMove> pending = move;
+    if (pending.isPresent() && why.end(choice).hasMoved()) {
+      pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
+    } else {
+      end(why);
+    }
+  }
+
   /** Leads until this is over, and everything is given back. */
   TermEnd serve() {
-    registrar.terminated().thenAccept(end -> end(TermEnd.of(end)));
+    registrar.terminated().thenAccept(this::registrarEnded);
     lease.ifPresent(
         held -> {
           held.atReturn(this::confirm);

@@ -25,6 +25,8 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     NONE,
     /** To stand by again in this process, whatever was chosen for a lost lead: this is none. */
     STAND_BY,
+    /** Lead the storage that this master has moved the registry to. */
+    FOLLOW_MOVE,
     /** To stand by again, on the same storage. */
     TRY_AGAIN,
     /** The same, once the storage was opened anew: only then is it known what holds. */
@@ -123,9 +125,15 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
         : this;
   }
 
+  /** This end, for a master that continues on the target of its move. */
+  TermEnd followingMove() {
+    return new TermEnd(Reason.RESIGNED, explanation, Remedy.FOLLOW_MOVE, cause);
+  }
+
   /** Whether this process stands by again: another try can help, and is wanted. */
   boolean standsByAgain(AfterLostLead choice) {
     return remedy == Remedy.STAND_BY
+        || remedy == Remedy.FOLLOW_MOVE
         || choice == AfterLostLead.STANDBY
             && (remedy == Remedy.TRY_AGAIN || remedy == Remedy.OPEN_AGAIN);
   }
@@ -135,7 +143,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     Next next =
         switch (remedy) {
           case NONE -> Next.NOTHING;
-          case STAND_BY, TRY_AGAIN, OPEN_AGAIN ->
+          case STAND_BY, FOLLOW_MOVE, TRY_AGAIN, OPEN_AGAIN ->
               standsByAgain(choice) ? Next.STANDS_BY : Next.START_AGAIN;
           case NEW_PROCESS -> Next.START_AGAIN;
           case REPAIR -> Next.REPAIR;

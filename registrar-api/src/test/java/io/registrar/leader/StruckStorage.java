@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.spi.Election;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
@@ -49,6 +50,9 @@ final class StruckStorage implements StorageSource {
           }
           try {
             Object result = method.invoke(target, arguments);
+            if (result instanceof Snapshot snapshot) {
+              return struck(Snapshot.class, snapshot);
+            }
             if (result instanceof Election election) {
               return struck(Election.class, election);
             }

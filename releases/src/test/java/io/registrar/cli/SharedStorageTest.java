@@ -6,6 +6,8 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Leadership;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A storage that keeps nothing on this machine is read and filled without a work directory. */
 class SharedStorageTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
   private final StringWriter said = new StringWriter();
   private Map<String, String> options = Map.of();
 
@@ -44,28 +48,42 @@ class SharedStorageTest {
     Path from = Files.writeString(directory.resolve("flags"), flags);
     succeed("migrate", "--from=" + from, "--registry_name=other");
     assertThat(said.toString()).contains("start the masters with --registry=jdbc", "=other");
-    succeed("migrate", "--from=" + from, "--registry_name=other", "--back");
+    String[] back = {"migrate", "--from=" + from, "--registry_name=other", "--back"};
+    try (Storage target = open(new RegistryName("other"))) {
+      Leadership lease =
+          target.election().campaign(new Candidate("m", "http://m"), TIMEOUT).orElseThrow();
+      assertThat(run(back)).isNotZero();
+      assertThat(said.toString()).contains("a master leads at http://m");
+      lease.resign();
+    }
+    succeed(back);
     succeed("verify");
     assertThat(said.toString()).endsWith("ACTIVE: all is as it must be\n");
   }
 
-  private void lead() throws Exception {
+  private Storage open(RegistryName name) throws Exception {
     StorageProvider jdbc = StorageCatalog.discover().named("jdbc");
-    StorageSettings settings =
-        StorageSettings.read(jdbc, RegistryName.DEFAULT, Path.of("."), options);
+    return jdbc.open(StorageSettings.read(jdbc, name, Path.of("."), options), TIMEOUT);
+  }
+
+  private void lead() throws Exception {
     RegistrarOptions leading = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
-    try (Storage storage = jdbc.open(settings, Duration.ofSeconds(60))) {
+    try (Storage storage = open(RegistryName.DEFAULT)) {
       Registrar.recover(storage, leading).close();
     }
   }
 
   private void succeed(String... verb) {
+    assertThat(run(verb)).as(said.toString()).isZero();
+  }
+
+  private int run(String... verb) {
     PrintWriter out = new PrintWriter(said, true);
     Stream<String> place =
         options.entrySet().stream().map(given -> "--" + given.getKey() + "=" + given.getValue());
     String[] all =
         Stream.concat(Stream.concat(Stream.of(verb), Stream.of("--registry=jdbc")), place)
             .toArray(String[]::new);
-    assertThat(Main.run(out, out, all)).as(said.toString()).isZero();
+    return Main.run(out, out, all);
   }
 }

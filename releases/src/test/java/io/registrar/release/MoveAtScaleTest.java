@@ -31,6 +31,7 @@ import java.util.Set;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MoveAtScaleTest {
-  private static final int AGENTS = 100_000;
+  private static final int AGENTS = Integer.getInteger("registrar.agents", 100_000);
   private static final int BATCH = 2_000;
   private static final int MOVED = 8;
   private static final Duration LIFE = Duration.ofMinutes(15);
@@ -73,11 +74,15 @@ class MoveAtScaleTest {
     zooKeeper.shutdown();
   }
 
-  @Test
-  void aroundAllStorages() throws Exception {
+  @BeforeEach
+  void startZooKeeper() throws Exception {
     Path data = Files.createDirectory(home.resolve("zookeeper"));
     zooKeeper.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
     zooKeeper.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 2_000));
+  }
+
+  @Test
+  void aroundAllStorages() throws Exception {
     Place from = filled();
     for (String provider : List.of("jdbc", "zookeeper", "replicated_log", "leveldb")) {
       Place to = empty(provider);
@@ -96,19 +101,43 @@ class MoveAtScaleTest {
     }
   }
 
+  @Test
+  void oneMasterKeepsLeading() throws Exception {
+    Place from = filled();
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      String at = awaitLeadAndCheck(master, from);
+      try (ChildJvm fleet = startFleet(at);
+          WriteGapProbe probe = new WriteGapProbe(at.substring("--master=".length()))) {
+        for (String provider : List.of("jdbc", "zookeeper", "replicated_log", "leveldb")) {
+          Place to = emptyIn(from.work(), provider);
+          probe.takeLongestGap();
+          List<String> printed = run(COMMAND, to.flagsAfter("migrate", at, "--keep_leading"));
+          System.out.printf(
+              Locale.ROOT,
+              "%s to %s: longest gap between writes %d ms %s%n",
+              from.provider(),
+              provider,
+              probe.takeLongestGap().toMillis(),
+              printed.stream().filter(line -> line.endsWith(" ms")).toList());
+          from = to;
+        }
+        assertThat(fleet.isAlive()).as(fleet.errorText()).isTrue();
+      }
+    }
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      awaitLeadAndCheck(master, from);
+    }
+    try (Storage storage = from.open();
+        Snapshot last = storage.read(LIFE)) {
+      assertThat(records(last).size()).isGreaterThan(AGENTS);
+    }
+  }
+
   private void saveAndMigrate(Place from, Path file, Place to) throws Exception {
     try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
       String at = awaitLeadAndCheck(master, from);
       long before = journal().toFile().length();
-      try (ChildJvm fleet =
-          ChildJvm.start(
-              FLEET,
-              LIFE,
-              at,
-              "--file=" + journal(),
-              "--agents=500",
-              "--churn=2000000000",
-              "--concurrency=2")) {
+      try (ChildJvm fleet = startFleet(at)) {
         Deadline.after(LIFE)
             .await("the fleet is at work", () -> journal().toFile().length() > before + 10_000);
         run(COMMAND, "snapshot", "save", file.toString(), at);
@@ -135,6 +164,17 @@ class MoveAtScaleTest {
       run(FLEET, at, "--file=" + journal(), "--check");
     }
     return at;
+  }
+
+  private ChildJvm startFleet(String master) throws Exception {
+    return ChildJvm.start(
+        FLEET,
+        LIFE,
+        master,
+        "--file=" + journal(),
+        "--agents=500",
+        "--churn=2000000000",
+        "--concurrency=2");
   }
 
   private Path journal() {
@@ -196,6 +236,17 @@ class MoveAtScaleTest {
       }
     }
     return first;
+  }
+
+  /** The default LevelDB directory there holds the registry that has moved away. */
+  private Place emptyIn(Path work, String provider) throws Exception {
+    Place fresh = empty(provider);
+    return new Place(
+        provider,
+        work,
+        provider.equals("leveldb")
+            ? Map.of("leveldb_path", fresh.work().toString())
+            : fresh.options());
   }
 
   private Place empty(String provider) throws Exception {

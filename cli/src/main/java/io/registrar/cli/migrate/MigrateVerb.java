@@ -1,5 +1,6 @@
 package io.registrar.cli.migrate;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.MovedRegistry;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
@@ -36,14 +37,13 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "migrate",
     customSynopsis = {
-      "registrar migrate --registry=NAME OPTION... [--master=URL]",
+      "registrar migrate --registry=NAME OPTION... [--master=URL] [--keep_leading]",
       "       registrar migrate --registry=NAME OPTION... --from=FLAGS_FILE [--back]"
     },
     sortOptions = false,
     description = {
-      "Moves a registry to another storage. The master that leads does it, and ends; it leads on until"
-          + " the last moment.",
-      "With --from, this command does it while no master runs; so it also finishes what was cut off."
+      "Moves a registry to another storage. The leader copies it while serving, and then exits.",
+      "With --from, moves it while no master runs, or finishes an interrupted move."
     })
 public final class MigrateVerb implements Callable<Integer> {
   private static final Duration MOST = Duration.ofHours(12);
@@ -55,20 +55,25 @@ public final class MigrateVerb implements Callable<Integer> {
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   @Option(
+      names = "--keep_leading",
+      description = "The leader continues on the new storage instead of exiting.")
+  private boolean keepLeading;
+
+  @Option(
       names = "--from",
       paramLabel = "FLAGS_FILE",
-      description = "The old place, as in a master's flags file: registry=NAME, work_dir=PATH, ...")
+      description = "The old storage, as a master's flags file: registry=NAME, work_dir=PATH, ...")
   private @Nullable Path from;
 
   @Option(
       names = "--back",
-      description = "Takes the move back, as long as no master has led at the new place.")
+      description = "Undoes the move, unless a master has led the new storage.")
   private boolean back;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this, and ends.")
+      description = "Shows this help.")
   private boolean help;
 
   public MigrateVerb(StorageCatalog catalog) {
@@ -77,7 +82,7 @@ public final class MigrateVerb implements Callable<Integer> {
     target = RegistryLocation.neededBy(spec, catalog);
   }
 
-  /** The verb as its command knows it. */
+  /** The picocli model of this verb. */
   public CommandSpec spec() {
     return spec;
   }
@@ -85,17 +90,24 @@ public final class MigrateVerb implements Callable<Integer> {
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     Path flagsFile = from;
-    if (flagsFile != null) {
+    if (flagsFile != null && keepLeading) {
+      throw new ParameterException(
+          spec.commandLine(), "--keep_leading needs a running master; omit --from");
+    } else if (flagsFile != null) {
       withoutMaster(RegistryLocation.of(flagsFile, catalog));
     } else if (back) {
       throw new ParameterException(spec.commandLine(), "--back needs --from=FLAGS_FILE");
     } else {
+      ObjectNode request = target.toJson();
+      if (keepLeading) { // older masters refuse the field
+        request.put("keepLeading", true);
+      }
       master
           .client(spec.commandLine(), "registrar verify")
           .askAndFollow(
               "POST",
               "/migrate",
-              BodyPublishers.ofString(target.toJson().toString()),
+              BodyPublishers.ofString(request.toString()),
               MOST,
               out()::println);
     }
@@ -110,6 +122,7 @@ public final class MigrateVerb implements Callable<Integer> {
       requireNobodyLeads(source);
       MovedRegistry both = new MovedRegistry(source, there, RegistryLocation.TIMEOUT);
       if (back) {
+        requireNobodyLeads(there); // one that kept leading may not have changed a record yet
         RegistryHead head = both.takeBack(old.place());
         out().println("the registry " + head.registry() + " is at its old place again");
         out().println("start the masters with " + old.flags());
@@ -127,7 +140,7 @@ public final class MigrateVerb implements Callable<Integer> {
     }
   }
 
-  /** A leader would be fenced, and nobody would know why. */
+  /** Avoids fencing a running leader. */
   private static void requireNobodyLeads(Storage source)
       throws StorageException, CannotRunException {
     if (source.capabilities().contains(Capability.ELECTION)) {

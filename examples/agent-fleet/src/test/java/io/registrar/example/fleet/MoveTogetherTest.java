@@ -105,6 +105,33 @@ class MoveTogetherTest {
     }
   }
 
+  @Test
+  void theLeaderContinuesOnTheTargetAndTheStandbysAreToldTheFlags() throws Exception {
+    Map<String, String> options = in(server.createDatabase()).options();
+    try (LogMasters old = new LogMasters(directory)) {
+      old.together(3);
+      Member leader = old.cluster().awaitLeader();
+      MovingPlace target =
+          new MovingPlace("jdbc", "registry", options, directory.resolve(leader.name()));
+      try (FleetProcess fleet =
+          FleetProcess.start(old.cluster().running(), AGENTS, directory.resolve("fleet.log"))) {
+        fleet.awaitAcknowledged(WORK);
+
+        LogMasters.Result moved =
+            target.migrateTo("--master=" + leader.address(), "--keep_leading");
+
+        assertThat(moved.status()).as(moved.text()).isZero();
+        for (Member member : old.cluster().members()) {
+          if (member != leader) {
+            assertToldTheFlags(member);
+          }
+        }
+        fleet.awaitAcknowledged(WORK);
+        assertThat(fleet.check().problems()).isEmpty();
+      }
+    }
+  }
+
   private MovingPlace in(String database) throws IOException {
     return new MovingPlace(
         "jdbc",
@@ -130,10 +157,14 @@ class MoveTogetherTest {
     assertThat(moved.text()).contains("start the masters with --registry=jdbc");
     for (Member member : old.cluster().members()) {
       // The last one has no majority any more, and could not ask where the registry is.
-      assertThat(member.process().awaitExit()).as("%s", member).isEqualTo(MOVED);
-      assertThat(member.process().drain()).as("output to its end").isNotNull();
-      assertThat(member.process().errorText())
-          .contains("to --registry=jdbc", "start this master with");
+      assertToldTheFlags(member);
     }
+  }
+
+  private static void assertToldTheFlags(Member member) throws Exception {
+    assertThat(member.process().awaitExit()).as("%s", member).isEqualTo(MOVED);
+    assertThat(member.process().drain()).as("output to its end").isNotNull();
+    assertThat(member.process().errorText())
+        .contains("to --registry=jdbc", "start this master with");
   }
 }

@@ -37,6 +37,7 @@ final class Master implements AutoCloseable {
   private final AgentReregistration agentReregistration;
   private final LeaderStartup leaderStartup;
   private final MasterStorage storage;
+  private final StorageSwitch storageSwitch;
   private final MasterRole masterRole;
   private final CompletableFuture<LeaderElector> elector = new CompletableFuture<>();
   private final CompletableFuture<Registry> leads = new CompletableFuture<>();
@@ -53,6 +54,7 @@ final class Master implements AutoCloseable {
       AgentReregistration agentReregistration,
       LeaderStartup leaderStartup,
       MasterStorage storage,
+      StorageSwitch storageSwitch,
       MasterRole masterRole) {
     this.flags = flags;
     this.http = http;
@@ -61,6 +63,7 @@ final class Master implements AutoCloseable {
     this.agentReregistration = agentReregistration;
     this.leaderStartup = leaderStartup;
     this.storage = storage;
+    this.storageSwitch = storageSwitch;
     this.masterRole = masterRole;
   }
 
@@ -129,7 +132,7 @@ final class Master implements AutoCloseable {
   }
 
   private ExitReason explain(LeaderEnd end) {
-    return ExitReason.of(end, flags.storage().name());
+    return ExitReason.of(end, storage.name());
   }
 
   private URI listen() throws CannotStartException {
@@ -171,6 +174,7 @@ final class Master implements AutoCloseable {
     public void startLeading(Registrar registrar) {
       agentReregistration.begin(registrar, flags.failover());
       leader.leads(registrar);
+      storageSwitch.startedLeading();
       masterRole.changes();
       leads.complete(registrar.registry());
       roleListener.leads(address, registrar.registry());
@@ -181,6 +185,7 @@ final class Master implements AutoCloseable {
     @Override
     public void stopLeading(LeaderEnd why) {
       leader.leadsNoLonger(why, new Standby(elector.join()));
+      storageSwitch.stoppedLeading(why);
       agentReregistration.close();
     }
 

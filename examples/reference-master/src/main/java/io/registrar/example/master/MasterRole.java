@@ -28,6 +28,10 @@ public final class MasterRole {
     elector = begun;
   }
 
+  Optional<LeaderElector> elector() {
+    return Optional.ofNullable(elector);
+  }
+
   /** It leads, or stands by, from now on. */
   void changes() {
     since = Instant.now();

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The storage that the flags name, refused where the other flags do not fit it. */
+/** Opens the master's storage, and refuses one that the other flags do not suit. */
 final class MasterStorage implements StorageSource {
   private static final Logger LOG = LoggerFactory.getLogger(MasterStorage.class);
 
@@ -29,28 +29,48 @@ final class MasterStorage implements StorageSource {
 
   @Override
   public boolean mayHoldRegistry() {
-    return flags.storage().mayHoldRegistry(flags.settings());
+    StorageLocation location = storageInfo.location();
+    return location.provider().mayHoldRegistry(location.settings());
   }
 
   @Override
   public Storage open() throws StorageException {
-    Storage storage = flags.storage().open(flags.settings(), flags.fetchTimeout());
+    Storage storage = open(storageInfo.location());
+    observe(storage);
+    return storage;
+  }
+
+  /** Opens a storage without showing it in the status or the metrics. */
+  Storage open(StorageLocation location) throws StorageException {
+    Storage storage = location.provider().open(location.settings(), flags.fetchTimeout());
     boolean fit = false;
     try {
-      requireFit(storage.capabilities());
+      requireFit(location.provider().name(), storage.capabilities());
       fit = true;
     } finally {
       if (!fit) {
         storage.close();
       }
     }
-    gauges.observe(storage);
-    storageInfo.observe(storage);
     return storage;
   }
 
-  private void requireFit(Set<Capability> capabilities) {
-    String name = flags.storage().name();
+  /** Makes the open target of a move this master's storage. */
+  void switchTo(StorageLocation location, Storage storage) {
+    storageInfo.movedTo(location);
+    observe(storage);
+  }
+
+  String name() {
+    return storageInfo.location().provider().name();
+  }
+
+  private void observe(Storage storage) {
+    gauges.observe(storage);
+    storageInfo.observe(storage);
+  }
+
+  private void requireFit(String name, Set<Capability> capabilities) {
     if (!capabilities.contains(Capability.DURABLE)) {
       LOG.warn("--registry={} is not durable: this master forgets all agents when it stops", name);
     } else if (flags.workDirectory() instanceof WorkDirectory.Temporary) {

@@ -4,6 +4,7 @@ import static io.registrar.example.master.RunningMaster.AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.registrar.Witness;
 import io.registrar.spi.StorageCatalog;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,8 +44,58 @@ class MoveTest {
     }
   }
 
+  @Test
+  void aMasterThatKeepsLeadingReportsAndRemembersItsNewStorage() throws Exception {
+    try (RunningMaster master = start(directory, "--registry=leveldb")) {
+      master.awaitLeads().put("/agents/a1", AGENT);
+
+      assertThat(keepLeading(master, "'registry':'replicated_log','registryName':'next'"))
+          .contains("this master leads there")
+          .endsWith("{\"done\":true}\n");
+
+      assertThat(master.put("/agents/a2", AGENT).status()).isEqualTo(201);
+      assertThat(master.get("/master").json().path("storage").asText()).isEqualTo("replicated_log");
+      assertThat(master.get("/master").json().path("registry").asText()).isEqualTo("next");
+      assertThat(master.text("/status").body()).contains("\"replicated_log\"");
+      assertThat(master.get("/members").status()).isEqualTo(200);
+      assertThat(master.text("/metrics").body())
+          .contains("storage=\"replicated_log\"", "registrar_storage_log_ensemble_size 1")
+          .doesNotContain("storage=\"leveldb\"");
+    }
+    assertThat(directory.resolve(Witness.FILE_NAME)).content().contains("replicated_log");
+    assertThatExceptionOfType(CannotStartException.class)
+        .isThrownBy(() -> start(directory, "--registry=leveldb"))
+        .withMessageContaining("--registry_name=next")
+        .satisfies(refused -> assertThat(refused.code()).isEqualTo(ExitCode.MOVED));
+    try (RunningMaster master = start(directory, "--registry_name=next")) {
+      assertThat(master.awaitLeads().get("/agents/a1").status()).isEqualTo(200);
+      assertThat(master.get("/agents/a2").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void anUnusableTargetLeavesTheMasterOnItsStorage() throws Exception {
+    try (RunningMaster master = start(directory, "--registry=leveldb").awaitLeads()) {
+      assertThat(keepLeading(master, "'registry':'in_memory'")).contains("not durable");
+      assertThat(keepLeading(master, "'registry':'leveldb'")).contains("was not moved");
+      assertThat(keepLeading(master, "'registry':'leveldb','workDir':'" + directory + "/other'"))
+          .contains("omit --work_dir");
+
+      assertThat(master.put("/agents/a1", AGENT).status()).isEqualTo(201);
+      assertThat(master.get("/master").json().path("storage").asText()).isEqualTo("leveldb");
+    }
+  }
+
+  private static String keepLeading(RunningMaster master, String fields) throws Exception {
+    return migrate(master, "'keepLeading':true," + fields);
+  }
+
   private static String move(RunningMaster master, Path to) throws Exception {
-    String target = "{\"registry\":\"replicated_log\",\"workDir\":\"" + to + "\",\"options\":{}}";
+    return migrate(master, "'registry':'replicated_log','workDir':'" + to + "','options':{}");
+  }
+
+  private static String migrate(RunningMaster master, String fields) throws Exception {
+    String target = "{" + fields.replace('\'', '"') + "}";
     return HttpClient.newHttpClient()
         .send(
             HttpRequest.newBuilder(URI.create(master.address() + "/migrate"))
@@ -56,5 +107,9 @@ class MoveTest {
 
   private static RunningMaster start(Path work) throws Exception {
     return RunningMaster.start(StorageCatalog.discover(), "--work_dir=" + work);
+  }
+
+  private static RunningMaster start(Path work, String flag) throws Exception {
+    return RunningMaster.start(StorageCatalog.discover(), "--work_dir=" + work, flag);
   }
 }

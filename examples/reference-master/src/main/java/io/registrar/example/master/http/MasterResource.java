@@ -6,6 +6,7 @@ import io.registrar.example.master.Leader;
 import io.registrar.example.master.NotKnownException;
 import io.registrar.example.master.ProgramInfo;
 import io.registrar.example.master.Standby;
+import io.registrar.example.master.StorageInfo;
 import io.registrar.example.master.access.Authorizer;
 import io.registrar.example.master.access.Identity;
 import io.registrar.example.master.access.Permission;
@@ -22,13 +23,15 @@ final class MasterResource implements Resource {
   private final Leader leader;
   private final MasterFlags flags;
   private final Authorizer authorizer;
+  private final StorageInfo storageInfo;
   private final String hostname = ProgramInfo.hostname();
 
   @Inject
-  MasterResource(Leader leader, MasterFlags flags, Authorizer authorizer) {
+  MasterResource(Leader leader, MasterFlags flags, Authorizer authorizer, StorageInfo storageInfo) {
     this.leader = leader;
     this.flags = flags;
     this.authorizer = authorizer;
+    this.storageInfo = storageInfo;
   }
 
   @Override
@@ -47,8 +50,8 @@ final class MasterResource implements Resource {
           json.writeBooleanField("leads", leads);
           json.writeStringField("hostname", hostname);
           json.writeStringField("version", ProgramInfo.version());
-          json.writeStringField("storage", flags.storage().name());
-          json.writeStringField("registry", flags.settings().registry().text());
+          json.writeStringField("storage", storageInfo.location().provider().name());
+          json.writeStringField("registry", storageInfo.location().settings().registry().text());
           if (!leads) {
             writeLeader(json, ctx);
           }

@@ -1,15 +1,17 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
+import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
 import io.registrar.Witness;
 import io.registrar.example.master.Leader;
+import io.registrar.example.master.StorageLocation;
+import io.registrar.example.master.StorageSwitch;
 import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.spi.Capability;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -28,23 +30,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the registry of the leading master to another storage: {@code /migrate}. Only the leader
- * can do it where one process alone may open the storage. It answers with lines of JSON as it goes
- * on, and then this master ends.
+ * Moves the registry of the leading master to another storage: {@code /migrate}. Progress is
+ * streamed as lines of JSON. The master then exits, unless {@code keepLeading} is set.
  */
 final class MigrateResource implements Resource {
   private static final List<String> FIELDS =
-      List.of("registry", "registryName", "workDir", "options");
+      List.of("registry", "registryName", "workDir", "options", "keepLeading");
   private static final Logger LOG = LoggerFactory.getLogger(MigrateResource.class);
   private static final long EVERY_RECORDS = 50_000;
 
   private final Leader leader;
   private final MasterFlags flags;
+  private final StorageSwitch storageSwitch;
 
   @Inject
-  MigrateResource(Leader leader, MasterFlags flags) {
+  MigrateResource(Leader leader, MasterFlags flags, StorageSwitch storageSwitch) {
     this.leader = leader;
     this.flags = flags;
+    this.storageSwitch = storageSwitch;
   }
 
   @Override
@@ -53,31 +56,20 @@ final class MigrateResource implements Resource {
   }
 
   private void move(Context ctx) throws IOException {
-    Target target = target(JsonBody.parse(RequestBody.read(ctx), FIELDS));
+    JsonBody body = JsonBody.parse(RequestBody.read(ctx), FIELDS);
+    Target target = target(body);
+    boolean keepLeading = body.isTrue("keepLeading");
+    if (keepLeading) {
+      requireOwnDirectory(target.settings().workDirectory());
+    }
     Registrar registrar = Changes.registrar(leader);
     try (ProgressLines lines = ProgressLines.answer(ctx)) {
-      try (Storage storage = target.provider().open(target.settings(), flags.fetchTimeout())) {
-        if (!storage.capabilities().contains(Capability.DURABLE)) {
-          lines.failed("--registry=" + target.provider().name() + " forgets all when it is closed");
-          return;
+      try {
+        if (keepLeading) {
+          moveAndLead(target, lines);
+        } else {
+          moveAndExit(registrar, target, lines);
         }
-        RegistryMove move =
-            new RegistryMove(
-                storage,
-                new RegistryMove.Place(target.provider().name(), target.flags()),
-                (done, all) -> tell(lines, done, all),
-                flags.storeTimeout());
-        Moved moved = move.run(registrar);
-        target.remember(storage, flags.fetchTimeout());
-        lines.waitingFor(
-            String.format(
-                Locale.ROOT,
-                "%,d records are at their new place, as registry %s; changes were held for %d ms",
-                moved.records(),
-                moved.registry(),
-                moved.held().toMillis()));
-        lines.waitingFor("start the masters with " + target.flags());
-        lines.done();
       } catch (StorageException | RegistrarException | IllegalArgumentException e) {
         lines.failed("the registry was not moved: " + e.getMessage());
       } catch (InterruptedException e) {
@@ -85,6 +77,59 @@ final class MigrateResource implements Resource {
         lines.failed("this master stops; begin the move again once one leads");
       }
     }
+  }
+
+  /** The lock and the witness of a running master cannot change directory. */
+  private void requireOwnDirectory(Path given) throws IOException {
+    Path own = flags.workDirectory().path();
+    if (!Files.isDirectory(given) || !Files.isSameFile(given, own)) {
+      throw RequestException.malformed(
+          "a master that keeps leading also keeps its work directory, "
+              + own
+              + "; omit --work_dir="
+              + given);
+    }
+  }
+
+  private void moveAndExit(Registrar registrar, Target target, ProgressLines lines)
+      throws StorageException, RegistrarException, InterruptedException {
+    try (Storage storage = target.provider().open(target.settings(), flags.fetchTimeout())) {
+      StorageSwitch.requireDurable(target.location(), storage);
+      Progress progress = (done, all) -> tell(lines, done, all);
+      Moved moved =
+          new RegistryMove(storage, target.place(), progress, flags.storeTimeout()).run(registrar);
+      target.remember(storage, flags.fetchTimeout());
+      lines.waitingFor(summary(moved));
+      lines.waitingFor("start the masters with " + target.flags());
+      lines.done();
+    }
+  }
+
+  private void moveAndLead(Target target, ProgressLines lines)
+      throws StorageException, RegistrarException, InterruptedException {
+    StorageSwitch.Result result =
+        storageSwitch.move(
+            target.location(), target.place(), (done, all) -> tell(lines, done, all));
+    lines.waitingFor(summary(result.moved()));
+    if (result.takeover().isEmpty()) {
+      lines.failed(
+          "the registry has moved, but this master does not lead it (see its log); start the masters with "
+              + target.flags());
+      return;
+    }
+    lines.waitingFor(
+        "this master leads there after another " + result.takeover().get().toMillis() + " ms");
+    lines.waitingFor("from now on, start the masters with " + target.flags());
+    lines.done();
+  }
+
+  private static String summary(Moved moved) {
+    return String.format(
+        Locale.ROOT,
+        "%,d records are at their new place, as registry %s; changes were held for %d ms",
+        moved.records(),
+        moved.registry(),
+        moved.held().toMillis());
   }
 
   private static void tell(ProgressLines lines, long done, long all) {
@@ -110,7 +155,15 @@ final class MigrateResource implements Resource {
 
   private record Target(
       StorageProvider provider, StorageSettings settings, Map<String, String> options) {
-    /** Marks another work directory than this master's as that of a master with this registry. */
+    StorageLocation location() {
+      return new StorageLocation(provider, settings);
+    }
+
+    RegistryMove.Place place() {
+      return new RegistryMove.Place(provider.name(), flags());
+    }
+
+    /** Writes a witness into the target's work directory, so that a master accepts it. */
     void remember(Storage filled, Duration timeout) throws StorageException {
       Path directory = settings.workDirectory();
       try {

@@ -110,7 +110,7 @@ final class StatusResource implements Resource {
 
   private void storage(JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("storage");
-    json.writeStringField("registry", flags.storage().name());
+    json.writeStringField("registry", storageInfo.location().provider().name());
     Optional<Registry> records = records();
     if (records.isPresent()) {
       json.writeNumberField("version", records.get().version());

@@ -2,11 +2,14 @@ package io.registrar.example.master.metric;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.registrar.Registrar;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.ProgramInfo;
 import io.registrar.example.master.Standby;
+import io.registrar.example.master.StorageInfo;
 import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import io.registrar.example.master.flag.MasterFlags;
@@ -16,6 +19,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.File;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,24 +35,25 @@ public final class BaseUnitGauges implements MeterBinder {
   private final AgentCensus census;
   private final Optional<TlsFiles> tls;
   private final File directory;
-  private final String storage;
+  private final StorageInfo storage;
 
   @Inject
-  BaseUnitGauges(Leader leader, AgentCensus census, AccessRules rules, MasterFlags flags) {
+  BaseUnitGauges(
+      Leader leader,
+      AgentCensus census,
+      AccessRules rules,
+      MasterFlags flags,
+      StorageInfo storage) {
     this.leader = leader;
     this.census = census;
     this.tls = rules.tls();
     this.directory = flags.workDirectory().path().toFile();
-    this.storage = flags.storage().name();
+    this.storage = storage;
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    Gauge.builder("registrar.program", () -> 1)
-        .description("1; its labels say which program this is, and where it keeps the registry.")
-        .tag("version", ProgramInfo.version())
-        .tag("storage", storage)
-        .register(registry);
+    program(registry);
     for (AgentState state : AgentState.values()) {
       agents(registry, state.name(), counts -> counts.in(state));
     }
@@ -94,6 +99,21 @@ public final class BaseUnitGauges implements MeterBinder {
                 "seconds",
                 "Until when the certificate for HTTP is valid.",
                 () -> Optional.of((double) files.current().until().getEpochSecond())));
+  }
+
+  private void program(MeterRegistry registry) {
+    MultiGauge program =
+        MultiGauge.builder("registrar.program")
+            .description("Always 1; the labels give the program's version and its storage.")
+            .tag("version", ProgramInfo.version())
+            .register(registry);
+    Runnable label =
+        () -> {
+          Tags tags = Tags.of("storage", storage.location().provider().name());
+          program.register(List.of(MultiGauge.Row.of(tags, 1)));
+        };
+    label.run();
+    storage.onMove(label);
   }
 
   private void agents(MeterRegistry registry, String state, ToIntFunction<AgentCounts> count) {

@@ -1,0 +1,84 @@
+package io.registrar.leader;
+
+import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
+import io.registrar.RegistryMove;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A move after which this master leads the target. The caller's thread copies the registry; the
+ * elector's thread then switches to the target, which stays open throughout.
+ */
+final class PendingMove {
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
+
+  private final StorageSource source;
+  private final OpenStorage target;
+  private final CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
+  private final CompletableFuture<OpenStorage> unused = new CompletableFuture<>();
+
+  PendingMove(StorageSource source, OpenStorage target) {
+    this.source = source;
+    this.target = target;
+  }
+
+  /** Moves the term's registry, and then closes whichever storage the elector does not use. */
+  RegistryMove.Moved run(Term term, Candidate self, RegistryMove move)
+      throws StorageException, RegistrarException, InterruptedException {
+    boolean moved = false;
+    try {
+      term.begin(this);
+      tryElection(self);
+      RegistryMove.Moved result = move.run(term.registrar());
+      moved = true;
+      return result;
+    } finally {
+      succeeded.complete(moved);
+      if (moved) {
+        unused.join().closeAfterMove();
+      } else {
+        target.close();
+      }
+    }
+  }
+
+  /** Finds an unusable election, and waits out its startup, while the source still serves. */
+  private void tryElection(Candidate self) throws StorageException {
+    if (target.election().isPresent()) {
+      target
+          .election()
+          .get()
+          .campaign(self, ELECTION_TIMEOUT)
+          .orElseThrow(
+              () ->
+                  new UnavailableException(
+                      "this master cannot win the target's election; stop any master that leads there"))
+          .resign();
+    }
+  }
+
+  /** Completes with whether the registry is active on the target. */
+  CompletableFuture<Boolean> succeeded() {
+    return succeeded;
+  }
+
+  /** Makes the target the elector's storage, and returns the source that reopens it. */
+  StorageSource switchOver(StandbyState standby) {
+    unused.complete(standby.replaceStorage(target));
+    return source;
+  }
+
+  /** The options to lead the target with. */
+  RegistrarOptions options() {
+    return target.options();
+  }
+
+  /** Releases the target, unless the elector has switched to it. */
+  void release() {
+    unused.complete(target);
+  }
+}
