@@ -100,6 +100,21 @@ class FileOwnershipTest {
     }
   }
 
+  @Test
+  void aDirectoryReplacedByALinkIsNotFollowed() throws Exception {
+    Path store = serviceDirectory("work/store");
+    Path outside = Files.createDirectories(home.resolve("outside/store"));
+    Path file = Files.createFile(outside.resolve("file"));
+
+    try (FileOwnership owner = FileOwnership.preserve(List.of(work, store))) {
+      Files.move(work, home.resolve("aside"));
+      Files.createSymbolicLink(work, home.resolve("outside"));
+    }
+
+    assertThat(Files.getAttribute(outside, "unix:uid")).isEqualTo(0);
+    assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(0);
+  }
+
   private String snapshot() throws Exception {
     Path old = Files.createDirectory(home.resolve("old"));
     LevelDbMaster.admits(old, "a1");
