@@ -110,3 +110,19 @@ tests:
           - exp_labels: {severity: critical, job: registrar}
             exp_annotations:
               summary: "No master of registrar leads: agents are not admitted, and nothing can be changed."
+
+  - name: the first backup fails, succeeds late, or is not scheduled
+    interval: 1m
+    input_series:
+      - {series: 'registrar_last_backup_secs{job="failing"}', values: '0x90'}
+      - {series: 'registrar_backup_interval_seconds{job="failing"}', values: '3600x90'}
+      - {series: 'registrar_last_backup_secs{job="late"}', values: '0x30 1800x60'}
+      - {series: 'registrar_backup_interval_seconds{job="late"}', values: '3600x90'}
+      - {series: 'registrar_last_backup_secs{job="off"}', values: '0x90'}
+      - {series: 'registrar_backup_interval_seconds{job="off"}', values: 'NaN+0x90'}
+    alert_rule_test:
+      - eval_time: 70m
+        alertname: RegistrarBackupMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: failing}
+            exp_annotations: {summary: "Backups of failing are scheduled, but none has succeeded."}

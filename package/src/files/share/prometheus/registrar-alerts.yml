@@ -73,3 +73,10 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old."
+
+      - alert: RegistrarBackupMissing
+        expr: count by (job) (registrar_last_backup_secs == 0 and registrar_backup_interval_seconds > 0)
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Backups of {{ $labels.job }} are scheduled, but none has succeeded."

@@ -32,6 +32,8 @@ class StatusTest {
       assertThat(leading.at("/storage/registry").asText()).isEqualTo("electing");
       assertThat(leading.at("/storage/version").asLong()).isPositive();
       assertThat(leading.at("/backup/intervalSeconds").asLong()).isEqualTo(3600);
+      assertThat(first.text("/metrics").body())
+          .contains("registrar_backup_interval_seconds 3600.0");
       assertThat(leading.at("/disks/work_dir/freeBytes").asLong()).isPositive();
       assertThat(leading.at("/disks/backup_dir/totalBytes").asLong()).isPositive();
       assertThat(Instant.parse(leading.path("since").asText())).isBetween(before, Instant.now());

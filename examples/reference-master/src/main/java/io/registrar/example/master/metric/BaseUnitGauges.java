@@ -14,6 +14,7 @@ import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.record.AgentState;
+import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.LastBackup;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -35,6 +36,7 @@ public final class BaseUnitGauges implements MeterBinder {
   private final AgentCensus census;
   private final Optional<TlsFiles> tls;
   private final File directory;
+  private final Optional<BackupOptions> backups;
   private final StorageInfo storage;
 
   @Inject
@@ -48,6 +50,7 @@ public final class BaseUnitGauges implements MeterBinder {
     this.census = census;
     this.tls = rules.tls();
     this.directory = flags.workDirectory().path().toFile();
+    this.backups = flags.retention().backups();
     this.storage = storage;
   }
 
@@ -79,6 +82,12 @@ public final class BaseUnitGauges implements MeterBinder {
                 .map(Registrar::registry)
                 .flatMap(LastBackup::of)
                 .map(backup -> (double) backup.at().getEpochSecond()));
+    gauge(
+        registry,
+        "registrar.backup.interval",
+        "seconds",
+        "The interval between scheduled backups; NaN if they are off.",
+        () -> backups.map(options -> seconds(options.interval())));
     gauge(
         registry,
         "registrar.disk.free",
