@@ -213,13 +213,12 @@ public final class Registrar implements AutoCloseable {
   }
 
   /**
-   * The state after the latest commit as a storage would give it: to be saved to a {@link
-   * io.registrar.snapshot.SnapshotFile}, say. Read from memory, so commits go on beside it, and it
-   * may be closed or not.
+   * A snapshot of the latest commit, read from memory without blocking commits. Closing it is
+   * optional. To save it on a busy leader, use {@link io.registrar.snapshot.SavePacer}.
    */
   public Snapshot snapshot() {
     Registry now = registry;
-    return new InMemorySnapshot(now, loop.headerOver(now), () -> registry.version());
+    return new InMemorySnapshot(now, loop.headerOver(now));
   }
 
   /** The master that this registrar leads for. */

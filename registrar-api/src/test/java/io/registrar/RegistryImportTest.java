@@ -60,7 +60,7 @@ class RegistryImportTest {
   }
 
   private Snapshot source() {
-    return new InMemorySnapshot(saved, head.header(), saved::version);
+    return new InMemorySnapshot(saved, head.header());
   }
 
   private Imported fill(Storage into, Role role) throws StorageException {

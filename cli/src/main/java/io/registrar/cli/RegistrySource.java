@@ -1,6 +1,7 @@
 package io.registrar.cli;
 
 import io.registrar.cli.member.ConnectionFlags;
+import io.registrar.cli.member.MasterClient;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Header;
@@ -12,6 +13,7 @@ import io.registrar.spi.StoredRecord;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +51,11 @@ public final class RegistrySource {
 
   /** Streams the master's response for this path. */
   public InputStream download(String path) throws CannotRunException, InterruptedException {
-    return master.client(verb.commandLine(), "registrar snapshot save").download(path);
+    return client().download(path);
+  }
+
+  private MasterClient client() throws CannotRunException {
+    return master.client(verb.commandLine(), "registrar snapshot save");
   }
 
   /**
@@ -64,7 +70,9 @@ public final class RegistrySource {
           Stream.of(only.kind().map(kind -> "kind=" + kind), only.id().map(RegistrySource::id))
               .flatMap(Optional::stream)
               .collect(Collectors.joining("&", "?", ""));
-      return SnapshotFile.open("the master's answer", download("/snapshot" + query));
+      // Turns off the pacing of saves. Older masters ignore a header but refuse a new parameter.
+      InputStream answer = client().download("/snapshot" + query, Map.of("Priority", "u=0"));
+      return SnapshotFile.open("the master's answer", answer);
     }
     FileOwnership owner = place.preserveOwnership();
     try {

@@ -10,6 +10,7 @@ import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
+import io.registrar.snapshot.SavePacer;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -99,7 +100,8 @@ class SaveCostTest {
     double beside = 0;
     double alone = 0;
     for (int round = 0; round < ROUNDS; round++) {
-      FutureTask<Path> saving = new FutureTask<>(() -> save(registrar, Progress.NONE));
+      FutureTask<Path> saving =
+          new FutureTask<>(() -> save(registrar, SavePacer.yieldingTo(registrar)));
       long began = System.nanoTime();
       new Thread(saving, "save").start();
       beside += commitUntil(registrar, saving::isDone);

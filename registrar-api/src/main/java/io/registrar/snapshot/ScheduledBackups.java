@@ -2,7 +2,6 @@ package io.registrar.snapshot;
 
 import io.registrar.Outcome;
 import io.registrar.Principal;
-import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.spi.Snapshot;
@@ -99,7 +98,7 @@ public final class ScheduledBackups implements AutoCloseable {
       String registry = SnapshotHeader.of(snapshot, now, Selection.ALL).registry();
       BackupDirectory directory = new BackupDirectory(options.directory(), registry);
       Path file = directory.next(now, registrar.registry().sizeBytes());
-      SnapshotHeader saved = SnapshotFile.save(snapshot, file, Progress.NONE);
+      SnapshotHeader saved = SnapshotFile.save(snapshot, file, SavePacer.yieldingTo(registrar));
       remember(new LastBackup(now, saved.version(), file.toString()));
       LOG.info("{} records at version {} are saved in {}", saved.records(), saved.version(), file);
       directory.keep(options.keep());

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +49,12 @@ public final class MasterClient {
   private final MasterAccess access;
   private final HttpClient http;
 
-  private record Question(String method, String path, BodyPublisher body, Duration within) {}
+  private record Question(
+      String method,
+      String path,
+      BodyPublisher body,
+      Duration within,
+      Map<String, String> headers) {}
 
   /** Discards an unread response body. */
   @FunctionalInterface
@@ -139,7 +145,13 @@ public final class MasterClient {
    * @throws CannotRunException if the master is unreachable, or refuses (with its own message)
    */
   public InputStream download(String path) throws CannotRunException, InterruptedException {
-    Question question = new Question("GET", path, BodyPublishers.noBody(), patience);
+    return download(path, Map.of());
+  }
+
+  /** As {@link #download(String)}, with additional request headers. */
+  public InputStream download(String path, Map<String, String> headers)
+      throws CannotRunException, InterruptedException {
+    Question question = new Question("GET", path, BodyPublishers.noBody(), patience, headers);
     try {
       HttpResponse<InputStream> response =
           follow(question, BodyHandlers.ofInputStream(), InputStream::close);
@@ -177,7 +189,10 @@ public final class MasterClient {
     HttpResponse<Stream<String>> response;
     try {
       response =
-          follow(new Question(method, path, body, within), BodyHandlers.ofLines(), Stream::close);
+          follow(
+              new Question(method, path, body, within, Map.of()),
+              BodyHandlers.ofLines(),
+              Stream::close);
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw new CannotRunException(
           "the master at "
@@ -240,6 +255,7 @@ public final class MasterClient {
           HttpRequest.newBuilder(at)
               .timeout(question.within())
               .method(question.method(), question.body());
+      question.headers().forEach(request::header);
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
       HttpResponse<T> response = http.send(request.build(), form);
       Optional<String> location = response.headers().firstValue("Location");

@@ -6,6 +6,7 @@ import io.registrar.Registrar;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.StorageInfo;
 import io.registrar.example.master.access.Permission;
+import io.registrar.snapshot.SavePacer;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Snapshot;
@@ -47,7 +48,7 @@ final class SnapshotResource implements Resource {
     try (Snapshot snapshot = snapshot()) {
       ctx.status(200).contentType("application/gzip");
       if (only.equals(Selection.ALL)) {
-        SnapshotFile.write(snapshot, ctx.outputStream(), Progress.NONE);
+        SnapshotFile.write(snapshot, ctx.outputStream(), pacing(ctx));
       } else {
         SnapshotFile.write(snapshot, only, ctx.outputStream(), Progress.NONE);
       }
@@ -56,6 +57,13 @@ final class SnapshotResource implements Resource {
     } catch (IOException e) {
       LOG.debug("a client has gone before the end of its snapshot", e); // it can tell by itself
     }
+  }
+
+  /** A full snapshot is treated as a backup, unless the client marks it as urgent. */
+  private Progress pacing(Context ctx) {
+    return "u=0".equals(ctx.header("Priority"))
+        ? Progress.NONE
+        : leader.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
   }
 
   private static Selection selection(Query query) {
