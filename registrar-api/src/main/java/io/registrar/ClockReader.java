@@ -9,15 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads another machine's clock from time to time while a registrar leads, on a thread of its own:
- * the storage may take its time to answer.
- */
+/** Periodically reads another machine's clock, on its own thread because the storage may block. */
 final class ClockReader {
   private static final Logger LOG = LoggerFactory.getLogger(ClockReader.class);
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** A member of the log may not have said it yet. */
+  /** An early retry: a log member may not have reported its time yet. */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
 
   private final Storage storage;
@@ -54,7 +51,7 @@ final class ClockReader {
     }
   }
 
-  /** Reads no more. Does not block; a question that is on its way may still be answered. */
+  /** Stops without waiting for a read in progress. */
   void end() {
     timer.shutdownNow();
   }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 record MoveCommit(String note, RegistrySuccessor successor, Arrival arrival) {
   private static final Logger LOG = LoggerFactory.getLogger(MoveCommit.class);
 
-  /** What follows that commit at once, before anybody is told of it. */
+  /** Runs right after the commit, before callers are notified. */
   @FunctionalInterface
   interface Arrival {
     /**
@@ -24,8 +24,7 @@ record MoveCommit(String note, RegistrySuccessor successor, Arrival arrival) {
   }
 
   /**
-   * Has the registry made active at its new place; answers how the registrar ends, which nobody is
-   * told before.
+   * Activates the target and returns the registrar's termination.
    *
    * @param version of the last commit
    */

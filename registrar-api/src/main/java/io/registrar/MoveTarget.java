@@ -119,8 +119,8 @@ final class MoveTarget implements AutoCloseable {
   }
 
   /**
-   * Makes the records here the same as those; answers how many were others. If it fails, it is not
-   * known any more what is here: take the target anew.
+   * Writes the differences to the target and returns their number. After a failure its contents are
+   * unknown, so call {@link #take} again.
    */
   long follow(Records records, Progress progress) throws StorageException {
     Header header =
@@ -162,7 +162,7 @@ final class MoveTarget implements AutoCloseable {
   }
 
   /**
-   * Reads all that is here, and compares it with what was written.
+   * Reads the target back and compares it with what was written.
    *
    * @throws DamagedException if it is something else
    */

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * Both places of a registry that says at its old one that it has moved, while no master leads it: a
- * move that was cut off is finished, and one that nobody has led after yet is taken back.
+ * The source and target of a move that the source has already committed. Finishes an interrupted
+ * move, or undoes one whose target is unchanged.
  */
 public final class MovedRegistry {
   private static final String OWNER = "a move of a registry";
@@ -116,7 +116,7 @@ public final class MovedRegistry {
     return RegistryHead.of(again.apply(left));
   }
 
-  /** Changes a header; answers what it is to whoever comes from there. */
+  /** Changes a header and returns the origin that refers to that commit. */
   private RegistryOrigin change(Storage storage, UnaryOperator<RegistryHeader> how, Check check)
       throws StorageException {
     try (Snapshot before = storage.read(timeout)) {
@@ -174,8 +174,9 @@ public final class MovedRegistry {
   }
 
   /**
-   * The first commit of a leader says who it is, so the records are others then. A registry that
-   * has left the new place too was led there, unless it was this move that was being taken back.
+   * A new leader's first commit records its identity and so changes the digest. A leader that
+   * continued after its own move changes it with its first write. A target marked as moved was led,
+   * unless this undo marked it.
    */
   private static void requireNotLed(RegistryHeader there, RegistryHeader left)
       throws IncompatibleException {

@@ -152,7 +152,7 @@ public final class Registrar implements AutoCloseable {
   }
 
   /**
-   * Has an operation performed, and answers what became of it once that is durable.
+   * Submits an operation; the future completes once its outcome is durable.
    *
    * <p>Does not block. The future always completes: with an {@link Outcome}; or exceptionally with
    * {@link BusyException}, {@link UnreachableException} or {@link RegistrarEndedException}, each of
@@ -255,16 +255,15 @@ public final class Registrar implements AutoCloseable {
     }
   }
 
-  /** How far the formats of this registry have grown, and how far this program can take them. */
+  /** The registry's feature level, and the highest one this program supports. */
   public UpgradeStatus upgradeStatus() {
     return new UpgradeStatus(
         loop.level(), options.newestLevel(), storage.olderMembers(), formats.waitsFor());
   }
 
   /**
-   * The operator's word that no older program takes part in this registry any more, nor will again:
-   * from now on it is written in the newest formats that this program knows, and older programs
-   * refuse it. Until then they can read all of it. Blocks.
+   * Switches the registry to the newest formats, which older releases refuse. Call it once no older
+   * release will run again. Blocks.
    *
    * <p>Refused if the storage knows of an older program that still takes part. Masters that stand
    * by elsewhere cannot be known: they end at their next start. If the storage cannot take up its
@@ -380,7 +379,7 @@ public final class Registrar implements AutoCloseable {
       ended.countDown();
     }
 
-    /** Whoever is told may end the process at once, so the witness comes first, if it can. */
+    /** Waits briefly for the witness first, because a listener may exit the process. */
     private void tell(Termination why) {
       try {
         witness.awaitEnd(WITNESS_BEFORE_END_MILLIS);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * registry says already that it has moved.
  */
 public final class RegistryMove {
-  /** So few changes are left to be sent while all others wait. */
+  /** The largest backlog at which changes are held for the final copy. */
   private static final int FEW = 500;
 
   private static final int MOST_ROUNDS = 20;
@@ -58,7 +58,7 @@ public final class RegistryMove {
   }
 
   /**
-   * What came of it.
+   * The result of a move.
    *
    * @param registry the id that the registry has at its new place
    * @param records how many records it has

@@ -3,10 +3,7 @@ package io.registrar;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cause of an end, or of a refusal to lead: the registry is at another place now. It is no
- * fault, and no repair helps: masters are to be started with what finds it there.
- */
+/** The registry has moved to another storage. Restart the masters with its new location. */
 public final class RegistryMovedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -4,13 +4,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long to wait before the next try: longer each time, and partly by chance, so that masters
- * that have failed together do not try together. Used by one thread.
+ * Exponential backoff with jitter, so that masters that failed together do not retry together. Not
+ * thread-safe.
  */
 final class Backoff {
   private static final long FIRST_MILLIS = 250;
 
-  /** Nobody may lead meanwhile, so it is not long. */
+  /** Short, because the cluster may have no leader meanwhile. */
   private static final long MOST_MILLIS = 2_000;
 
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -23,7 +23,7 @@ final class Backoff {
     return millis;
   }
 
-  /** A master that has led for long has had another trouble than the last time. */
+  /** Resets the backoff after a long term. */
   void led(long nanos) {
     if (nanos >= STEADY_NANOS) {
       most = FIRST_MILLIS;

@@ -23,7 +23,7 @@ final class Candidacy {
   private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_MILLIS = 500;
 
-  /** One that has a copy already leads sooner; if there is none, this one stands all the same. */
+  /** How long to wait for a warm copy before campaigning without one. */
   private static final Duration COPY_WITHIN = Duration.ofSeconds(10);
 
   private static final long YIELDS_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -46,7 +46,7 @@ final class Candidacy {
     this.mostPatience = mostPatience;
   }
 
-  /** Whoever has handed over leaves the lead to another, if one comes for it soon. */
+  /** After a handover, gives other masters time to take over. */
   void yieldToOthers() throws InterruptedException {
     long began = System.nanoTime();
     while (!anotherLeads() && System.nanoTime() - began < YIELDS_NANOS) {
@@ -55,8 +55,8 @@ final class Candidacy {
   }
 
   /**
-   * On a machine so busy that a leader is not heard for a moment, whoever stands then deposes it,
-   * and is deposed in turn. So there this master waits first until nobody has led for a while.
+   * On an overloaded machine, waits until there has been no leader for a while. Otherwise masters
+   * would keep deposing each other after short pauses.
    *
    * @return whether the machine is as busy as that
    */
@@ -135,7 +135,7 @@ final class Candidacy {
     return warning.latest();
   }
 
-  /** Where this master is, or who it is if it is nowhere. */
+  /** This master's address, or its id if it has none. */
   String name() {
     String address = standby.self().address();
     return address.isEmpty() ? standby.self().id() : address;

@@ -9,10 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lease of a master that was elected. If it runs out on a busy machine, the master leads on
- * while it tries to win it again, for a while that grows with the delays that it has measured:
- * nobody else is elected as long as the others hear of it, and whoever is fences it. So a moment
- * without a processor does not cost a term, nor a recovery that is under way.
+ * An elected master's lease. If it expires on a busy machine, the master keeps leading while it
+ * tries to regain it, for a grace period that grows with the measured pauses. This is safe because
+ * a new leader fences the old one.
  */
 final class ElectionLease {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionLease.class);
@@ -40,7 +39,7 @@ final class ElectionLease {
     this.pauseDetector = pauseDetector;
   }
 
-  /** Watches over it from now on, on a thread of its own. */
+  /** Starts the thread that monitors the lease. */
   void watch() {
     Thread thread = new Thread(this::keep, "leader-lease");
     thread.setDaemon(true);
@@ -52,7 +51,7 @@ final class ElectionLease {
     return lost;
   }
 
-  /** What is to be done each time that it was won again: another may have led meanwhile. */
+  /** Sets the task to run whenever the lease is regained: another master may have led meanwhile. */
   void atReturn(Runnable task) {
     atReturn = task;
   }

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a {@link LeaderElector}: one thread that opens the storage, stands for election,
- * recovers, leads, and begins again, for as long as that can help.
+ * The thread of a {@link LeaderElector}: it opens the storage, campaigns, recovers and leads, and
+ * repeats until it is closed or a failure cannot be retried.
  */
 final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
@@ -40,7 +40,7 @@ final class ElectorLoop {
   private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
   private volatile Optional<Term> term = Optional.empty();
 
-  // The thread's own.
+  // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
   private Optional<Registry> known = Optional.empty();
   private StorageSource source;
@@ -79,7 +79,7 @@ final class ElectorLoop {
     return warning.latest().isEmpty() ? candidacy.trouble() : warning.latest();
   }
 
-  /** The registrar while this master leads; none from the moment on that it is to stop. */
+  /** The registrar, until the current term is told to end. */
   Optional<Registrar> registrar() {
     return term.filter(now -> !now.isOver()).map(Term::registrar);
   }
@@ -111,8 +111,8 @@ final class ElectorLoop {
   }
 
   /**
-   * Stands for election no more. Waits until all that a term had is given back, but not for long
-   * for what has not begun: a storage may hang while it is opened or recovered.
+   * Leaves the election and waits for the current term to release its resources. Without a term the
+   * wait is bounded, because opening or recovering a storage may hang.
    */
   void standDown() {
     stepDownSignal.say();
@@ -131,7 +131,7 @@ final class ElectorLoop {
     }
   }
 
-  /** Whether this life waits for the caller, who therefore must not wait for it. */
+  /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
   boolean isCalledFromWithin() {
     return Thread.currentThread() == thread || term.filter(Term::isCalledByMaster).isPresent();
   }
@@ -175,7 +175,7 @@ final class ElectorLoop {
     }
   }
 
-  /** Once, through all stages; why it is over. */
+  /** Makes one attempt to lead, and returns why it ended. */
   private TermEnd tryToLead() throws InterruptedException {
     OpenStorage storage;
     try {
@@ -205,7 +205,7 @@ final class ElectorLoop {
     return opened;
   }
 
-  /** The lease, once it is won, where there is one to win. */
+  /** Waits for the lease; empty if the storage has no election. */
   private Optional<ElectionLease> awaitTurn(OpenStorage storage)
       throws StorageException, RecoveryException, InterruptedException {
     if (storage.election().isEmpty()) {
@@ -246,7 +246,7 @@ final class ElectorLoop {
     Registrar registrar = recover(storage, lease);
     Term now = new Term(registrar, lease, listener, options.afterLostLead());
     term = Optional.of(now);
-    if (stepDownSignal.isSaid()) { // whoever says it looks for a term afterwards
+    if (stepDownSignal.isSaid()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
     }
     LOG.info("{} leads", candidacy.name());

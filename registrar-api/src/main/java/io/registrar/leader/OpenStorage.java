@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The storage from one opening to the next, with the copy that is followed in it meanwhile. */
+/** An open storage and the warm copy that follows it. */
 final class OpenStorage implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStorage.class);
 
@@ -38,9 +38,9 @@ final class OpenStorage implements AutoCloseable {
   }
 
   /**
-   * Opens it, after the witness was asked whether it is the right one: nothing is made where
-   * nothing was meant, and an older copy of an engine is kept away from, from the election on. A
-   * registry that may have moved here is judged by what it says of itself, when it is read.
+   * Checks the witness and opens the storage, so that wrong flags create nothing and a rolled-back
+   * engine is refused before the election. A registry that may have moved here is validated later,
+   * by its header.
    */
   static OpenStorage open(StorageSource source, RegistrarOptions options)
       throws StorageException, RecoveryException {
@@ -101,7 +101,7 @@ final class OpenStorage implements AutoCloseable {
   }
 
   /**
-   * Follows the registry from now on, where it can be: whoever takes over reads nothing then.
+   * Starts a warm copy, if the storage supports it, so that a takeover reads no records.
    *
    * @param known the registry as this process knew it last
    */
@@ -115,13 +115,13 @@ final class OpenStorage implements AutoCloseable {
     }
   }
 
-  /** What was followed, as far as it has come. */
+  /** The latest state of the warm copy. */
   Optional<Registry> followed() {
     return warm.flatMap(WarmRegistry::latest);
   }
 
   /**
-   * Nobody need stand for election where the registry is no more.
+   * Checks that the registry has not moved away.
    *
    * @throws RecoveryException if it is known to have moved; says where to
    */
@@ -136,7 +136,7 @@ final class OpenStorage implements AutoCloseable {
     return warm.isEmpty() || warm.get().awaitCopy(timeout);
   }
 
-  /** Reads the registry, as far as this process does not know it. */
+  /** Reads the registry, reusing the copy in memory if it is current. */
   Registry read(Optional<Registry> last) throws StorageException, RecoveryException {
     Optional<WarmRegistry> followed = warm;
     if (followed.isPresent()) {

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a master knows while it does not lead: who does, and the records as they were a while ago.
- * Both are read when somebody asks, and outlive the storage that they were read in. Thread-safe.
+ * A standby's cached view of the leader and the records. Both are read on demand and survive
+ * reopening the storage. Thread-safe.
  */
 final class StandbyState {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyState.class);
 
-  /** Many who ask at once share one question; an answer that is this old does no harm. */
+  /** Lets concurrent callers share one query. */
   private static final Duration LEADER_AGE = Duration.ofMillis(250);
 
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ final class StandbyState {
     return self;
   }
 
-  /** The storage is open from now on; it is closed at once if this was. */
+  /** Takes ownership of a storage; closes it at once after shutdown. */
   void opened(OpenStorage opened) {
     synchronized (this) {
       if (!closed) {
@@ -81,7 +81,7 @@ final class StandbyState {
     }
   }
 
-  /** The same, for good. */
+  /** Closes the storage permanently. */
   void close() {
     synchronized (this) {
       closed = true;
@@ -90,8 +90,8 @@ final class StandbyState {
   }
 
   /**
-   * Who leads, if another master does. This one's earlier life is nobody: a process that was killed
-   * and started again has another id, and finds its old lease until that runs out.
+   * The leader, if it is another master. Ignores an unexpired lease left by an earlier process at
+   * this master's address.
    */
   Optional<Candidate> leader() throws UnavailableException {
     return leader.get().value().filter(one -> !isSelf(one));
@@ -102,9 +102,7 @@ final class StandbyState {
     return one.id().equals(self.id()) || sameAddress;
   }
 
-  /**
-   * The records, read anew if the copy is older than it may be; the old copy, if they cannot be.
-   */
+  /** The records, refreshed if too old; the stale copy if the refresh fails. */
   RegistryCopy copy() throws UnavailableException {
     try {
       return shown(copy.get());

@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The word that an elector is to stand for election no more. It interrupts the elector's thread,
- * but only where nothing can be left in doubt. Thread-safe.
+ * Tells an elector to leave the election. Interrupts its thread only during calls that are safe to
+ * abandon. Thread-safe.
  */
 final class StepDownSignal {
   private final CountDownLatch said = new CountDownLatch(1);
   private @Nullable Thread waiting;
 
-  /** A call that changes nothing which another could miss. */
+  /** A call that is safe to interrupt. */
   @FunctionalInterface
   interface Call<T, E extends Exception> {
     T make() throws E, StorageException, InterruptedException;
@@ -31,9 +31,9 @@ final class StepDownSignal {
   }
 
   /**
-   * Lets so much time pass.
+   * Sleeps.
    *
-   * @throws InterruptedException if it is said before or meanwhile
+   * @throws InterruptedException if the signal is or becomes set
    */
   void pause(long millis) throws InterruptedException {
     if (said.await(millis, TimeUnit.MILLISECONDS)) {
@@ -41,10 +41,7 @@ final class StepDownSignal {
     }
   }
 
-  /**
-   * Makes a call that is interrupted if it is said meanwhile. What it returns all the same is the
-   * caller's to give back.
-   */
+  /** Makes a call that the signal interrupts. If it still returns, the caller owns the result. */
   <T, E extends Exception> T cutShort(Call<T, E> call)
       throws E, StorageException, InterruptedException {
     synchronized (this) {

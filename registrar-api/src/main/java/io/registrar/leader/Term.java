@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term of this master, from the recovery of its registrar to the end of its lease. What it has
- * is given back in this order: the master stops, then the registrar, so that nothing is in flight
- * when another leads, then the lease.
+ * One term of leadership. It stops the listener, closes the registrar and releases the lease in
+ * that order, so that no commit is in flight when the next leader starts.
  */
 final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
@@ -46,7 +45,7 @@ final class Term {
     return registrar;
   }
 
-  /** Whether it is over already, and is only given back. */
+  /** Whether the term has ended, even if its resources are not yet released. */
   boolean isOver() {
     return over.isDone();
   }
@@ -89,7 +88,7 @@ final class Term {
     }
   }
 
-  /** Leads until this is over, and everything is given back. */
+  /** Leads until the term has ended and its resources are released. */
   TermEnd serve() {
     registrar.terminated().thenAccept(this::registrarEnded);
     lease.ifPresent(
@@ -119,9 +118,7 @@ final class Term {
     }
   }
 
-  /**
-   * Another may have led meanwhile: a registrar that was fenced is to end now, not when it writes.
-   */
+  /** Detects fencing after a lapse of the lease, without waiting for the next write. */
   private void confirm() {
     try {
       registrar.confirmLeadership(CONFIRMS_WITHIN);
@@ -132,7 +129,7 @@ final class Term {
     }
   }
 
-  /** On the master's own thread, from the beginning to the end. */
+  /** Runs both listener callbacks on the leader thread. */
   private void lead() {
     try {
       listener.startLeading(registrar);
@@ -158,7 +155,7 @@ final class Term {
     }
   }
 
-  /** From here on nobody interrupts. */
+  /** Prevents further interrupts. */
   private synchronized void endStart() {
     starting = false;
     Thread.interrupted();

@@ -14,26 +14,26 @@ import io.registrar.spi.UnavailableException;
 import java.util.Optional;
 
 /**
- * Why a term, or a try to begin one, is over, and what can help.
+ * Why a term or an attempt to lead ended, and how to recover.
  *
  * @param explanation a sentence without a full stop
  */
 record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwable> cause) {
-  /** What can help. */
+  /** How to recover. */
   enum Remedy {
-    /** It was asked for. */
+    /** The end was requested. */
     NONE,
-    /** To stand by again in this process, whatever was chosen for a lost lead: this is none. */
+    /** Return to standby, regardless of {@link AfterLostLead}. */
     STAND_BY,
     /** Lead the storage that this master has moved the registry to. */
     FOLLOW_MOVE,
-    /** To stand by again, on the same storage. */
+    /** Return to standby on the same storage. */
     TRY_AGAIN,
-    /** The same, once the storage was opened anew: only then is it known what holds. */
+    /** Reopen the storage, whose state is unknown, and return to standby. */
     OPEN_AGAIN,
-    /** A new process: nobody knows what a fault has left behind in this one. */
+    /** Restart the process, whose state may be corrupt. */
     NEW_PROCESS,
-    /** A person. */
+    /** An operator must intervene. */
     REPAIR
   }
 
@@ -54,7 +54,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
           Remedy.TRY_AGAIN,
           Optional.empty());
 
-  /** By how a registrar has ended that led. */
+  /** The leader's registrar terminated. */
   static TermEnd of(Termination end) {
     Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
     return switch (end.reason()) {
@@ -72,7 +72,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     };
   }
 
-  /** By what kept the storage from being opened. */
+  /** The storage could not be opened. */
   static TermEnd notOpened(Exception e) {
     boolean mayPass = e instanceof UnavailableException || e instanceof InUseException;
     return new TermEnd(
@@ -82,7 +82,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
         Optional.of(e));
   }
 
-  /** By what the election has thrown, which is not {@code UnavailableException}. */
+  /** The election failed with something other than {@code UnavailableException}. */
   static TermEnd notElected(Exception e) {
     return new TermEnd(
         Reason.CANNOT_LEAD,
@@ -91,7 +91,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
         Optional.of(e));
   }
 
-  /** By what kept the registry from being recovered. */
+  /** Recovery failed. */
   static TermEnd notRecovered(RecoveryException e) {
     Throwable cause = e.getCause();
     Remedy remedy = Remedy.REPAIR;
@@ -104,7 +104,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return new TermEnd(Reason.CANNOT_LEAD, overtaken + e.getMessage(), remedy, Optional.of(e));
   }
 
-  /** By what somebody has thrown who should not. */
+  /** An unexpected exception was thrown. */
   static TermEnd fault(String where, Throwable fault) {
     return new TermEnd(
         Reason.FAULT, "a fault " + where + ": " + fault, Remedy.NEW_PROCESS, Optional.of(fault));
@@ -114,7 +114,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return cause instanceof DamagedException || cause instanceof IncompatibleException;
   }
 
-  /** Where nobody is elected, whoever was replaced would only fence the one that came after. */
+  /** Without an election, a fenced master must not retry: it would fence its successor. */
   TermEnd withoutElection() {
     return reason == Reason.LOST_LEAD
         ? new TermEnd(
@@ -138,7 +138,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
             && (remedy == Remedy.TRY_AGAIN || remedy == Remedy.OPEN_AGAIN);
   }
 
-  /** As the master and its supervisor are told. */
+  /** The public form of this end. */
   LeaderEnd end(AfterLostLead choice) {
     Next next =
         switch (remedy) {

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a backup from time to time while a master leads, on a thread of its own: a full disk there
- * holds up no commit. When the last one was made is kept in the registry, so that the next leader
- * goes on in the same rhythm. It ends with its registrar, or when it is closed.
+ * Saves periodic backups on its own thread, so that a full disk delays no commit. The time of the
+ * last backup is stored in the registry, so the schedule survives a failover. Stops when its
+ * registrar ends or it is closed.
  */
 public final class ScheduledBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
@@ -119,9 +119,8 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   /**
-   * Makes no more; one that is being made is given up, and leaves no file. Once this has returned,
-   * nothing is written to the directory, unless the disk keeps the attempt for longer than 10 s.
-   * Idempotent.
+   * Stops the schedule and aborts a running backup, leaving no file. Waits up to 10 s for its
+   * writes to stop. Idempotent.
    */
   @Override
   public void close() {

@@ -70,7 +70,7 @@ final class SnapshotWriter {
     out.write(bytes);
   }
 
-  /** Whoever leads has other things to do: half the time, for a file that is a fifth larger. */
+  /** The fastest compression level: half the time, for a file that is a fifth larger. */
   private static final class QuickGzip extends GZIPOutputStream {
     QuickGzip(OutputStream out) throws IOException {
       super(out, 1 << 16);

@@ -27,15 +27,14 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "registrar snapshot save FILE [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = {
-      "Saves one version of a registry, while commits go on: of a running master, leader or standby,"
-          + " or straight from a storage.",
-      "The file gets its name when it is whole and verified; an older one of that name is replaced."
+      "Saves a consistent snapshot from a running master or directly from a storage.",
+      "FILE is created or replaced only when the snapshot is complete and verified."
     })
 final class SaveVerb implements Callable<Integer> {
   private final CommandSpec spec;
   private final RegistrySource source;
 
-  @Parameters(paramLabel = "FILE", description = "The file to make.")
+  @Parameters(paramLabel = "FILE", description = "The file to write.")
   private @Nullable Path file;
 
   SaveVerb(StorageCatalog catalog) {

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** How a master comes to lead: as whom, and with which options. */
+/** Builds the elector's options from the flags. */
 final class LeaderStartup {
   private final MasterFlags flags;
   private final RegistrarObserver observer;
@@ -23,7 +23,7 @@ final class LeaderStartup {
   }
 
   /**
-   * As what this start of a master stands by and leads.
+   * The options for this process, with a fresh master id.
    *
    * @param directory the work directory, owned
    * @param address where it is reached from outside

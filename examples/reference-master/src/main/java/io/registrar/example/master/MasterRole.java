@@ -18,12 +18,12 @@ public final class MasterRole {
   @Inject
   MasterRole() {}
 
-  /** The others, and the users, reach it here. */
+  /** Sets the advertised address. */
   void isAt(URI advertised) {
     address = Optional.of(advertised);
   }
 
-  /** This one decides when it leads. */
+  /** Sets the running elector. */
   void elects(LeaderElector begun) {
     elector = begun;
   }
@@ -32,7 +32,7 @@ public final class MasterRole {
     return Optional.ofNullable(elector);
   }
 
-  /** It leads, or stands by, from now on. */
+  /** Records a change of role. */
   void changes() {
     since = Instant.now();
   }

@@ -3,9 +3,9 @@ package io.registrar.example.master;
 import io.registrar.record.Registry;
 import java.net.URI;
 
-/** Is told how a master stands, each time that this changes. */
+/** Is notified when a master's role changes. */
 interface RoleListener {
-  /** Tells nobody. */
+  /** Ignores all changes. */
   RoleListener NONE = new RoleListener() {};
 
   /** It stands by at this address, until it is its turn to lead. */

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The whole registry at one version as a snapshot file, sent as it is made: {@code /snapshot}; with
- * {@code kind} and {@code id}, a part of it. The leader has it in memory; a standby reads it from
- * the storage. One that breaks off has no end, and whoever reads it can tell.
+ * Streams a snapshot file at {@code /snapshot}, optionally filtered by {@code kind} and {@code id}.
+ * The leader reads from memory, a standby from the storage. Clients detect truncation by the
+ * missing trailer.
  */
 final class SnapshotResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotResource.class);
