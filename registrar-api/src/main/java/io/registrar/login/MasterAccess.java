@@ -2,6 +2,8 @@ package io.registrar.login;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Collection;
@@ -54,6 +56,18 @@ public final class MasterAccess {
    * @throws IOException if a file cannot be used; the message says which
    */
   public static MasterAccess open(
+      Collection<URI> masters, Files files, Map<String, String> environment) throws IOException {
+    // The JDK's messages for these two exceptions are only the file's name.
+    try {
+      return read(masters, files, environment);
+    } catch (NoSuchFileException e) {
+      throw new IOException("cannot read " + e.getFile() + ": no such file", e);
+    } catch (AccessDeniedException e) {
+      throw new IOException("cannot read " + e.getFile() + ": permission denied", e);
+    }
+  }
+
+  private static MasterAccess read(
       Collection<URI> masters, Files files, Map<String, String> environment) throws IOException {
     Path certificate = files.certificate();
     Path key = files.key();
