@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * target becomes active. So at any moment one of the two can be led at most. The registrar ends by
  * it; what waited is told that nothing was changed.
  *
- * <p>What is cut off is finished by the same again: by a leader, or by {@link #finish} if the
+ * <p>Repeat an interrupted move to finish it, or call {@link MovedRegistry#finish()} if the
  * registry says already that it has moved.
  */
 public final class RegistryMove {
