@@ -8,6 +8,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Patience;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
@@ -313,7 +314,7 @@ final class CommitLoop implements Runnable {
     inFlightCall = mine;
     sent = true;
     try {
-      long version = session.commit(batch, options.storeTimeout());
+      long version = SharedArrays.commit(session, batch, options.storeTimeout());
       return whileWanted(() -> committed(pending, version, mine));
     } catch (LimitExceededException e) {
       return whileWanted(() -> splitOrRefuse(taken, e));

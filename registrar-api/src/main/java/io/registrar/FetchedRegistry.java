@@ -5,6 +5,7 @@ import io.registrar.record.RecordsLoader;
 import io.registrar.record.SetAside;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -31,7 +32,9 @@ record FetchedRegistry(
       throws StorageException, RecoveryException {
     Optional<RegistryHeader> found = registryValidation.check(snapshot);
     RecordsLoader loader = new RecordsLoader(options.types(), options.setAside());
-    for (Optional<StoredRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
+    for (Optional<StoredRecord> next = SharedArrays.next(snapshot);
+        next.isPresent();
+        next = SharedArrays.next(snapshot)) {
       loader.add(next.get());
     }
     Records records = finish(loader);

@@ -114,7 +114,8 @@ final class PendingBatch {
       Set<RecordKey> edited, AuditRing.Added audited, Map<RecordKey, Optional<byte[]>> into) {
     for (Set<RecordKey> keys : List.of(edited, audited.changed())) {
       for (RecordKey key : keys) {
-        Optional<byte[]> value = audited.records().bytes(key);
+        Optional<StoredRecord> stored = audited.records().shared(key);
+        Optional<byte[]> value = stored.map(StoredRecord::value);
         if (value.isPresent() && value.get().length > limits.maxValueBytes()) {
           return Optional.of(
               "the record "
@@ -124,7 +125,7 @@ final class PendingBatch {
                   + " bytes, and the storage's limit maxValueBytes is "
                   + limits.maxValueBytes());
         }
-        into.put(key, value);
+        into.put(stored.map(StoredRecord::key).orElse(key), value);
       }
     }
     return Optional.empty();
@@ -189,7 +190,7 @@ final class PendingBatch {
     return countedBytes;
   }
 
-  /** What to commit; there is something to write. */
+  /** What to commit, if there is something to write. Its arrays must not be changed. */
   Batch build(Header header) {
     Batch.Builder batch = Batch.of(header);
     values.forEach(

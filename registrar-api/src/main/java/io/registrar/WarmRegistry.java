@@ -6,6 +6,7 @@ import io.registrar.record.Registry;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -208,7 +209,7 @@ public final class WarmRegistry implements AutoCloseable {
   private Optional<ChangeEvent> next(ChangeFeed feed)
       throws StorageException, InterruptedException {
     try {
-      return Optional.of(feed.next(LISTEN));
+      return Optional.of(SharedArrays.next(feed, LISTEN));
     } catch (UnavailableException e) {
       LOG.debug("the changes cannot be followed for now", e);
       copy.pause(PAUSE_MILLIS);

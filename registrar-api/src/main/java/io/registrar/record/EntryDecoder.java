@@ -23,9 +23,12 @@ final class EntryDecoder {
     if (type == null) {
       return RecordEntry.of(record);
     }
-    // The type's key, so that all records share one string for their kind.
+    // All records of a kind share one string for it. A key that has it already may be the
+    // storage's.
+    boolean sharesKind = record.key().kind() == type.kind();
     RecordEntry entry =
-        RecordEntry.of(new StoredRecord(type.key(record.key().id()), record.value()));
+        RecordEntry.of(
+            sharesKind ? record : new StoredRecord(type.key(record.key().id()), record.value()));
     Records.valueOf(entry, type);
     return entry;
   }

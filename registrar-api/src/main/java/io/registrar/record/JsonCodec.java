@@ -75,7 +75,8 @@ public final class JsonCodec<V> implements Codec<V> {
     return back != null && back.equals(value) ? back : general().requireRoundTrip(value, bytes);
   }
 
-  private @Nullable V decodeFast(byte[] bytes) {
+  /** The value, or null if the bytes are unusual, as those with unknown fields are. */
+  @Nullable V decodeFast(byte[] bytes) {
     return fast == null ? null : fast.decode(bytes);
   }
 

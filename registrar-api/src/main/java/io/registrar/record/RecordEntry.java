@@ -22,15 +22,20 @@ final class RecordEntry {
   // The halves of the digest: an object of its own would cost heap and a cache miss.
   private final long digestHigh;
   private final long digestLow;
-  private final Unknown unknown;
+  // May drop to NONE when it is decoded. A thread that misses that only searches in vain.
+  private Unknown unknown;
 
   // Set on first use, if the type retains values. Two threads may both do it; either will do.
   private @Nullable Object value;
 
   private RecordEntry(RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown) {
+    this(key, bytes, value, unknown, Digest.of(key, bytes));
+  }
+
+  private RecordEntry(
+      RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown, Digest digest) {
     this.key = key;
     this.bytes = bytes;
-    Digest digest = Digest.of(key, bytes);
     this.digestHigh = digest.high();
     this.digestLow = digest.low();
     this.value = value;
@@ -51,12 +56,12 @@ final class RecordEntry {
   static <V> RecordEntry of(
       RecordKey key, RecordType<V> type, V value, @Nullable RecordEntry before) {
     V retained = type.retainsValues() ? value : null;
-    byte[] known = type.codec().encode(value, null);
+    byte[] known = type.encode(value, null);
     if (before != null && before.unknown == Unknown.POSSIBLE) {
       byte[] kept =
           type.codec() instanceof JsonCodec<V> json
               ? json.keepUnknown(known, before.bytes)
-              : type.codec().encode(value, before.bytes);
+              : type.encode(value, before.bytes);
       if (!Arrays.equals(kept, known)) {
         type.requireRoundTrip(key, value, kept);
         return new RecordEntry(key, kept, retained, Unknown.POSSIBLE);
@@ -66,6 +71,11 @@ final class RecordEntry {
       type.requireRoundTrip(key, value, known);
     }
     return new RecordEntry(key, known, retained, Unknown.NONE);
+  }
+
+  /** The same with the equal key of the entry that it replaces, which a storage may share. */
+  RecordEntry withKeyOf(RecordEntry before) {
+    return new RecordEntry(before.key, bytes, value, unknown, digest());
   }
 
   RecordKey key() {
@@ -126,7 +136,12 @@ final class RecordEntry {
     @SuppressWarnings("unchecked") // one kind has one type in a registrar
     V decoded = (V) value;
     if (decoded == null) {
-      decoded = type.codec().decode(bytes);
+      decoded = type.decodeIfAllKnown(bytes);
+      if (decoded == null) {
+        decoded = type.decode(bytes);
+      } else {
+        unknown = Unknown.NONE;
+      }
       if (!type.isKeyOf(decoded, key)) {
         throw new IllegalArgumentException("it says that it is " + type.keyOf(decoded));
       }

@@ -2,6 +2,7 @@ package io.registrar.record;
 
 import io.registrar.spi.RecordKey;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of record: its name in the storage, how its values become bytes, and which id a value has.
@@ -51,7 +52,8 @@ public final class RecordType<V> {
 
   /**
    * As {@link #json}, for records that are many and quick to decode. They are decoded at each read,
-   * because a value takes twice the heap of its bytes.
+   * because a value takes twice the heap of its bytes. The constructor must drop none of its
+   * arguments.
    */
   static <V> RecordType<V> compactJson(String kind, Class<V> type, Function<V, String> id) {
     return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES);
@@ -60,6 +62,24 @@ public final class RecordType<V> {
   /** Whether a decoded value stays in memory beside its bytes. */
   boolean retainsValues() {
     return retained == Retained.BYTES_AND_VALUE;
+  }
+
+  /** The value, if it is certain to hold all that the bytes say; otherwise null. */
+  @Nullable V decodeIfAllKnown(byte[] bytes) {
+    return !retainsValues() && codec instanceof JsonCodec<V> json ? json.decodeFast(bytes) : null;
+  }
+
+  V decode(byte[] bytes) {
+    return codec.decode(isolated(bytes));
+  }
+
+  byte[] encode(V value, byte @Nullable [] previous) {
+    return isolated(codec.encode(value, previous == null ? null : isolated(previous)));
+  }
+
+  /** An embedder's codec may keep or change an array, so it never sees those of the registry. */
+  private byte[] isolated(byte[] bytes) {
+    return codec instanceof JsonCodec ? bytes : bytes.clone();
   }
 
   /** Whether this is the key of the value. */
@@ -114,7 +134,7 @@ public final class RecordType<V> {
       claimed = keyOf(json.requireRoundTrip(value, bytes));
     } else {
       try {
-        claimed = keyOf(codec.decode(bytes));
+        claimed = keyOf(decode(bytes));
       } catch (RuntimeException e) {
         throw new IllegalArgumentException(
             "its codec cannot read what it has written: " + e.getMessage() + "; mend the codec", e);

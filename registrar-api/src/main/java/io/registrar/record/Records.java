@@ -116,6 +116,15 @@ public final class Records {
     return Optional.ofNullable(find(key)).map(entry -> entry.bytes().clone());
   }
 
+  /**
+   * A record without a copy of its array, for {@link io.registrar.spi.SharedArrays}. Changing the
+   * array corrupts the registry: use {@link #bytes} for every other purpose.
+   */
+  public Optional<StoredRecord> shared(RecordKey key) {
+    return Optional.ofNullable(find(key))
+        .map(entry -> new StoredRecord(entry.key(), entry.bytes()));
+  }
+
   /** How long the stored value of a record is, in bytes; -1 if there is no such record. */
   public int valueBytes(RecordKey key) {
     RecordEntry entry = find(key);
@@ -261,7 +270,8 @@ public final class Records {
 
   /** These records with one put as it is stored. */
   Records with(RecordEntry entry) {
-    return replace(entry.key(), find(entry.key()), entry);
+    RecordEntry before = find(entry.key());
+    return replace(entry.key(), before, before == null ? entry : entry.withKeyOf(before));
   }
 
   /** These records without the one under this key. */

@@ -26,6 +26,14 @@ public final class Batch {
   }
 
   /** Starts a batch that will store this header in the head. */
+  /** The same batch with equal records in other arrays. */
+  Batch(Batch original, List<StoredRecord> copies) {
+    header = original.header;
+    puts = copies;
+    deletes = original.deletes;
+    countedBytes = original.countedBytes;
+  }
+
   public static Builder of(Header header) {
     return new Builder(header);
   }

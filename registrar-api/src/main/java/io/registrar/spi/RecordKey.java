@@ -35,6 +35,17 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
     return utf8Length(id);
   }
 
+  // Written out, because the generated methods are slow until they are compiled.
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof RecordKey that && id.equals(that.id) && kind.equals(that.kind);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * kind.hashCode() + id.hashCode();
+  }
+
   @Override
   public int compareTo(RecordKey other) {
     int byKind = kind.compareTo(other.kind);

@@ -2,7 +2,10 @@ package io.registrar.log.registry;
 
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.Header;
+import io.registrar.spi.StoredRecord;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
@@ -11,15 +14,15 @@ import java.util.NoSuchElementException;
  * @param epoch in force
  * @param version in force
  * @param header written with that version
- * @param records as {@link Rows}, each key once, in no order; the arrays are never changed
+ * @param records each key once, in no order; the arrays are never changed
  */
-record AppliedState(long epoch, long version, Header header, Iterable<byte[]> records) {
+record AppliedState(long epoch, long version, Header header, Iterable<StoredRecord> records) {
   /** Small, because a commit may have to wait for one. */
   private static final int CHUNK_BYTES = 256 << 10;
 
   /** The records as payloads, each encoded when it is asked for; at least one, for the header. */
   Iterator<Bytes> chunks() {
-    Iterator<byte[]> rows = records.iterator();
+    Iterator<StoredRecord> rows = records.iterator();
     return new Iterator<>() {
       private boolean first = true;
 
@@ -34,7 +37,14 @@ record AppliedState(long epoch, long version, Header header, Iterable<byte[]> re
           throw new NoSuchElementException();
         }
         first = false;
-        return PayloadCodec.encodeChunk(header, rows, CHUNK_BYTES);
+        List<StoredRecord> taken = new ArrayList<>();
+        long counted = 0;
+        while (counted < CHUNK_BYTES && rows.hasNext()) {
+          StoredRecord next = rows.next();
+          taken.add(next);
+          counted += next.countedBytes();
+        }
+        return PayloadCodec.encode(new EntryPayload(header, taken, List.of()));
       }
     };
   }

@@ -2,8 +2,8 @@ package io.registrar.log.registry;
 
 import io.registrar.log.internal.port.PendingCall;
 import io.registrar.spi.ChangeEvent;
-import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The commits after a version, out of the backlog that every replica keeps. */
-final class LogChangeFeed implements ChangeFeed {
+final class LogChangeFeed implements SharedArrays.SharingFeed {
   private final LogStorage storage;
   private final RecentCommits recentCommits;
   private final CallGate gate;
@@ -30,7 +30,7 @@ final class LogChangeFeed implements ChangeFeed {
   }
 
   @Override
-  public ChangeEvent next(Duration timeout) throws StorageException {
+  public ChangeEvent nextShared(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     requireOpen();
     if (last.isPresent()) {

@@ -8,9 +8,9 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
-import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.SessionState;
@@ -21,7 +21,7 @@ import java.time.Duration;
  * outcomes (rules 5.1, 5.2). The fence itself (rule 3.2) is in {@code EntryRules}, at every
  * replica.
  */
-final class LogSession implements StorageSession {
+final class LogSession implements SharedArrays.SharingSession {
   private final LogMember log;
   private final RegistryStateMachine stateMachine;
   private final CallGate gate;
@@ -64,7 +64,7 @@ final class LogSession implements StorageSession {
   }
 
   @Override
-  public synchronized long commit(Batch batch, Duration timeout) throws StorageException {
+  public synchronized long commitShared(Batch batch, Duration timeout) throws StorageException {
     try (CallGate.Call call = gate.enter()) {
       version = state.commit(() -> append(batch, Deadline.after(timeout)));
       return version;
@@ -75,7 +75,7 @@ final class LogSession implements StorageSession {
     LogStorage.LIMITS.check(batch);
     requireLatest();
     long next = Math.max(version, floor) + 1;
-    Bytes payload = PayloadCodec.encode(EntryPayload.of(batch));
+    Bytes payload = stateMachine.encodeProposal(batch);
     CallResult result;
     try {
       result = log.append(epoch, version, next, payload, deadline.leftNanos());

@@ -5,106 +5,78 @@ import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * An entry's payload: the format number, the header, the puts and the deletes as {@link Rows}; each
- * length or count comes first. The log checksums its entries, so there is no checksum here.
+ * An entry's payload: the format number, the header, the puts and the deletes. A put is a kind, an
+ * id and a value, each after its length (1, 2 and 4 bytes); a delete has no value. Each list begins
+ * with its count. The log checksums its entries, so there is no checksum here.
  */
 final class PayloadCodec {
   private static final int FORMAT = 1;
   private static final int FIXED_BYTES = 1 + Short.BYTES + 2 * Integer.BYTES;
 
-  /** A payload cut into its {@link Rows}, which are not decoded. */
-  record Split(Header header, List<byte[]> puts, List<byte[]> deletes) {}
-
   private PayloadCodec() {}
 
   static Bytes encode(EntryPayload contents) {
-    // A row is shorter than what rule 2.4 counts for it.
-    long most = 0;
+    byte[] header = contents.header().bytes();
+    // A change is shorter than what rule 2.4 counts for it.
+    long most = FIXED_BYTES + header.length;
     for (StoredRecord put : contents.puts()) {
       most += put.countedBytes();
     }
     for (RecordKey key : contents.deletes()) {
       most += StoredRecord.countedBytes(key);
     }
-    ByteBuffer out = begin(contents.header(), most).putInt(contents.puts().size());
-    contents.puts().forEach(put -> Rows.write(put, out));
+    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(most));
+    out.put((byte) FORMAT).putShort((short) header.length).put(header);
+    out.putInt(contents.puts().size());
+    contents
+        .puts()
+        .forEach(put -> write(put.key(), out).putInt(put.value().length).put(put.value()));
     out.putInt(contents.deletes().size());
-    contents.deletes().forEach(key -> Rows.write(key, out));
+    contents.deletes().forEach(key -> write(key, out));
     return Bytes.copyOf(out.array(), 0, out.position());
   }
 
-  /**
-   * A payload that puts the next rows: as many as count for {@code bytes}, or all that are left,
-   * which may be none.
-   */
-  static Bytes encodeChunk(Header header, Iterator<byte[]> rows, int bytes) {
-    List<byte[]> taken = new ArrayList<>();
-    long counted = 0;
-    while (counted < bytes && rows.hasNext()) {
-      byte[] row = rows.next();
-      taken.add(row);
-      counted += Rows.countedBytes(row);
-    }
-    ByteBuffer out = begin(header, counted).putInt(taken.size());
-    taken.forEach(out::put);
-    out.putInt(0);
-    return Bytes.copyOf(out.array(), 0, out.position());
-  }
-
-  private static ByteBuffer begin(Header header, long rowBytes) {
-    byte[] bytes = header.bytes();
-    return ByteBuffer.allocate(Math.toIntExact(FIXED_BYTES + bytes.length + rowBytes))
-        .put((byte) FORMAT)
-        .putShort((short) bytes.length)
-        .put(bytes);
+  private static ByteBuffer write(RecordKey key, ByteBuffer out) {
+    byte[] id = key.id().getBytes(StandardCharsets.UTF_8);
+    out.put((byte) key.kind().length()).put(key.kind().getBytes(StandardCharsets.US_ASCII));
+    return out.putShort((short) id.length).put(id);
   }
 
   /**
    * @throws IllegalArgumentException if it is malformed, or of a later format
    */
   static EntryPayload decode(Bytes payload) {
-    Split split = split(payload);
-    return new EntryPayload(
-        split.header(),
-        split.puts().stream().map(Rows::record).toList(),
-        split.deletes().stream().map(Rows::key).toList());
-  }
-
-  /**
-   * @throws IllegalArgumentException if its lengths do not add up, or it is of a later format
-   */
-  static Split split(Bytes payload) {
     Cursor in = new Cursor(payload);
     long format = in.unsigned(1);
     if (format != FORMAT) {
       throw new IllegalArgumentException("an entry of format " + format);
     }
-    Header header = Header.of(in.since(in.skipField(Short.BYTES) + Short.BYTES));
-    List<byte[]> puts = new ArrayList<>();
+    Header header = Header.of(in.field(Short.BYTES));
+    List<StoredRecord> puts = new ArrayList<>();
     for (long left = in.unsigned(Integer.BYTES); left > 0; left--) {
-      int start = in.skipKey();
-      in.skipField(Integer.BYTES);
-      puts.add(in.since(start));
+      puts.add(new StoredRecord(in.key(), in.field(Integer.BYTES)));
     }
-    List<byte[]> deletes = new ArrayList<>();
+    List<RecordKey> deletes = new ArrayList<>();
     for (long left = in.unsigned(Integer.BYTES); left > 0; left--) {
-      deletes.add(in.since(in.skipKey()));
+      deletes.add(in.key());
     }
     if (in.remaining() > 0) {
       throw new IllegalArgumentException("an entry with " + in.remaining() + " bytes too many");
     }
-    return new Split(header, puts, deletes);
+    return new EntryPayload(header, puts, deletes);
   }
 
-  /** Each {@code skip} returns where the skipped part began. */
   private static final class Cursor {
     private final Bytes payload;
     private int at;
+    private byte[] kindBytes = {};
+    private String kind = "";
 
     Cursor(Bytes payload) {
       this.payload = payload;
@@ -122,16 +94,22 @@ final class PayloadCodec {
       return value;
     }
 
-    int skipKey() {
-      int start = skipField(1);
-      skipField(Short.BYTES);
-      return start;
+    RecordKey key() {
+      byte[] next = field(1);
+      if (!Arrays.equals(next, kindBytes)) {
+        kindBytes = next;
+        kind =
+            new String(next, StandardCharsets.US_ASCII).intern(); // one string for all its records
+      }
+      return new RecordKey(kind, new String(field(Short.BYTES), StandardCharsets.UTF_8));
     }
 
-    int skipField(int lengthBytes) {
-      return skip(unsigned(lengthBytes)) - lengthBytes;
+    byte[] field(int lengthBytes) {
+      int start = skip(unsigned(lengthBytes));
+      return payload.toArray(start, at - start);
     }
 
+    /** Returns where the skipped part began. */
     private int skip(long bytes) {
       if (bytes > remaining()) {
         throw new IllegalArgumentException("an entry that ends too early");
@@ -139,10 +117,6 @@ final class PayloadCodec {
       int start = at;
       at += (int) bytes;
       return start;
-    }
-
-    byte[] since(int start) {
-      return payload.toArray(start, at - start);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.registrar.log.registry;
 
-import io.registrar.log.internal.port.StateMachine;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.DamagedException;
 import java.util.Map;
@@ -19,10 +18,12 @@ final class RecentCommits {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
-  private final TreeMap<Long, StateMachine.Appended> kept = new TreeMap<>();
+  private final TreeMap<Long, Commit> kept = new TreeMap<>();
   private long after;
   private long latest;
   private long bytes;
+
+  record Commit(long version, long epoch, EntryPayload changes, int encodedBytes) {}
 
   /** Forgets all: nothing at or before this version is kept one by one. */
   void reset(long version) {
@@ -38,15 +39,15 @@ final class RecentCommits {
     }
   }
 
-  void add(StateMachine.Appended commit) {
+  void add(Commit commit) {
     lock.lock();
     try {
       kept.put(commit.version(), commit);
       latest = commit.version();
-      bytes += commit.payload().size();
+      bytes += commit.encodedBytes();
       while (kept.size() > MOST || bytes > MOST_BYTES && kept.size() > 1) {
-        StateMachine.Appended oldest = kept.pollFirstEntry().getValue();
-        bytes -= oldest.payload().size();
+        Commit oldest = kept.pollFirstEntry().getValue();
+        bytes -= oldest.encodedBytes();
         after = oldest.version();
       }
       added.signalAll();
@@ -72,7 +73,7 @@ final class RecentCommits {
    */
   Optional<ChangeEvent> next(long version, long nanos, BooleanSupplier ended)
       throws InterruptedException, DamagedException {
-    Map.Entry<Long, StateMachine.Appended> next;
+    Map.Entry<Long, Commit> next;
     long left = nanos;
     lock.lockInterruptibly();
     try {
@@ -86,14 +87,14 @@ final class RecentCommits {
     } finally {
       lock.unlock();
     }
-    return next == null ? Optional.empty() : Optional.of(decode(next.getValue()));
+    return next == null ? Optional.empty() : Optional.of(toEvent(next.getValue()));
   }
 
   /** On the reader's thread: the replica's has the next entry to accept. */
-  private static ChangeEvent decode(StateMachine.Appended commit) throws DamagedException {
+  private static ChangeEvent toEvent(Commit commit) throws DamagedException {
     try {
       return new ChangeEvent.Committed(
-          commit.version(), commit.epoch(), PayloadCodec.decode(commit.payload()).toBatch());
+          commit.version(), commit.epoch(), commit.changes().toBatch());
     } catch (IllegalArgumentException e) {
       throw RegistryStateMachine.damaged(e);
     }

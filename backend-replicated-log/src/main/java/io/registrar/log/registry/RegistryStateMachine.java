@@ -4,6 +4,7 @@ import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Header;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,24 @@ final class RegistryStateMachine implements StateMachine {
   private volatile @Nullable IllegalArgumentException damage;
 
   private long bytesBeforeSnapshot;
+  private final AtomicReference<@Nullable Proposal> proposal = new AtomicReference<>();
+
+  private record Proposal(Bytes payload, EntryPayload contents) {}
+
+  /** The payload for a batch. If it is the next to be applied, the batch's own arrays are kept. */
+  Bytes encodeProposal(Batch batch) {
+    EntryPayload contents = EntryPayload.of(batch);
+    Bytes payload = PayloadCodec.encode(contents);
+    proposal.set(new Proposal(payload, contents));
+    return payload;
+  }
+
+  private EntryPayload decode(Bytes payload) {
+    Proposal own = proposal.getAndSet(null);
+    return own != null && own.payload().equals(payload)
+        ? own.contents()
+        : PayloadCodec.decode(payload);
+  }
 
   /** The state after the last entry that this replica has learned. */
   synchronized AppliedState state() {
@@ -138,7 +158,7 @@ final class RegistryStateMachine implements StateMachine {
 
     @Override
     public void load(Bytes chunk) {
-      PayloadCodec.Split payload = PayloadCodec.split(chunk);
+      EntryPayload payload = PayloadCodec.decode(chunk);
       loaded.apply(payload);
       loadedHeader = payload.header();
     }
@@ -160,14 +180,14 @@ final class RegistryStateMachine implements StateMachine {
   @Override
   public synchronized void apply(Event event) {
     if (event instanceof Appended it) {
-      PayloadCodec.Split changes = PayloadCodec.split(it.payload());
+      EntryPayload changes = decode(it.payload());
       records.apply(changes);
       header = changes.header();
       epoch = it.epoch();
       version = it.version();
       bytes = records.bytes();
       tailBytes += it.payload().size();
-      recentCommits.add(it);
+      recentCommits.add(new RecentCommits.Commit(version, epoch, changes, it.payload().size()));
     } else if (event instanceof EpochBegun it) {
       epoch = it.epoch();
       if (acquiring.get() > 0) {

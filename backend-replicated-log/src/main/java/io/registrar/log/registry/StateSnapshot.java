@@ -2,7 +2,7 @@ package io.registrar.log.registry;
 
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
-import io.registrar.spi.Snapshot;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.util.Collections;
@@ -14,12 +14,12 @@ import java.util.Optional;
  * are let go when all were handed out, or at the close: a session keeps its snapshot for as long as
  * it lasts, and every record may have another value by then.
  */
-final class StateSnapshot implements Snapshot {
+final class StateSnapshot implements SharedArrays.SharingSnapshot {
   private final long version;
   private final long epoch;
   private final Header header;
   private final CallGate gate;
-  private volatile Iterator<byte[]> records;
+  private volatile Iterator<StoredRecord> records;
   private volatile boolean closed;
 
   StateSnapshot(AppliedState state, CallGate gate) {
@@ -46,11 +46,11 @@ final class StateSnapshot implements Snapshot {
   }
 
   @Override
-  public Optional<StoredRecord> next() throws StorageException {
+  public Optional<StoredRecord> nextShared() throws StorageException {
     gate.requireOpen();
     // Before it is looked whether this is closed: what a close leaves is not the end of the
     // records.
-    Iterator<byte[]> left = records;
+    Iterator<StoredRecord> left = records;
     if (closed) {
       throw new ClosedException("the snapshot of version " + version() + " was closed");
     }
@@ -58,11 +58,7 @@ final class StateSnapshot implements Snapshot {
       records = Collections.emptyIterator();
       return Optional.empty();
     }
-    try {
-      return Optional.of(Rows.record(left.next()));
-    } catch (IllegalArgumentException e) {
-      throw RegistryStateMachine.damaged(e);
-    }
+    return Optional.of(left.next());
   }
 
   boolean isOver() {

@@ -21,9 +21,9 @@ class PayloadCodecTest {
   @Test
   void chunksHoldEveryRecordOnce() {
     EntryPayload all = payload(4_000);
-    List<byte[]> rows = PayloadCodec.split(PayloadCodec.encode(all)).puts();
+
     List<EntryPayload> chunks = new ArrayList<>();
-    new AppliedState(1, 1, HEADER, rows)
+    new AppliedState(1, 1, HEADER, all.puts())
         .chunks()
         .forEachRemaining(chunk -> chunks.add(PayloadCodec.decode(chunk)));
     assertThat(chunks).hasSizeGreaterThan(2).allMatch(chunk -> chunk.header().equals(HEADER));
@@ -44,7 +44,7 @@ class PayloadCodecTest {
     Bytes whole = PayloadCodec.encode(payload(3));
     for (int length = 0; length < whole.size(); length++) {
       Bytes cut = whole.slice(0, length);
-      assertThatThrownBy(() -> PayloadCodec.split(cut))
+      assertThatThrownBy(() -> PayloadCodec.decode(cut))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }

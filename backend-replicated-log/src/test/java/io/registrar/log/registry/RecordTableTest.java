@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RecordTableTest {
   private static final int KEYS = 5_000;
 
-  private record Seen(Iterable<byte[]> view, Map<RecordKey, byte[]> then) {}
+  private record Seen(Iterable<StoredRecord> view, Map<RecordKey, byte[]> then) {}
 
   @Test
   void aViewStaysAsItWasWhateverComesAfterIt() {
@@ -24,7 +24,7 @@ class RecordTableTest {
     Map<RecordKey, byte[]> model = new HashMap<>();
     List<Seen> seen = new ArrayList<>();
     for (int batch = 0; batch < 400; batch++) {
-      table.apply(PayloadCodec.split(PayloadCodec.encode(changes(random, model))));
+      table.apply(changes(random, model));
       if (random.nextInt(10) == 0) {
         seen.add(new Seen(table.view(), Map.copyOf(model)));
       }
@@ -36,8 +36,8 @@ class RecordTableTest {
 
   private static void assertSame(Seen seen) {
     List<RecordKey> keys = new ArrayList<>();
-    for (byte[] row : seen.view()) {
-      StoredRecord entry = Rows.record(row);
+    for (StoredRecord entry : seen.view()) {
+
       keys.add(entry.key());
       assertThat(entry.value()).isEqualTo(seen.then().get(entry.key()));
     }

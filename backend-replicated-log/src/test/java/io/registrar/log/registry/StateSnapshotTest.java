@@ -48,12 +48,9 @@ class StateSnapshotTest {
     byte[] value = new byte[1 << 10];
     RecordTable table = new RecordTable();
     StoredRecord only = new StoredRecord(new RecordKey("thing", "a"), value);
-    PayloadCodec.Split rows =
-        PayloadCodec.split(
-            PayloadCodec.encode(new EntryPayload(Header.EMPTY, List.of(only), List.of())));
-    table.apply(rows);
+    table.apply(new EntryPayload(Header.EMPTY, List.of(only), List.of()));
     AppliedState state = new AppliedState(3, 7, Header.EMPTY, table.view());
     return new Held(
-        new StateSnapshot(state, new CallGate("a test")), new WeakReference<>(rows.puts().get(0)));
+        new StateSnapshot(state, new CallGate("a test")), new WeakReference<>(only.value()));
   }
 }
