@@ -5,6 +5,7 @@ import io.registrar.example.master.access.Authenticator;
 import io.registrar.example.master.access.Authenticator.Shown;
 import io.registrar.example.master.access.Authorizer;
 import io.registrar.example.master.access.Authorizer.Decision;
+import io.registrar.example.master.access.Identity;
 import io.registrar.example.master.access.Permission;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -13,13 +14,17 @@ import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
 
 /** Brings each request before the {@link Authorizer}, and answers those that it turns away. */
 @Singleton
 final class AccessFilter {
-  private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
+
   static final String CHALLENGE = "Basic realm=\"registrar\", charset=\"UTF-8\"";
 
   private final Authenticator authenticator;
@@ -40,17 +45,23 @@ final class AccessFilter {
     if (permission == Permission.NONE) {
       return;
     }
-    if (!ctx.req().isSecure()) {
+    admit(
+            ServletContextRequest.getServletContextRequest(ctx.req()),
+            permission,
+            () -> agent.apply(ctx))
+        .ifPresent(who -> Caller.isKnown(ctx, who));
+  }
+
+  /** The same outside the router. Returns who has logged in, if anybody has. */
+  Optional<Identity> admit(Request request, Permission permission, Supplier<String> agent) {
+    if (!request.isSecure()) {
       authorizer.cameWithoutTls();
     }
     Decision decision =
         authorizer.decide(
-            permission,
-            authenticator.authenticate(shown(ctx)),
-            () -> agent.apply(ctx),
-            () -> from(ctx));
+            permission, authenticator.authenticate(shown(request)), agent, () -> from(request));
     if (decision instanceof Decision.LetIn let) {
-      let.as().ifPresent(who -> Caller.isKnown(ctx, who));
+      return let.as();
     } else if (decision instanceof Decision.Unknown unknown) {
       throw new RequestException(401, unknown.why()).with("WWW-Authenticate", CHALLENGE);
     } else if (decision instanceof Decision.Forbidden forbidden) {
@@ -60,19 +71,24 @@ final class AccessFilter {
               429, "too many wrong passwords; try again in " + later.seconds() + " seconds")
           .with("Retry-After", Integer.toString(later.seconds()));
     }
+    throw new IllegalStateException("an unknown decision: " + decision);
   }
 
-  private static Shown shown(Context ctx) {
+  private static Shown shown(Request request) {
     return new Shown(
-        Optional.ofNullable(ctx.header("Authorization")),
-        certificateName(ctx),
-        ctx.req().getRemoteAddr());
+        Optional.ofNullable(request.getHeaders().get("Authorization")),
+        certificateName(request),
+        Request.getRemoteAddr(request));
   }
 
   /** The common name of the certificate that the connection has shown. */
-  private static Optional<String> certificateName(Context ctx) {
-    if (ctx.req().getAttribute(CERTIFICATES) instanceof X509Certificate[] shown
-        && shown.length > 0) {
+  private static Optional<String> certificateName(Request request) {
+    X509Certificate[] shown =
+        request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
+                instanceof EndPoint.SslSessionData tls
+            ? tls.peerCertificates()
+            : null;
+    if (shown != null && shown.length > 0) {
       try {
         return new LdapName(shown[0].getSubjectX500Principal().getName())
             .getRdns().stream()
@@ -87,10 +103,12 @@ final class AccessFilter {
   }
 
   /** What a proxy hands on comes from anywhere, even if the proxy is here. */
-  private static Authorizer.From from(Context ctx) {
-    boolean handedOn = ctx.header("Forwarded") != null || ctx.header("X-Forwarded-For") != null;
-    String remote = ctx.req().getRemoteAddr();
-    return !handedOn && (remote.equals(ctx.req().getLocalAddr()) || isLoopback(remote))
+  private static Authorizer.From from(Request request) {
+    boolean handedOn =
+        request.getHeaders().get("Forwarded") != null
+            || request.getHeaders().get("X-Forwarded-For") != null;
+    String remote = Request.getRemoteAddr(request);
+    return !handedOn && (remote.equals(Request.getLocalAddr(request)) || isLoopback(remote))
         ? Authorizer.From.THIS_MACHINE
         : Authorizer.From.ELSEWHERE;
   }

@@ -2,6 +2,9 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
+import io.registrar.Outcome;
+import io.registrar.Principal;
+import io.registrar.Registrar;
 import io.registrar.example.master.AgentReregistration;
 import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
@@ -14,6 +17,7 @@ import io.registrar.operation.RemoveAgent;
 import io.registrar.record.Agent;
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** One agent: that it registers, what is known of it, and what becomes of it. */
@@ -51,16 +55,23 @@ final class AgentResource implements Resource {
 
   private void register(Context ctx, String id) {
     AgentBody body = AgentBody.read(RequestBody.read(ctx));
-    report(
+    changes.performBy(
         ctx,
-        id,
-        body.agreed(changes.now(), id, new RegisterAgent(id, body.info(), unknownAgents)),
-        result ->
-            ChangeResponse.of(
-                result.welcome() == RegisterAgent.Welcome.ADMITTED ? 201 : 200,
-                NAME,
-                Agent.TYPE,
-                result.agent()));
+        (registrar, principal) -> register(registrar, id, body, principal),
+        AgentResource::registered);
+  }
+
+  /** Does not block. */
+  CompletableFuture<Outcome<RegisterAgent.Result>> register(
+      Registrar registrar, String id, AgentBody body, Principal principal) {
+    RegisterAgent registration = new RegisterAgent(id, body.info(), unknownAgents);
+    return agentReregistration.register(
+        id, body.agreed(registrar.registry(), id, registration), principal);
+  }
+
+  static ChangeResponse registered(RegisterAgent.Result result) {
+    int status = result.welcome() == RegisterAgent.Welcome.ADMITTED ? 201 : 200;
+    return ChangeResponse.of(status, NAME, Agent.TYPE, result.agent());
   }
 
   private void show(Context ctx, String id) {

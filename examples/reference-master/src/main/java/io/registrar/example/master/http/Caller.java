@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import io.registrar.Principal;
 import io.registrar.example.master.access.Identity;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Under which name a request is kept in the history: that of who has logged in. The name in the
@@ -27,8 +28,10 @@ final class Caller {
   }
 
   static Principal of(Context ctx) {
-    Identity who = ctx.attribute(KNOWN);
-    String header = ctx.header(HEADER);
+    return of(ctx.attribute(KNOWN), ctx.header(HEADER));
+  }
+
+  static Principal of(@Nullable Identity who, @Nullable String header) {
     if (who != null && (header == null || who.speaks() == Identity.Speaks.FOR_ITSELF)) {
       return named("the name that has logged in", who.name());
     }

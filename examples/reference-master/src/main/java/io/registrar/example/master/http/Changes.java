@@ -105,22 +105,9 @@ final class Changes {
       Function<R, ChangeResponse> answer) {
     if (failure != null) {
       ErrorMapper.answer(failure, ctx);
-    } else if (outcome instanceof Outcome.Applied<R> applied) {
-      send(ctx, answer.apply(applied.result()), applied.version());
-    } else if (outcome instanceof Outcome.Unchanged<R> unchanged) {
-      send(ctx, answer.apply(unchanged.result()), unchanged.version());
-    } else if (outcome instanceof Outcome.Refused<R> refused) {
-      JsonResponses.error(ctx, ErrorMapper.status(refused.cause()), refused.reason());
+    } else if (outcome != null) {
+      ChangeResponse response = ChangeResponse.to(outcome, answer);
+      JsonResponses.send(ctx, response.status(), response.content());
     }
-  }
-
-  private static void send(Context ctx, ChangeResponse answer, long version) {
-    JsonResponses.send(
-        ctx,
-        answer.status(),
-        json -> {
-          json.writeNumberField("version", version);
-          answer.content().writeTo(json);
-        });
   }
 }

@@ -39,29 +39,37 @@ final class ErrorMapper {
 
   /** Answers a request that failed with this. */
   static void answer(Throwable problem, Context ctx) {
-    if (problem instanceof CompletionException wrapper && wrapper.getCause() != null) {
-      answer(wrapper.getCause(), ctx);
-    } else if (problem instanceof RequestException request) {
-      request.headers().forEach(ctx::header);
-      answer(ctx, request.status(), String.valueOf(request.getMessage()));
-    } else if (problem instanceof RegistrarException failure) {
-      answer(ctx, status(failure), advice(failure));
-    } else if (problem instanceof HttpResponseException http) {
-      if (http.getStatus() == 405) {
-        ctx.header("Allow", possible(http));
-      }
-      answer(ctx, http.getStatus(), describe(http, ctx));
-    } else {
-      LOG.error("a fault while answering {} {}", ctx.method(), ctx.path(), problem);
-      answer(ctx, 500, "a fault in the master: " + problem + "; its log says more");
-    }
+    RequestException answer = explain(problem, ctx.method() + " " + ctx.path());
+    answer.headers().forEach(ctx::header);
+    JsonResponses.error(ctx, answer.status(), String.valueOf(answer.getMessage()));
   }
 
-  private static void answer(Context ctx, int status, String sentence) {
-    if (status == 503) {
-      ctx.header("Retry-After", RETRY_AFTER_SECONDS);
+  /**
+   * The status, headers and sentence for a failure.
+   *
+   * @param request its method and path
+   */
+  static RequestException explain(Throwable problem, String request) {
+    RequestException answer = classify(problem, request);
+    return answer.status() == 503 ? answer.with("Retry-After", RETRY_AFTER_SECONDS) : answer;
+  }
+
+  private static RequestException classify(Throwable problem, String request) {
+    if (problem instanceof CompletionException wrapper && wrapper.getCause() != null) {
+      return classify(wrapper.getCause(), request);
     }
-    JsonResponses.error(ctx, status, sentence);
+    if (problem instanceof RequestException known) {
+      return known;
+    }
+    if (problem instanceof RegistrarException failure) {
+      return new RequestException(status(failure), advice(failure));
+    }
+    if (problem instanceof HttpResponseException http) {
+      RequestException answer = new RequestException(http.getStatus(), describe(http, request));
+      return http.getStatus() == 405 ? answer.with("Allow", possible(http)) : answer;
+    }
+    LOG.error("a fault while answering {}", request, problem);
+    return new RequestException(500, "a fault in the master: " + problem + "; its log says more");
   }
 
   private static int status(RegistrarException failure) {
@@ -86,8 +94,7 @@ final class ErrorMapper {
     return String.join(", ", http.getDetails().values());
   }
 
-  private static String describe(HttpResponseException http, Context ctx) {
-    String request = ctx.method() + " " + ctx.path();
+  private static String describe(HttpResponseException http, String request) {
     return switch (http.getStatus()) {
       case 404 ->
           "there is nothing at "

@@ -46,12 +46,16 @@ public final class HttpServer implements AutoCloseable {
       HttpThreads threads,
       AccessFilter accessFilter,
       CrossOriginFilter origins,
+      RegistrationShortcut shortcut,
       LeaderRedirect leaderRedirect,
       Set<Resource> resources) {
     this.flags = flags;
     this.javalin =
         Javalin.create(
             config -> {
+              // Each handler is inserted before the earlier ones, so the shortcut is behind all
+              // filters.
+              config.jetty.modifyServer(server -> server.insertHandler(shortcut));
               configure(config, threads);
               config.jetty.modifyServer(server -> server.insertHandler(origins));
               config.jetty.addConnector(this::connector);

@@ -1,8 +1,5 @@
 package io.registrar.example.master.http;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -15,7 +12,6 @@ import org.slf4j.LoggerFactory;
 /** The same shape of error for what fails before a resource sees it, such as a broken request. */
 final class JettyErrors extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(JettyErrors.class);
-  private static final String JSON_TYPE = "application/json";
 
   @Override
   protected void generateResponse(
@@ -33,11 +29,8 @@ final class JettyErrors extends ErrorHandler {
 
   /** Answers with an error, where no resource has seen the request. */
   static void write(Response response, int status, String sentence, Callback callback) {
-    response.setStatus(status);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, JSON_TYPE);
-    String escaped = String.valueOf(JsonStringEncoder.getInstance().quoteAsString(sentence));
-    byte[] body = ("{\"error\":\"" + escaped + "\"}").getBytes(StandardCharsets.UTF_8);
-    response.write(true, ByteBuffer.wrap(body), callback);
+    JsonResponses.send(
+        response, status, json -> json.writeStringField("error", sentence), callback);
   }
 
   /** In our own words: those of the server's parser speak of its states. */

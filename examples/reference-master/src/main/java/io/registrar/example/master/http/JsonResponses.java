@@ -9,11 +9,15 @@ import io.registrar.spi.RecordKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.jetty.http.MimeTypes;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 
 /** How answers are written: JSON in UTF-8. */
 final class JsonResponses {
@@ -30,19 +34,30 @@ final class JsonResponses {
 
   /** Answers with one JSON object, made in memory. */
   static void send(Context ctx, int status, Content fields) {
+    ctx.status(status).contentType(JSON_TYPE).result(toBytes(ReadSource.age(ctx), fields));
+  }
+
+  /** The same outside the router. Does not block. */
+  static void send(Response response, int status, Content fields, Callback callback) {
+    response.setStatus(status);
+    response.getHeaders().put(MimeTypes.Type.APPLICATION_JSON.getContentTypeField());
+    response.write(true, ByteBuffer.wrap(toBytes(Optional.empty(), fields)), callback);
+  }
+
+  private static byte[] toBytes(Optional<Duration> age, Content fields) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
     try {
-      write(ctx, bytes, fields);
+      write(age, bytes, fields);
     } catch (IOException e) {
       throw new IllegalStateException("an answer cannot be made", e);
     }
-    ctx.status(status).contentType(JSON_TYPE).result(bytes.toByteArray());
+    return bytes.toByteArray();
   }
 
   /** Answers with one JSON object of any length, sent as it is made. */
   static void stream(Context ctx, Content fields) throws IOException {
     ctx.status(200).contentType(JSON_TYPE);
-    write(ctx, ctx.outputStream(), fields);
+    write(ReadSource.age(ctx), ctx.outputStream(), fields);
   }
 
   /** Answers with an error: a sentence that says what was wrong and what to do. */
@@ -91,8 +106,9 @@ final class JsonResponses {
         });
   }
 
-  private static void write(Context ctx, OutputStream out, Content fields) throws IOException {
-    Optional<Duration> age = ReadSource.age(ctx);
+  private static void write(Optional<Duration> age, OutputStream out, Content fields)
+      throws IOException {
+
     try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartObject();
       if (age.isPresent()) {

@@ -28,7 +28,7 @@ final class RequestBody {
     try {
       body = ctx.req().getInputStream().readNBytes(limit);
     } catch (IOException e) {
-      throw RequestException.malformed("the body did not come whole; send it again");
+      throw incomplete();
     }
     if (body.length > MAX_BYTES) {
       throw tooLarge();
@@ -39,5 +39,9 @@ final class RequestBody {
   private static RequestException tooLarge() {
     return new RequestException(
         413, "the body is larger than " + MAX_BYTES + " bytes; an agent's record is a few hundred");
+  }
+
+  static RequestException incomplete() {
+    return RequestException.malformed("the body did not come whole; send it again");
   }
 }
