@@ -13,7 +13,7 @@ public final class SyncBaseline implements AutoCloseable {
   private static final int PAGE_BYTES = 4096;
   private static final int TURN = 50;
 
-  private final ByteBuffer block = ByteBuffer.allocateDirect(1024);
+  private final ByteBuffer block = ByteBuffer.allocateDirect(1 << 20);
   private final FileChannel file;
   private long position;
 
@@ -35,17 +35,15 @@ public final class SyncBaseline implements AutoCloseable {
   /**
    * Reports the median microseconds of a step and of the bare sync. They take turns, because the
    * speed of a disk drifts.
-   *
-   * @param untimed runs after each step
    */
-  public static void compare(Trial trial, Step step, Step untimed) throws Exception {
+  public static void compare(Trial trial, Step step) throws Exception {
     Measurements steps = new Measurements();
     Measurements syncs = new Measurements();
     try (SyncBaseline bare = new SyncBaseline(trial.directory())) {
       long start = System.nanoTime();
       do {
-        turn(bare::sync, () -> {}, syncs);
-        turn(step, untimed, steps);
+        turn(bare::sync, syncs);
+        turn(step, steps);
       } while (Measurements.secondsSince(start) < trial.options().seconds);
     }
     trial.report("latency", steps.median());
@@ -53,11 +51,17 @@ public final class SyncBaseline implements AutoCloseable {
   }
 
   public static void compare(Trial trial, WriteLoad load) throws Exception {
-    compare(trial, load::writeOne, () -> {});
+    compare(trial, load::writeOne);
   }
 
   public void sync() throws IOException {
-    position = (position + file.write(block.clear(), position)) % FILE_BYTES;
+    sync(1024);
+  }
+
+  /** The same for up to 1 MiB. */
+  public void sync(int bytes) throws IOException {
+    position = position + bytes > FILE_BYTES ? 0 : position;
+    position += file.write(block.clear().limit(bytes), position);
     file.force(false);
   }
 
@@ -66,12 +70,11 @@ public final class SyncBaseline implements AutoCloseable {
     file.close();
   }
 
-  private static void turn(Step step, Step untimed, Measurements micros) throws Exception {
+  private static void turn(Step step, Measurements micros) throws Exception {
     for (int i = 0; i < TURN; i++) {
       long start = System.nanoTime();
       step.run();
       micros.add(Measurements.secondsSince(start) * 1e6);
-      untimed.run();
     }
   }
 }

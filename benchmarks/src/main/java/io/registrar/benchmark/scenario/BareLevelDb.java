@@ -35,7 +35,7 @@ final class BareLevelDb {
         DBIterator iterator = db.iterator()) {
       iterator.seekToFirst();
       iterator.forEachRemaining(records::add);
-      StartScenario.finish(records::size);
+      StartScenario.finish(records, Map.Entry::getValue);
     }
   }
 }

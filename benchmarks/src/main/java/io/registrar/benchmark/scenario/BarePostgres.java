@@ -89,7 +89,7 @@ final class BarePostgres {
       while (rows.next()) {
         records.put(rows.getString(1), rows.getBytes(2));
       }
-      StartScenario.finish(records::size);
+      StartScenario.finish(records.values(), value -> value);
     }
   }
 

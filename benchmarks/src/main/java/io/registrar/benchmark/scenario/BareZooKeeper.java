@@ -72,8 +72,7 @@ final class BareZooKeeper {
       for (int from = 0; from < reads.size(); from += BATCH) {
         records.addAll(client.multi(reads.subList(from, Math.min(from + BATCH, reads.size()))));
       }
-      StartScenario.finish(
-          () -> records.stream().filter(OpResult.GetDataResult.class::isInstance).count());
+      StartScenario.finish(records, read -> ((OpResult.GetDataResult) read).getData());
     }
   }
 

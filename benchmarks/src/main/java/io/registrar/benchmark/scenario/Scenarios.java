@@ -24,6 +24,8 @@ public final class Scenarios {
           Map.entry("bare-http", BareHttp::run),
           Map.entry("large-leveldb", trial -> SizeScenario.run(trial, StoreLocation::levelDb)),
           Map.entry("large-log", trial -> SizeScenario.run(trial, StoreLocation::log)),
+          Map.entry("large-bare-leveldb", trial -> BareSize.run(trial, BareSize.Engine.LEVELDB)),
+          Map.entry("large-bare-file", trial -> BareSize.run(trial, BareSize.Engine.FILE)),
           Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),
           Map.entry("log3", trial -> LogScenarios.callers(trial, 3)),
           Map.entry("written-small", trial -> LogScenarios.bytesWritten(trial, 2000)),

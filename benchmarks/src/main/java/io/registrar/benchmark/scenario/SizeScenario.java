@@ -44,6 +44,13 @@ final class SizeScenario {
     small.readLine();
     StartScenario.requireCount(small, FEW.count());
 
+    takeTurns(trial, large, small);
+    // Last, because a full collection shrinks the heap and would slow the writes after it.
+    trial.report(HEAP, ask(large, HEAP) / many.count());
+  }
+
+  /** Reports the rates of two processes that answer "CALLERS SECONDS" with one. */
+  static void takeTurns(Trial trial, Subprocess large, Subprocess small) throws IOException {
     for (int callers : List.of(64, 1)) {
       String warmUp = callers + " " + trial.options().warmUpSeconds / 2;
       ask(large, warmUp);
@@ -57,9 +64,8 @@ final class SizeScenario {
       }
       trial.report("large" + callers, largeRate);
       trial.report("small" + callers, smallRate);
+      trial.report("extra" + callers, 1e6 / largeRate - 1e6 / smallRate);
     }
-    // Last, because a full collection shrinks the heap and would slow the writes after it.
-    trial.report(HEAP, ask(large, HEAP) / many.count());
   }
 
   private static double ask(Subprocess registry, String request) throws IOException {

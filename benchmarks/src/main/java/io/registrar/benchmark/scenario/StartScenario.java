@@ -6,17 +6,27 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.record.Agent;
+import io.registrar.record.Digest;
+import io.registrar.spi.RecordKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The time from starting a process until it holds all records. A reader prints one line at that
  * moment and then the number of records, so that checking them is not timed.
  */
 final class StartScenario {
+  private static final String HASH_PROPERTY = "benchmark.hash";
+
+  /** Has a bare reader also take each record's SHA-256, as a recovery must to check the digest. */
+  static final String HASHING = "-D" + HASH_PROPERTY + "=true";
+
   private StartScenario() {}
 
   static void run(Trial trial, StoreLocation location) throws Exception {
@@ -37,6 +47,11 @@ final class StartScenario {
     List<String> shared = List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive);
     trial.report(
         "shared", median(starts, records, () -> Subprocess.java(shared, reader, arguments)));
+    if (reader != StartScenario.class) {
+      List<String> hashing = Stream.concat(shared.stream(), Stream.of(HASHING)).toList();
+      trial.report(
+          "hashed", median(starts, records, () -> Subprocess.java(hashing, reader, arguments)));
+    }
   }
 
   static void requireCount(Subprocess reader, int records) throws IOException {
@@ -46,8 +61,7 @@ final class StartScenario {
     }
   }
 
-  private static double median(int starts, int records, Callable<Subprocess> launch)
-      throws Exception {
+  static double median(int starts, int records, Callable<Subprocess> launch) throws Exception {
     Measurements seconds = new Measurements();
     for (int i = 0; i < starts; i++) {
       long start = System.nanoTime();
@@ -65,6 +79,18 @@ final class StartScenario {
     System.out.println("ready");
     System.out.println(count.getAsLong());
     System.exit(0);
+  }
+
+  /** Called by a bare reader that holds all records. */
+  static <R> void finish(Collection<R> records, Function<R, byte[]> value) {
+    if (Boolean.getBoolean(HASH_PROPERTY)) {
+      RecordKey key = new RecordKey("agent", "a1000000000");
+      System.err.println(
+          records.parallelStream()
+              .map(one -> Digest.of(key, value.apply(one)))
+              .reduce(Digest.EMPTY, Digest::plus));
+    }
+    finish(() -> records.stream().filter(one -> value.apply(one).length > 0).count());
   }
 
   /** The reader of a registry. */
