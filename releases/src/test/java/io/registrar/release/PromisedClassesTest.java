@@ -49,7 +49,10 @@ class PromisedClassesTest {
         Arguments.of("first", "backend-jdbc", List.of(JdbcStorageProvider.class)),
         Arguments.of("second", "registrar-api", List.of(Registrar.class)),
         Arguments.of("second", "tck", List.of(StorageTck.class, ChildJvm.class)),
-        Arguments.of("second", "backend-replicated-log", List.of(ReplicatedLog.class)));
+        Arguments.of("second", "backend-replicated-log", List.of(ReplicatedLog.class)),
+        Arguments.of("third", "registrar-api", List.of(Registrar.class)),
+        Arguments.of("third", "tck", List.of(StorageTck.class, ChildJvm.class)),
+        Arguments.of("third", "backend-replicated-log", List.of(ReplicatedLog.class)));
   }
 
   @ParameterizedTest(name = "{1} of the {0} release")
