@@ -487,6 +487,8 @@
             <arg>-Xlint:all,-processing,-serial,-try,-options</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
+            <!-- Linking a dynamic concatenation takes milliseconds, and a start or a failover meets dozens. -->
+            <arg>-XDstringConcat=inline</arg>
             <!-- A compiler that ends after some seconds gains nothing from code that is compiled well. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>

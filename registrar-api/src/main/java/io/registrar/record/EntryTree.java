@@ -1,6 +1,5 @@
 package io.registrar.record;
 
-import io.registrar.spi.RecordKey;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -37,7 +36,7 @@ final class EntryTree implements Iterable<RecordEntry> {
    */
   static EntryTree of(List<RecordEntry> entries) {
     if (firstOutOfOrder(entries) != null) {
-      entries.sort(EntryTree::compare);
+      EntryOrder.sort(entries);
       RecordEntry repeated = firstOutOfOrder(entries);
       if (repeated != null) {
         throw new IllegalArgumentException("the record " + repeated.key() + " came twice");
@@ -124,15 +123,11 @@ final class EntryTree implements Iterable<RecordEntry> {
 
   private static @Nullable RecordEntry firstOutOfOrder(List<RecordEntry> entries) {
     for (int i = 1; i < entries.size(); i++) {
-      if (compare(entries.get(i - 1), entries.get(i)) >= 0) {
+      if (EntryOrder.compare(entries.get(i - 1), entries.get(i)) >= 0) {
         return entries.get(i);
       }
     }
     return null;
-  }
-
-  private static int compare(RecordEntry left, RecordEntry right) {
-    return RecordKey.compareIds(left.key().id(), right.key().id());
   }
 
   private static final class Insertion {

@@ -25,7 +25,6 @@ public final class Batch {
     countedBytes = builder.countedBytes;
   }
 
-  /** Starts a batch that will store this header in the head. */
   /** The same batch with equal records in other arrays. */
   Batch(Batch original, List<StoredRecord> copies) {
     header = original.header;
@@ -34,6 +33,7 @@ public final class Batch {
     countedBytes = original.countedBytes;
   }
 
+  /** Starts a batch that will store this header in the head. */
   public static Builder of(Header header) {
     return new Builder(header);
   }

@@ -76,6 +76,18 @@ class EntryTreeTest {
     assertThatThrownBy(() -> EntryTree.of(entries)).hasMessage("the record note/b came twice");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"agent-", "😀", "a-long-prefix-of-most-"})
+  void sortsIdsThatBeginAlike(String prefix) {
+    model.computeIfAbsent(prefix.substring(0, 2), EntryTreeTest::entry);
+    while (model.size() < 2_000) {
+      model.computeIfAbsent(prefix + randomId(), EntryTreeTest::entry);
+    }
+    List<RecordEntry> shuffled = new ArrayList<>(model.values());
+    Collections.shuffle(shuffled, random);
+    assertThat(EntryTree.of(shuffled).stream().toList()).isEqualTo(List.copyOf(model.values()));
+  }
+
   private void put(String id) {
     RecordEntry entry = entry(id);
     assertThat(tree.get(id)).isSameAs(model.put(id, entry));
