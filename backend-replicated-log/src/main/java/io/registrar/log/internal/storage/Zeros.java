@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 
 /** What a file holds where nothing has been written yet. */
 final class Zeros {
-  private static final int STEP = 256 << 10;
+  /** Linux caches a larger write in larger units, and a sync then writes a whole unit. */
+  private static final int STEP = 4096;
 
   private Zeros() {}
 

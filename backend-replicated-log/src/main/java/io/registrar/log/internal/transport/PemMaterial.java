@@ -2,7 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
-import java.io.ByteArrayInputStream;
+import io.registrar.login.Pem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +12,6 @@ import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
@@ -42,8 +41,8 @@ record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager
    * @throws IOException one cannot be read, or the key is not that of the certificate; says which
    */
   static PemMaterial read(Security.MutualTls files) throws IOException {
-    List<X509Certificate> chain = certificates(files.certificate());
-    List<X509Certificate> authorities = certificates(files.authority());
+    List<X509Certificate> chain = Pem.certificates(files.certificate());
+    KeyStore authorities = Pem.authorities(files.authority());
     String algorithm = chain.get(0).getPublicKey().getAlgorithm();
     PrivateKey key = key(files.key(), algorithm);
     try {
@@ -104,23 +103,6 @@ record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager
         + (left(now).isNegative() ? ": IT HAS EXPIRED" : "");
   }
 
-  private static List<X509Certificate> certificates(Path file) throws IOException {
-    try {
-      List<X509Certificate> certificates =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (certificates.isEmpty()) {
-        throw new IOException(file + " holds no certificate");
-      }
-      return certificates;
-    } catch (GeneralSecurityException e) {
-      throw new IOException(file + " holds no certificates in PEM: " + e.getMessage(), e);
-    }
-  }
-
   private static PrivateKey key(Path file, String algorithm) throws IOException {
     Matcher found = KEY.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (!found.find()) {
@@ -145,13 +127,7 @@ record PemMaterial(List<X509Certificate> chain, PrivateKey key, X509TrustManager
     };
   }
 
-  private static X509TrustManager trusting(List<X509Certificate> authorities)
-      throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-    store.load(null, null);
-    for (int i = 0; i < authorities.size(); i++) {
-      store.setCertificateEntry("authority-" + i, authorities.get(i));
-    }
+  private static X509TrustManager trusting(KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(store);
     for (TrustManager manager : factory.getTrustManagers()) {
