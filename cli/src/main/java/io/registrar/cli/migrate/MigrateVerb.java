@@ -73,7 +73,7 @@ public final class MigrateVerb implements Callable<Integer> {
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Shows this help.")
+      description = "Shows this help and exits.")
   private boolean help;
 
   public MigrateVerb(StorageCatalog catalog) {
