@@ -8,8 +8,7 @@ import java.util.Optional;
 /**
  * Records that a worker has finished a job, which then remains only in the history.
  *
- * <p>Refused if the worker does not have the job, as when it became unreachable and the job was
- * reassigned.
+ * <p>Refused if the worker does not have the job, as after a reassignment.
  */
 record FinishJob(String id, String worker, String result) implements Operation<Job> {
   @Override

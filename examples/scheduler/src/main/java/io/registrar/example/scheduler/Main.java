@@ -25,9 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/**
- * The program: {@code scheduler STORAGE WORK_DIR [OPTION=VALUE...]}, then commands, one per line.
- */
+/** Runs {@code scheduler STORAGE WORK_DIR [OPTION=VALUE...]}, reading one command per line. */
 final class Main implements LeaderListener, FailoverListener {
   private volatile CompletableFuture<Console> console = new CompletableFuture<>();
 
