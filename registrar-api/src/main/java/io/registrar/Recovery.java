@@ -50,12 +50,33 @@ final class Recovery {
     try {
       long start = System.nanoTime();
       recovery.look();
-      StorageSession session =
-          storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout());
-      return recovery.takeOver(session, start);
+      return recovery.takeOver(recovery.acquire(), start);
     } catch (StorageException e) {
-      throw new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
+      throw notRecovered(e);
     }
+  }
+
+  /**
+   * Does not look first: this master has just written the header, and on ZooKeeper a look reads all
+   * records.
+   */
+  static Recovered afterMove(Storage storage, RegistrarOptions options, Records moved)
+      throws RecoveryException {
+    Recovery recovery = new Recovery(storage, options, version -> Optional.of(moved));
+    try {
+      long start = System.nanoTime();
+      return recovery.takeOver(recovery.acquire(), start);
+    } catch (StorageException e) {
+      throw notRecovered(e);
+    }
+  }
+
+  private static RecoveryException notRecovered(StorageException e) {
+    return new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
+  }
+
+  private StorageSession acquire() throws StorageException {
+    return storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout());
   }
 
   /** A master that must not lead should not have fenced the one that does. */
@@ -87,7 +108,7 @@ final class Recovery {
           e);
     } catch (StorageException e) {
       session.close();
-      throw new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
+      throw notRecovered(e);
     } catch (RecoveryException | RuntimeException | Error e) {
       session.close();
       throw e;

@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +117,7 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return lead(storage, options, version -> Optional.empty());
+    return lead(storage, options, Recovery.run(storage, options, version -> Optional.empty()));
   }
 
   /**
@@ -129,20 +128,23 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      return lead(storage, options, warm::at);
+      return lead(storage, options, Recovery.run(storage, options, warm::at));
     }
   }
 
-  /** Recovers without reading the records if {@code known} matches the stored count and digest. */
-  public static Registrar recover(Storage storage, RegistrarOptions options, Records known)
+  /**
+   * Recovers on the target of this master's own move, without reading the records if {@code known}
+   * matches the digest. It fences before it validates, so win the target's election first.
+   */
+  public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return lead(storage, options, version -> Optional.of(known));
+    return lead(storage, options, Recovery.afterMove(storage, options, known));
   }
 
   private static Registrar lead(
-      Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
+      Storage storage, RegistrarOptions options, Recovery.Recovered recovered)
       throws RecoveryException {
-    Recovery.Recovered recovered = Recovery.run(storage, options, warm);
+
     try {
       return new Registrar(recovered, storage, options);
     } catch (RecoveryException | RuntimeException | Error e) {

@@ -153,7 +153,7 @@ final class OpenStorage implements AutoCloseable {
    */
   Registrar recover(Optional<Records> moved) throws RecoveryException {
     if (moved.isPresent()) {
-      return Registrar.recover(storage, options, moved.get());
+      return Registrar.recoverAfterMove(storage, options, moved.get());
     }
     Optional<WarmRegistry> followed = warm;
     warm = Optional.empty();
