@@ -45,8 +45,10 @@ final class HttpWarmUp {
   static void register(URI master) throws IOException, InterruptedException {
     HttpClient agents = HttpClient.newHttpClient();
     for (int n = 0; n < AGENTS; n++) {
+      // Only the second form goes through the router, which must be loaded too.
+      String path = n % 2 == 0 ? "/agents/" : "/agent?id=";
       HttpRequest request =
-          HttpRequest.newBuilder(master.resolve("/agents/rehearsal-" + n))
+          HttpRequest.newBuilder(master.resolve(path + "rehearsal-" + n))
               .timeout(ANSWERS_WITHIN)
               .PUT(BodyPublishers.ofString(AGENT))
               .build();
