@@ -14,24 +14,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code ACKNOWLEDGED}: the sequence number up to which writes have been acknowledged. It
- * is what tells a torn tail of the log, which nobody was told about, from damage.
+ * distinguishes an unacknowledged torn tail of the log from damage.
  *
- * <p>It is moved before a write is acknowledged, and synced on opening and closing alone: the
- * operating system keeps it when the process dies, and brings it to the disk by itself within its
- * write-back time (about 30 seconds on Linux). After a power loss it may thus be behind, never
- * ahead.
+ * <p>It is advanced before a write is acknowledged, and synced only on open and close: the
+ * operating system keeps it when the process dies, and flushes it within its write-back time (about
+ * 30 seconds on Linux). After a power loss it may thus be behind, never ahead.
  *
  * <p>Eight bytes, big-endian: the number in 48 bits, and 16 bits of its CRC-32C. One aligned store
- * moves it, so neither a killed process nor a lost sector leaves half of it. Not thread-safe: the
- * one writer uses it.
+ * updates it, so neither a killed process nor a lost sector leaves half of it. Not thread-safe:
+ * only the writer uses it.
  */
 final class AcknowledgedMark implements AutoCloseable {
   static final String FILE = "ACKNOWLEDGED";
   private static final int SUM_BITS = 16;
   private static final long SUM_MASK = (1L << SUM_BITS) - 1;
 
-  // Mapped: a write(2) would change the file's time, and so put the file into every commit of the
-  // file system's journal that LevelDB waits for.
+  // Memory-mapped: write(2) would update the modification time, and so add the file to every file
+  // system journal commit that LevelDB waits for.
   private @Nullable MappedByteBuffer file;
 
   private AcknowledgedMark(MappedByteBuffer file) {
@@ -42,7 +41,7 @@ final class AcknowledgedMark implements AutoCloseable {
    * Reads the mark of a store.
    *
    * @return empty if the store has none: its creation was never finished
-   * @throws DamagedException if the file is not as it was written
+   * @throws DamagedException if the file is corrupt
    */
   static OptionalLong read(Path directory) throws IOException, DamagedException {
     Path path = directory.resolve(FILE);
@@ -59,8 +58,9 @@ final class AcknowledgedMark implements AutoCloseable {
     }
     throw new DamagedException(
         path
-            + " is damaged: it is not eight bytes of a number and its sum; restore the store from a"
-            + " backup, or move this file aside to accept what the other files hold");
+            + " is damaged: expected eight bytes holding a sequence number and its checksum;"
+            + " restore the store from a backup, or move this file aside to accept what the"
+            + " other files hold");
   }
 
   /** Opens or creates the mark, and syncs it with this number. */
@@ -71,7 +71,7 @@ final class AcknowledgedMark implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
-      // Written once before it is mapped, so that its one block is there even if the disk is full.
+      // Written once before it is mapped, so that its block is allocated even if the disk is full.
       channel.write(ByteBuffer.allocate(Long.BYTES).putLong(0, seal(sequence)), 0);
       channel.force(true);
       return new AcknowledgedMark(channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES));
@@ -79,9 +79,9 @@ final class AcknowledgedMark implements AutoCloseable {
   }
 
   /**
-   * Moves the mark.
+   * Advances the mark.
    *
-   * @throws InternalError if the file's page is gone, for example cut off by another program
+   * @throws InternalError if the file's page is gone, for example truncated by another program
    */
   void moveTo(long sequence) {
     MappedByteBuffer open = file;
@@ -91,7 +91,7 @@ final class AcknowledgedMark implements AutoCloseable {
     open.putLong(0, seal(sequence));
   }
 
-  /** Syncs it. Idempotent. */
+  /** Syncs and unmaps the file. Idempotent. */
   @Override
   public void close() {
     MappedByteBuffer open = file;

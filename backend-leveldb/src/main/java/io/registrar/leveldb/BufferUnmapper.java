@@ -8,16 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a file's mapping at once. Java 17 has no API for it other than this method of {@code
- * jdk.unsupported}; without it a mapping lasts until it is collected, and its disk cannot be
- * unmounted so long.
+ * Unmaps a file immediately. In Java 17 this requires {@code jdk.unsupported}. Otherwise a mapping
+ * lasts until it is garbage collected, and its file system cannot be unmounted until then.
  */
 final class BufferUnmapper {
   private static final Logger LOG = LoggerFactory.getLogger(BufferUnmapper.class);
 
   private BufferUnmapper() {}
 
-  /** The buffer must not be touched afterwards: that would end the process. */
+  /** The buffer must not be accessed afterwards: that would crash the process. */
   static void unmap(MappedByteBuffer buffer) {
     try {
       Class<?> unsafe = Class.forName("sun.misc.Unsafe");
@@ -26,7 +25,7 @@ final class BufferUnmapper {
       Method invokeCleaner = unsafe.getMethod("invokeCleaner", ByteBuffer.class);
       invokeCleaner.invoke(instance.get(null), buffer);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.debug("a mapping lasts until it is collected", e);
+      LOG.debug("cannot unmap the buffer; it stays mapped until it is garbage collected", e);
     }
   }
 }

@@ -1,15 +1,16 @@
 package io.registrar.leveldb;
 
 /**
- * Reads LevelDB's encodings from a range of bytes: little-endian numbers, varints, and byte strings
- * behind their length. Fails with {@link MalformedException} at the range's end, never beyond it.
+ * Reads LevelDB's encodings from a range of bytes: little-endian numbers, varints, and
+ * length-prefixed byte strings. Fails with {@link MalformedException} at the range's end, never
+ * beyond it.
  */
 final class ByteCursor {
   private final byte[] bytes;
   private final int end;
   private int at;
 
-  /** Bytes that are no encoding of what was looked for. */
+  /** The bytes are not in the expected encoding. */
   static final class MalformedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +43,7 @@ final class ByteCursor {
         return value;
       }
     }
-    throw new MalformedException("a number of more than ten bytes at " + at);
+    throw new MalformedException("a varint of more than ten bytes at " + at);
   }
 
   void skipString() throws MalformedException {
@@ -78,7 +79,7 @@ final class ByteCursor {
 
   private void require(int count) throws MalformedException {
     if (count > end - at) {
-      throw new MalformedException("an end in the middle, at " + at);
+      throw new MalformedException("an unexpected end of data at " + at);
     }
   }
 }

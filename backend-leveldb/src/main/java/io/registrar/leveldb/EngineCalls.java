@@ -12,14 +12,14 @@ import org.fusesource.leveldbjni.internal.JniDB;
 import org.iq80.leveldb.DB;
 
 /**
- * The threads on which LevelDB is called. For the native library, that is whoever calls. The port
- * to Java has threads that nobody else knows, and so nobody interrupts: an interrupt closes the
- * file that a thread reads or writes, for everybody and for good. Thread-safe.
+ * The threads on which LevelDB is called. The native library runs on the calling thread. The Java
+ * port runs on private threads that are never interrupted: an interrupt permanently closes the file
+ * channel in use, for all threads. Thread-safe.
  */
 final class EngineCalls implements AutoCloseable {
   private final Executor threads;
 
-  /** A call without an answer. */
+  /** A call without a result. */
   @FunctionalInterface
   interface Action {
     void run() throws IOException;
@@ -38,7 +38,7 @@ final class EngineCalls implements AutoCloseable {
     return thread;
   }
 
-  /** Answers or throws what the call does, and when it does, whoever interrupts meanwhile. */
+  /** Waits uninterruptibly for the call, and returns its result or rethrows its exception. */
   <T> T call(Supplier<T> call) {
     try {
       return CompletableFuture.supplyAsync(call, threads).join();
@@ -53,7 +53,7 @@ final class EngineCalls implements AutoCloseable {
     }
   }
 
-  /** The same for a call without an answer; an {@code IOException} comes unchecked. */
+  /** Like {@link #call}, without a result; an {@code IOException} is rethrown unchecked. */
   void run(Action action) {
     call(
         () -> {
@@ -66,7 +66,7 @@ final class EngineCalls implements AutoCloseable {
         });
   }
 
-  /** Ends the threads. Nothing is called any more. */
+  /** Stops the threads. No calls may follow. */
   @Override
   public void close() {
     if (threads instanceof ExecutorService service) {

@@ -3,22 +3,22 @@ package io.registrar.leveldb;
 /** Which build of LevelDB to run. All of them read and write the same files. */
 enum EngineChoice {
   /**
-   * The native library, or the port to Java where there is none for the platform, or where its
-   * syncs would not outlive a power loss.
+   * The native library, or the Java port where there is none for the platform, or where its syncs
+   * would not survive a power loss.
    */
   AUTO,
-  /** The native library, or a refusal. */
+  /** The native library; opening fails without it. */
   NATIVE,
-  /** The port to Java. */
+  /** The Java port. */
   JAVA;
 
   /**
-   * This choice on an operating system.
+   * Resolves this choice for an operating system.
    *
-   * <p>On macOS a sync leaves data in the disk's own cache unless it is asked for by {@code
-   * F_FULLFSYNC}. The JDK asks so, and with it the port to Java; the native library does not.
+   * <p>On macOS a sync leaves data in the disk's cache unless it uses {@code F_FULLFSYNC}. The JDK,
+   * and so the Java port, uses it; the native library does not.
    *
-   * @param system as the system property {@code os.name} has it
+   * @param system the value of the system property {@code os.name}
    */
   EngineChoice on(String system) {
     return this == AUTO && system.startsWith("Mac") ? JAVA : this;

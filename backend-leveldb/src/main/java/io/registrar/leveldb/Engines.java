@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 final class Engines {
   private static final Logger LOG = LoggerFactory.getLogger(Engines.class);
 
-  /** Bytes of commits that LevelDB gathers in memory and in one log before it writes a table. */
+  /** Bytes of commits that LevelDB buffers in memory and in one log before it writes a table. */
   static final int WRITE_BUFFER_BYTES = 4 << 20;
 
-  /** Opens or creates the database in a directory; the seam at which tests put a failing one. */
+  /** Opens or creates the database in a directory. Tests inject failures here. */
   @FunctionalInterface
   interface Engine {
     /**
@@ -51,8 +51,8 @@ final class Engines {
             e);
       }
       LOG.warn(
-          "LevelDB's native library cannot be loaded on {} ({}): using the port to Java, which reads"
-              + " and writes the same files",
+          "LevelDB's native library cannot be loaded on {} ({}): using the Java port, which"
+              + " reads and writes the same files",
           platform,
           e.getMessage());
       return Engines::openJava;
@@ -60,9 +60,9 @@ final class Engines {
   }
 
   /**
-   * Opens one database at a time, and is the first to ask it what several threads may ask at once:
-   * the library looks up the fields of a Java class at their first use, without a lock, and two
-   * threads that do so together can end the process.
+   * Opens one database at a time, and makes the first use of calls that may later run concurrently.
+   * The library resolves the fields of a Java class on first use, without a lock, and a race there
+   * can crash the process.
    */
   private static synchronized DB openNative(JniDBFactory nativeBuild, Path directory)
       throws IOException {

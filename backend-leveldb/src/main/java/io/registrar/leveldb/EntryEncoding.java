@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * How records lie in LevelDB. A record's key is its kind, a zero byte, and its id; the head's
- * begins with the zero byte, so it comes first and is no record's. Every value ends in the CRC-32C
- * of its key and itself: LevelDB's own sums hold for blocks, and say nothing about a block, whole
- * in itself, that a merge put wrong entries in.
+ * The encoding of records in LevelDB. A record's key is its kind, a zero byte, and its id; the
+ * head's begins with the zero byte, so it sorts first and cannot collide with a record's. Every
+ * value ends in the CRC-32C of its key and itself: LevelDB's checksums cover blocks, and cannot
+ * detect wrong entries that a compaction wrote into a valid block.
  */
 final class EntryEncoding {
   static final byte[] HEAD_KEY = "\0head".getBytes(StandardCharsets.US_ASCII);
@@ -22,7 +22,7 @@ final class EntryEncoding {
   }
 
   /**
-   * @throws IllegalArgumentException if these bytes are no record's key
+   * @throws IllegalArgumentException if these bytes are not a record key
    */
   static RecordKey recordKey(byte[] key) {
     int kindEnd = 0;
@@ -34,8 +34,8 @@ final class EntryEncoding {
     }
     String id = new String(key, kindEnd + 1, key.length - kindEnd - 1, StandardCharsets.UTF_8);
     try {
-      // Malformed bytes have become U+FFFD. Only the slower, strict decoder tells them from a real
-      // one.
+      // Malformed bytes have become U+FFFD. Only the slower, strict decoder distinguishes them from
+      // a real one.
       if (id.indexOf('\uFFFD') >= 0) {
         StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(key));
       }
@@ -45,7 +45,7 @@ final class EntryEncoding {
     }
   }
 
-  /** The value as it is stored: the bytes, and their sum. Copies. */
+  /** Returns a copy of the value with its checksum appended. */
   static byte[] seal(byte[] key, byte[] value) {
     byte[] sealed = Arrays.copyOf(value, value.length + LevelDbChecksum.BYTES);
     ByteBuffer.wrap(sealed).putInt(value.length, LevelDbChecksum.of(key, value, value.length));
@@ -53,15 +53,15 @@ final class EntryEncoding {
   }
 
   /**
-   * The value without its sum.
+   * The value without its checksum.
    *
-   * @throws IllegalArgumentException if the sum is not that of this key and value
+   * @throws IllegalArgumentException if the checksum does not match this key and value
    */
   static byte[] unseal(byte[] key, byte[] sealed) {
     int length = sealed.length - LevelDbChecksum.BYTES;
     if (length < 0
         || ByteBuffer.wrap(sealed).getInt(length) != LevelDbChecksum.of(key, sealed, length)) {
-      throw new IllegalArgumentException("a value that has not its checksum");
+      throw new IllegalArgumentException("a value that does not match its checksum");
     }
     return Arrays.copyOf(sealed, length);
   }

@@ -20,17 +20,16 @@ import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
 
 /**
- * LevelDB behind a lock that keeps calls and close apart. The native library ends the process when
- * a database or an iterator is used after it was closed, or closed while it is used; so every call
- * of it holds this lock's shared side, and closing its exclusive side, with every iterator closed
- * first.
+ * Guards LevelDB against concurrent use and close. The native library crashes the process if a
+ * database or iterator is used during or after its close. So every call holds the read lock, and
+ * closing holds the write lock and closes all iterators first.
  *
- * <p>Thread-safe, but for {@link #write}, which one thread at a time may call.
+ * <p>Thread-safe, except that only one thread at a time may call {@link #write}.
  */
 final class GuardedDatabase implements AutoCloseable {
   private static final WriteOptions SYNCED = new WriteOptions().sync(true);
 
-  /** Keys are UTF-8, which has no byte of this value; a range without ends has an exact size. */
+  /** Keys are UTF-8, which has no byte of this value; the range of all keys has an exact size. */
   private static final Range ALL_KEYS = new Range(new byte[0], new byte[] {(byte) 0xff});
 
   /** How much a cursor reads at once, if no entry is larger. */
@@ -54,7 +53,7 @@ final class GuardedDatabase implements AutoCloseable {
     void fill(WriteBatch batch);
   }
 
-  /** How a call of LevelDB failed, whichever exception its build throws. */
+  /** Wraps a failure of either LevelDB build. */
   static final class EngineException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -64,24 +63,24 @@ final class GuardedDatabase implements AutoCloseable {
   }
 
   /** Holds the lock for one call. */
-  private record Passage(Lock side) implements AutoCloseable {
-    Passage {
-      side.lock();
+  private record HeldLock(Lock lock) implements AutoCloseable {
+    HeldLock {
+      lock.lock();
     }
 
     @Override
     public void close() {
-      side.unlock();
+      lock.unlock();
     }
   }
 
   /**
-   * Writes changes at once, synced on return. Takes as long as the disk takes.
+   * Writes changes atomically, synced on return. Has no timeout.
    *
    * @throws EngineException if it may or may not have been written
    */
   void write(Changes changes) throws ClosedException, EngineException {
-    try (Passage passage = new Passage(closeLock.readLock())) {
+    try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       calls.run(
           () -> {
@@ -95,12 +94,9 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /**
-   * Bytes in the tables that the present state is made of: not those that only cursors still read,
-   * and not what is in logs.
-   */
+  /** Bytes in live tables. Excludes logs, and obsolete tables pinned by cursors. */
   long tableBytes() throws ClosedException, EngineException {
-    try (Passage passage = new Passage(closeLock.readLock())) {
+    try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       return calls.call(() -> database.getApproximateSizes(ALL_KEYS)[0]);
     } catch (RuntimeException e) {
@@ -108,14 +104,14 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /** Whether one is open. */
+  /** Whether any cursor is open. */
   boolean hasCursors() {
     return !cursors.isEmpty();
   }
 
   /** All entries as they are now, in the order of their keys. */
   Cursor cursor() throws ClosedException, EngineException {
-    try (Passage passage = new Passage(closeLock.readLock())) {
+    try (HeldLock held = new HeldLock(closeLock.readLock())) {
       requireOpen();
       return calls.call(
           () -> {
@@ -131,10 +127,10 @@ final class GuardedDatabase implements AutoCloseable {
     }
   }
 
-  /** Waits for calls under way, then closes every cursor and the database. Idempotent. */
+  /** Waits for running calls, then closes every cursor and the database. Idempotent. */
   @Override
   public void close() {
-    try (Passage passage = new Passage(closeLock.writeLock())) {
+    try (HeldLock held = new HeldLock(closeLock.writeLock())) {
       if (!closed) {
         closed = true;
         cursors.forEach(Cursor::end);
@@ -167,7 +163,7 @@ final class GuardedDatabase implements AutoCloseable {
       this.entries = entries;
     }
 
-    /** The next entry; empty at the end and from then on. Its arrays are the caller's own. */
+    /** The next entry; empty at the end and from then on. The caller owns its arrays. */
     Optional<Map.Entry<byte[], byte[]>> next() throws ClosedException, EngineException {
       return use(ahead::poll);
     }
@@ -178,7 +174,7 @@ final class GuardedDatabase implements AutoCloseable {
 
     private Optional<Map.Entry<byte[], byte[]>> use(Supplier<Map.Entry<byte[], byte[]>> first)
         throws ClosedException, EngineException {
-      try (Passage passage = new Passage(closeLock.readLock())) {
+      try (HeldLock held = new HeldLock(closeLock.readLock())) {
         requireOpen();
         synchronized (this) {
           if (ended) {
@@ -190,12 +186,12 @@ final class GuardedDatabase implements AutoCloseable {
           return Optional.ofNullable(first.get());
         }
       } catch (RuntimeException e) {
-        close(); // where an iterator goes on behind what it could not read, nobody says
+        close(); // an iterator's position is undefined after a read error
         throw failed(e);
       }
     }
 
-    /** So that a call, which may have a way to go to its thread, is not made for every entry. */
+    /** Reads in bulk, because each call may cost a thread handoff. */
     private void readAhead() {
       int bytes = 0;
       while (bytes < AHEAD_BYTES && entries.hasNext()) {
@@ -212,7 +208,7 @@ final class GuardedDatabase implements AutoCloseable {
     /** Idempotent; any thread may call it, also after the database was closed. */
     @Override
     public void close() {
-      try (Passage passage = new Passage(closeLock.readLock())) {
+      try (HeldLock held = new HeldLock(closeLock.readLock())) {
         end();
       }
     }

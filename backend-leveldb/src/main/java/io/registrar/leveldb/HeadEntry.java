@@ -5,11 +5,11 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * The one record that every write moves. A value.
+ * The entry that every write updates. Immutable.
  *
  * @param epoch of the latest {@code acquire}
  * @param version of the latest commit
- * @param sequence LevelDB's number of this write's last change
+ * @param sequence LevelDB's sequence number of this write's last change
  * @param header as of the version
  */
 record HeadEntry(long epoch, long version, long sequence, Header header) {
@@ -26,7 +26,7 @@ record HeadEntry(long epoch, long version, long sequence, Header header) {
     return new HeadEntry(epoch, Math.max(version, beyondVersion) + 1, sequence, next);
   }
 
-  /** This head, written by this many changes after the write that it was taken from. */
+  /** This head with its sequence number advanced by a write of this many changes. */
   HeadEntry after(int changes) {
     return at(sequence + changes);
   }
@@ -47,7 +47,7 @@ record HeadEntry(long epoch, long version, long sequence, Header header) {
   }
 
   /**
-   * @throws IllegalArgumentException if these bytes are no head of this format
+   * @throws IllegalArgumentException if these bytes are not a head of this format
    */
   static HeadEntry decode(byte[] bytes) {
     try {

@@ -9,7 +9,7 @@ final class LevelDbChecksum {
 
   private LevelDbChecksum() {}
 
-  /** Of a key and the value stored under it. */
+  /** The checksum of a key and its value. */
   static int of(byte[] key, byte[] value, int valueLength) {
     CRC32C crc = new CRC32C();
     crc.update(key);
@@ -17,7 +17,7 @@ final class LevelDbChecksum {
     return (int) crc.getValue();
   }
 
-  /** Of a range, masked: LevelDB does not store the plain sum of bytes that hold sums. */
+  /** The masked checksum of a range. LevelDB masks because the data may itself contain CRCs. */
   static int masked(byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();
     crc.update(bytes, from, length);

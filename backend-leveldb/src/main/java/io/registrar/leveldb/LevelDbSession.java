@@ -7,7 +7,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.support.SessionState;
 import java.time.Duration;
 
-/** A session: what it knows is its epoch, and how it ended; the storage does the rest. */
+/** Holds a session's epoch and state, and delegates everything else to the storage. */
 final class LevelDbSession implements StorageSession {
   private final LevelDbStorage storage;
   private final LevelDbSnapshot snapshot;
@@ -57,7 +57,7 @@ final class LevelDbSession implements StorageSession {
     snapshot.close();
   }
 
-  /** The first commit's version is beyond it. */
+  /** The first commit's version is greater than this. */
   long floorVersion() {
     return floorVersion;
   }

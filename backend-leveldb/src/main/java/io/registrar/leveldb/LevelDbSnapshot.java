@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/** A state as LevelDB's iterator shows it: the head is its first entry, records are all others. */
+/** A snapshot backed by a LevelDB iterator. The first entry is the head; the rest are records. */
 final class LevelDbSnapshot implements Snapshot {
   private final OpenStore store;
   private final GuardedDatabase.Cursor cursor;
@@ -25,7 +25,7 @@ final class LevelDbSnapshot implements Snapshot {
   }
 
   /**
-   * @throws DamagedException if the head is missing or not as it was written
+   * @throws DamagedException if the head is missing or corrupt
    */
   static LevelDbSnapshot open(OpenStore store, GuardedDatabase database) throws StorageException {
     try {
@@ -75,7 +75,7 @@ final class LevelDbSnapshot implements Snapshot {
     return head;
   }
 
-  /** Whether it was closed, or nothing is left to read; it holds nothing of the engine then. */
+  /** Whether it is closed or exhausted. It then holds no engine resources. */
   boolean isOver() throws StorageException {
     try {
       if (!exhausted && !cursor.isClosed() && !cursor.hasNext()) {

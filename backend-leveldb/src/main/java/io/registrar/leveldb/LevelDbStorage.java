@@ -28,23 +28,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One registry in one LevelDB, which this process alone has open. A commit is one synced batch that
- * moves the head with its records, written by the calling thread; an {@code acquire} is one that
- * moves the head alone, so the fence outlives the process.
+ * One registry in one LevelDB, opened exclusively by this process. A commit is one synced batch
+ * with the head and the records, written by the calling thread. An {@code acquire} writes only the
+ * head, so the fence survives a restart.
  *
- * <p>The first write that fails may be on the disk or not, and LevelDB itself would go on as if
- * nothing had happened; this storage does nothing more from then on, not even read, until it is
- * opened again.
+ * <p>A failed write may or may not have reached the disk, yet LevelDB would continue. This storage
+ * rejects all further reads and writes until it is reopened.
  */
 public final class LevelDbStorage implements Storage {
   private static final Logger LOG = LoggerFactory.getLogger(LevelDbStorage.class);
-  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Limits LIMITS = new Limits(4 << 20, 16 << 20, 100_000);
 
   private final RootDirectory root;
   private final Path directory;
   private final OpenStore store;
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock writeLock = new ReentrantLock();
   private volatile HeadEntry head;
   private volatile boolean closed;
 
@@ -92,16 +91,16 @@ public final class LevelDbStorage implements Storage {
     return store.snapshot();
   }
 
-  /** Called by a session's driver. */
-  long commit(LevelDbSession by, Batch batch, Duration timeout) throws StorageException {
+  /** Called by the thread that uses the session. */
+  long commit(LevelDbSession session, Batch batch, Duration timeout) throws StorageException {
     lock(timeout, "commit");
     try {
-      by.state().requireOpen();
-      requireLatest(by);
-      by.state().requireSnapshotOver();
+      session.state().requireOpen();
+      requireLatest(session);
+      session.state().requireSnapshotOver();
       LIMITS.check(batch);
       // Rules 2.1 and 2.2: the head and the records are one synced write batch.
-      head = store.write(head.committed(by.floorVersion(), batch.header()), batch);
+      head = store.write(head.committed(session.floorVersion(), batch.header()), batch);
       return head.version();
     } catch (EngineException e) {
       // Rule 5.2: a failed write may have reached the disk.
@@ -111,9 +110,9 @@ public final class LevelDbStorage implements Storage {
     }
   }
 
-  /** Ends a session once no commit is under way, or if one hangs. */
+  /** Closes a session after any running commit has finished, or after a timeout if it hangs. */
   void close(LevelDbSession session) {
-    boolean locked = lockedWithin(CLOSE_PATIENCE);
+    boolean locked = lockedWithin(CLOSE_TIMEOUT);
     session.state().close();
     if (locked) {
       unlock();
@@ -129,7 +128,7 @@ public final class LevelDbStorage implements Storage {
       throw new FencedException(
           "the session of epoch " + session.epoch() + " was fenced by epoch " + latest);
     }
-    store.requireSound();
+    store.requireHealthy();
   }
 
   private void requireOpen() throws ClosedException {
@@ -139,19 +138,19 @@ public final class LevelDbStorage implements Storage {
   }
 
   private void lock(Duration timeout, String purpose) throws UnavailableException {
-    if (writing.tryLock()) {
-      return; // whatever has interrupted this thread: nothing is waited for
+    if (writeLock.tryLock()) {
+      return; // no wait, so a pending interrupt does not matter
     }
     try {
-      if (!writing.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+      if (!writeLock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         throw new UnavailableException(
-            "to "
+            "cannot "
                 + purpose
                 + " in "
                 + directory
-                + ", another write was waited for in vain for "
+                + ": timed out waiting for another write after "
                 + timeout
-                + "; nothing was written: try again, and look at the disk");
+                + "; nothing was written: try again, and check the disk");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -168,7 +167,7 @@ public final class LevelDbStorage implements Storage {
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    throw new NotSupportedException("a registry in LevelDB keeps no changes to follow");
+    throw new NotSupportedException("a registry in LevelDB has no change feed");
   }
 
   @Override
@@ -178,36 +177,37 @@ public final class LevelDbStorage implements Storage {
       root.upgrade(level);
     } catch (IOException e) {
       throw new UnavailableException(
-          root.path() + " cannot take up a newer format (" + e + "); look at the disk", e);
+          root.path() + " cannot be upgraded to a newer format (" + e + "); check the disk", e);
     }
   }
 
   @Override
   public void close() {
     closed = true;
-    if (lockedWithin(CLOSE_PATIENCE)) {
+    if (lockedWithin(CLOSE_TIMEOUT)) {
       unlock();
     } else {
       LOG.warn(
-          "LevelDB: a write in {} has not ended for {}; its files and lock are held until it does",
+          "LevelDB: a write in {} has not finished within {}; its files and lock are held until"
+              + " it does",
           directory,
-          CLOSE_PATIENCE);
+          CLOSE_TIMEOUT);
     }
   }
 
-  /** Whoever leaves last after {@link #close()} closes the store. */
+  /** The last thread to unlock after {@link #close()} closes the store. */
   private void unlock() {
     try {
       if (closed) {
         store.close();
       }
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
-  /** Also if interrupted meanwhile: closing is short, and must not be left out. */
-  private boolean lockedWithin(Duration patience) {
-    return Uninterruptibly.await(Deadline.after(patience), writing::tryLock);
+  /** Ignores interrupts: closing is short, and must not be skipped. */
+  private boolean lockedWithin(Duration timeout) {
+    return Uninterruptibly.await(Deadline.after(timeout), writeLock::tryLock);
   }
 }

@@ -30,12 +30,12 @@ public final class LevelDbStorageProvider implements StorageProvider {
 
   private final List<Integer> formats;
 
-  /** Made by its name. */
+  /** Used when the provider is loaded by name. */
   public LevelDbStorageProvider() {
     this(RootDirectory.KNOWN);
   }
 
-  /** As a program would have it that knows more formats; see {@link RootDirectory#levels}. */
+  /** Simulates a release that knows more formats; see {@link RootDirectory#levels}. */
   LevelDbStorageProvider(List<Integer> formats) {
     this.formats = formats;
   }

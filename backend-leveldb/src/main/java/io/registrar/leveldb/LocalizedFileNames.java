@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names the files anew of a store that version 0.1 has written with LevelDB's port to Java where
- * the machine's language has digits of its own: the port took those. Whatever step is the last
- * before a crash, the next opening goes on from there.
+ * Renames the files that release 0.1 wrote with the Java port in a locale with non-ASCII digits.
+ * After a crash at any step, the next open resumes the renaming.
  */
 final class LocalizedFileNames {
   private static final Logger LOG = LoggerFactory.getLogger(LocalizedFileNames.class);
@@ -32,9 +31,9 @@ final class LocalizedFileNames {
   private LocalizedFileNames() {}
 
   /**
-   * Renames what has to be. The directory must be ours alone.
+   * Renames the affected files. The caller must hold the directory's lock.
    *
-   * @throws IncompatibleException if a file has the name already
+   * @throws IncompatibleException if a target name already exists
    */
   static void rename(Path directory) throws IOException, IncompatibleException {
     Map<Path, Matcher> files = new TreeMap<>();
@@ -58,10 +57,10 @@ final class LocalizedFileNames {
     }
     renameManifest(directory, files);
     for (Path file : files.keySet()) {
-      Files.deleteIfExists(file); // manifests and drafts that are not in use
+      Files.deleteIfExists(file); // unused manifests and temporary files
     }
     DurableNames.sync(directory);
-    LOG.info("the files in {} have got their names, which were in other digits", directory);
+    LOG.info("renamed the files in {} from localized to ASCII digits", directory);
   }
 
   private static void move(Path file, Path name) throws IOException, IncompatibleException {
@@ -70,13 +69,13 @@ final class LocalizedFileNames {
           file
               + " and "
               + name
-              + " are both there, and one of them is of another store: nothing was changed in"
+              + " both exist, and one of them belongs to another store: nothing was changed in"
               + " either; keep a copy of the directory, and restore it from a backup");
     }
     Files.move(file, name, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** The manifest that {@code CURRENT} names is there at any moment, by one name or the other. */
+  /** The manifest that {@code CURRENT} names exists at every step, under one name or the other. */
   private static void renameManifest(Path directory, Map<Path, Matcher> files) throws IOException {
     Path current = directory.resolve(PortedFileNames.currentFileName());
     String inUse = Files.exists(current) ? Files.readString(current).strip() : "";
@@ -101,7 +100,7 @@ final class LocalizedFileNames {
     }
   }
 
-  /** A name as it was written, also if this machine's charset does not have such digits. */
+  /** The file name decoded as UTF-8, even if the platform charset lacks its digits. */
   private static String nameOf(Path file) {
     String path = file.toUri().getRawPath();
     String name = path.substring(path.lastIndexOf('/') + 1);

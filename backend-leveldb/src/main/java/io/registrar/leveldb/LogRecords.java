@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * The records of a file in LevelDB's log format, which its manifests have as well: blocks of 32
- * KiB; in each, fragments of a masked CRC-32C, a length and a type. Whole records are read up to
- * the first byte that is none.
+ * KiB; in each, fragments of a masked CRC-32C, a length and a type. Complete records are read up to
+ * the first invalid byte.
  */
 final class LogRecords {
   private static final int BLOCK = 32 * 1024;
@@ -18,7 +18,7 @@ final class LogRecords {
 
   private final byte[] file;
   private final List<byte[]> records = new ArrayList<>();
-  private int wholeBytes;
+  private int validBytes;
   private int at;
 
   private LogRecords(byte[] file) {
@@ -31,22 +31,22 @@ final class LogRecords {
     return records;
   }
 
-  /** The whole records, from the file's begin. */
+  /** The complete records, from the start of the file. */
   List<byte[]> records() {
     return records;
   }
 
-  /** Where the last whole record ends. */
-  int wholeBytes() {
-    return wholeBytes;
+  /** Where the last complete record ends. */
+  int validBytes() {
+    return validBytes;
   }
 
   /**
-   * Whether bytes other than zero follow the last whole record. Zeros are written ahead of the
-   * records, and left there by a process that was killed.
+   * Whether non-zero bytes follow the last complete record. Zeros are preallocated space, left
+   * behind by a killed process.
    */
   boolean hasBrokenTail() {
-    for (int i = wholeBytes; i < file.length; i++) {
+    for (int i = validBytes; i < file.length; i++) {
       if (file[i] != 0) {
         return true;
       }
@@ -86,7 +86,7 @@ final class LogRecords {
       at += FRAGMENT_HEADER + length;
       if (type == FULL || type == LAST) {
         records.add(record.toByteArray());
-        wholeBytes = at;
+        validBytes = at;
         return true;
       }
     }

@@ -4,7 +4,7 @@ import io.registrar.leveldb.ByteCursor.MalformedException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What LevelDB's manifest says the database is made of: the sum of its edits. */
+/** The database's files and counters, obtained by replaying the edits in LevelDB's manifest. */
 final class Manifest {
   private static final int COMPARATOR = 1;
   private static final int LOG_NUMBER = 2;
@@ -54,8 +54,8 @@ final class Manifest {
     }
   }
 
-  /** Whether it says enough to open a database from: less is left if its begin is broken. */
-  boolean isWhole() {
+  /** Whether it suffices to open a database; false if the start of the file is corrupt. */
+  boolean isComplete() {
     return named && logNumber >= 0;
   }
 
@@ -64,7 +64,7 @@ final class Manifest {
     return tables;
   }
 
-  /** The log that was begun with the last edit that begins one. */
+  /** The log number of the last edit that set one. */
   long logNumber() {
     return logNumber;
   }

@@ -18,11 +18,11 @@ import org.slf4j.LoggerFactory;
 final class NativeLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
 
-  /** Where the library's loader unpacks it, if this is set. */
-  private static final String PLACE = "library.leveldbjni.path";
+  /** The system property that sets where the library's loader unpacks it. */
+  private static final String PATH_PROPERTY = "library.leveldbjni.path";
 
-  private static final String LEFT = "libleveldbjni-*";
-  private static final String OURS = "registrar-leveldb-";
+  private static final String STALE_COPIES = "libleveldbjni-*";
+  private static final String DIRECTORY_PREFIX = "registrar-leveldb-";
 
   /** Another process may be about to load what it has just unpacked. */
   private static final Duration UNPACKED_WITHIN = Duration.ofMinutes(10);
@@ -32,34 +32,34 @@ final class NativeLibrary {
   /**
    * Loads it, once.
    *
-   * @throws LinkageError if it cannot be loaded here, such as where {@code java.io.tmpdir} forbids
-   *     to execute
+   * @throws LinkageError if it cannot be loaded here, such as where {@code java.io.tmpdir} is
+   *     mounted noexec
    */
   static synchronized JniDBFactory load() {
-    if (System.getProperty(PLACE) != null) {
-      return JniDBFactory.factory; // somebody has chosen a place, and what is there stays
+    if (System.getProperty(PATH_PROPERTY) != null) {
+      return JniDBFactory.factory; // the directory is already configured; delete nothing there
     }
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     Path own;
     try {
-      own = Files.createTempDirectory(temporary, OURS);
+      own = Files.createTempDirectory(temporary, DIRECTORY_PREFIX);
     } catch (IOException e) {
-      LOG.debug("the library's loader finds a place by itself", e);
+      LOG.debug("cannot create a temporary directory; the library's loader uses its default", e);
       return JniDBFactory.factory;
     }
-    System.setProperty(PLACE, own.toString());
+    System.setProperty(PATH_PROPERTY, own.toString());
     try {
       return JniDBFactory.factory;
     } finally {
-      System.clearProperty(PLACE);
+      System.clearProperty(PATH_PROPERTY);
       delete(own);
-      deleteLeft(temporary, Instant.now().minus(UNPACKED_WITHIN));
+      deleteStaleCopies(temporary, Instant.now().minus(UNPACKED_WITHIN));
     }
   }
 
-  /** Deletes copies that are older; on a process that has loaded one this has no effect. */
-  static void deleteLeft(Path temporary, Instant before) {
-    for (String name : new String[] {LEFT, OURS + "*"}) {
+  /** Deletes older copies. This does not affect a process that has already loaded one. */
+  static void deleteStaleCopies(Path temporary, Instant before) {
+    for (String name : new String[] {STALE_COPIES, DIRECTORY_PREFIX + "*"}) {
       try (DirectoryStream<Path> copies = Files.newDirectoryStream(temporary, name)) {
         for (Path copy : copies) {
           if (Files.getLastModifiedTime(copy).toInstant().isBefore(before)) {
@@ -67,7 +67,7 @@ final class NativeLibrary {
           }
         }
       } catch (IOException e) {
-        LOG.debug("copies of the library stay in {}", temporary, e);
+        LOG.debug("cannot delete old copies of the library in {}", temporary, e);
       }
     }
   }
@@ -83,7 +83,7 @@ final class NativeLibrary {
       }
       Files.delete(copy);
     } catch (IOException e) {
-      LOG.debug("{} stays: it is another user's, or in use", copy, e);
+      LOG.debug("cannot delete {}: it belongs to another user, or is in use", copy, e);
     }
   }
 }

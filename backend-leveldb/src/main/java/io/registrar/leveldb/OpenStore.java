@@ -17,35 +17,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that is open of a store. Writes one synced batch at a time, each with the head, and refuses
- * everything after the first that failed: LevelDB may have put that one on the disk or not, and
- * would go on as if nothing had been. One thread at a time writes; any thread reads.
+ * The open resources of a store. Writes one synced batch at a time, each with the head, and rejects
+ * all calls after a failed write, which may or may not have reached the disk and which LevelDB
+ * would ignore. One thread at a time writes; any thread reads.
  */
 final class OpenStore {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStore.class);
 
   private final Path directory;
-  private final ProcessLock lease;
+  private final ProcessLock processLock;
   private final GuardedDatabase database;
   private final AcknowledgedMark mark;
-  private final DiskSpaceGuard room;
+  private final DiskSpaceGuard diskSpace;
 
-  /** Held while a snapshot is opened, so that each knows of those before it. */
+  /** Serializes the opening of snapshots, so that each sees the earlier ones. */
   private final Object opening = new Object();
 
   private volatile @Nullable Supplier<StorageException> refusal;
 
   OpenStore(
-      ProcessLock lease, GuardedDatabase database, AcknowledgedMark mark, DiskSpaceGuard room) {
-    this.directory = lease.store();
-    this.lease = lease;
+      ProcessLock processLock,
+      GuardedDatabase database,
+      AcknowledgedMark mark,
+      DiskSpaceGuard diskSpace) {
+    this.directory = processLock.store();
+    this.processLock = processLock;
     this.database = database;
     this.mark = mark;
-    this.room = room;
+    this.diskSpace = diskSpace;
   }
 
   /**
-   * Writes a head alone.
+   * Writes only the head.
    *
    * @return the head as it was written
    * @throws UnavailableException if nothing was written
@@ -73,9 +76,9 @@ final class OpenStore {
 
   private HeadEntry write(HeadEntry next, long bytes, Changes records)
       throws StorageException, EngineException {
-    requireSound();
+    requireHealthy();
     byte[] head = EntryEncoding.seal(EntryEncoding.HEAD_KEY, next.encode());
-    requireRoom(() -> room.requireToWrite(head.length + bytes, database));
+    requireSpace(() -> diskSpace.requireToWrite(head.length + bytes, database));
     try {
       database.write(
           changes -> {
@@ -84,24 +87,24 @@ final class OpenStore {
           });
       mark.moveTo(next.sequence());
     } catch (EngineException e) {
-      throw breakBy(e);
+      throw recordWriteFailure(e);
     } catch (InternalError e) {
-      throw breakBy(new EngineException("the mark of what was acknowledged: " + e, e));
+      throw recordWriteFailure(new EngineException("cannot update the ACKNOWLEDGED file: " + e, e));
     }
     return next;
   }
 
   /**
-   * The state as it is now.
+   * Opens a snapshot of the current state.
    *
-   * @throws UnavailableException if another one is open, and the disk has no room for what both may
-   *     keep from being deleted
+   * @throws UnavailableException if another one is open, and the disk has no space for the tables
+   *     that both may pin
    */
   LevelDbSnapshot snapshot() throws StorageException {
-    requireSound();
+    requireHealthy();
     synchronized (opening) {
       if (database.hasCursors()) {
-        requireRoom(() -> room.requireToReadBesideAnother(database));
+        requireSpace(() -> diskSpace.requireForConcurrentSnapshot(database));
       }
       return LevelDbSnapshot.open(this, database);
     }
@@ -111,7 +114,7 @@ final class OpenStore {
     return directory;
   }
 
-  /** Refuses everything from now on: what is stored cannot be trusted. */
+  /** Rejects all further calls: the stored data cannot be trusted. */
   DamagedException damaged(String what, Exception cause) {
     String why =
         what + "; nothing more is read or written: restore " + directory + " from a backup";
@@ -123,7 +126,7 @@ final class OpenStore {
    * @throws UnavailableException if a write has failed
    * @throws DamagedException if damage was found
    */
-  void requireSound() throws StorageException {
+  void requireHealthy() throws StorageException {
     Supplier<StorageException> why = refusal;
     if (why != null) {
       throw why.get();
@@ -136,42 +139,42 @@ final class OpenStore {
     }
   }
 
-  private interface RoomCheck {
+  private interface SpaceCheck {
     void run() throws IOException, StorageException, EngineException;
   }
 
-  private void requireRoom(RoomCheck check) throws StorageException {
+  private void requireSpace(SpaceCheck check) throws StorageException {
     try {
       check.run();
     } catch (IOException | EngineException e) {
       throw new UnavailableException(
-          "the room on the disk of " + directory + " cannot be found out (" + e + ")", e);
+          "the free space on the disk of " + directory + " cannot be determined (" + e + ")", e);
     }
   }
 
-  private EngineException breakBy(EngineException e) {
+  private EngineException recordWriteFailure(EngineException e) {
     String why =
         "a write in "
             + directory
             + " failed ("
             + e.getMessage()
-            + "): it may be on the disk or not. Nothing more is read or written until the registry"
-            + " is closed and opened again; look at the disk first";
+            + "): it may be on the disk or not. Nothing more is read or written until the"
+            + " registry is closed and opened again; check the disk first";
     refuse(() -> new UnavailableException(why, e));
     LOG.error("LevelDB: {}", why, e.getCause());
     return new EngineException(why, e);
   }
 
-  /** Waits for calls under way, then closes everything. Idempotent. */
+  /** Waits for running calls, then closes everything. Idempotent. */
   void close() {
     try {
       database.close();
       mark.close();
     } catch (RuntimeException | InternalError e) {
-      // What was acknowledged is on the disk already, so that is for the operator to know, no more.
+      // Acknowledged writes are already durable, so a warning is enough.
       LOG.warn("LevelDB: the store in {} did not close cleanly", directory, e);
     } finally {
-      lease.close();
+      processLock.close();
     }
   }
 }

@@ -13,12 +13,12 @@ import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 
 /**
- * Loads LevelDB's port to Java once more, for this backend alone, with {@link PortedFileNames} in
- * the place of the class that names its files. So neither the process's language matters, which
- * belongs to the program around, nor whether that program uses the port, too.
+ * Loads a private copy of LevelDB's Java port, with {@link PortedFileNames} replacing the class
+ * that names its files. This makes the backend independent of the default locale, which belongs to
+ * the application, and of the application's own use of the port.
  *
- * <p>It needs nothing but that the classes can be read as resources, as they can from jars,
- * directories, and by the loaders of executable jars and application servers.
+ * <p>It only requires that the classes can be read as resources. This holds for jars, directories,
+ * and the loaders of executable jars and application servers.
  */
 final class PortLoader extends ClassLoader {
   private static final String PORT = "org.iq80.leveldb.";
@@ -42,7 +42,7 @@ final class PortLoader extends ClassLoader {
         constructor.setAccessible(true);
         return constructor;
       } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("the port's classes do not fit together", e);
+        throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
       }
     }
   }
@@ -67,13 +67,13 @@ final class PortLoader extends ClassLoader {
       }
       throw new IllegalStateException(e);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the port's classes do not fit together", e);
+      throw new IllegalStateException("the classes of LevelDB's Java port are incompatible", e);
     }
   }
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (!isOfThePort(name)) {
+    if (!isPortClass(name)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {
@@ -82,8 +82,8 @@ final class PortLoader extends ClassLoader {
     }
   }
 
-  /** The interfaces, directly in the package, are those that everybody uses. */
-  private static boolean isOfThePort(String name) {
+  /** The interfaces in the top-level package are shared with the parent loader. */
+  private static boolean isPortClass(String name) {
     return name.startsWith(PORT) && name.indexOf('.', PORT.length()) > 0
         || name.equals(PortedDatabase.class.getName())
         || name.equals(PortedFileNames.class.getName());
@@ -105,7 +105,7 @@ final class PortLoader extends ClassLoader {
     }
   }
 
-  /** Has a class call the replacement: the names of what it calls are among its constants. */
+  /** Redirects a class's calls to the replacement by rewriting its constant pool. */
   private static byte[] withReplacement(byte[] code) throws IOException {
     ByteArrayOutputStream linked = new ByteArrayOutputStream(code.length + REPLACEMENT.length());
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(code));

@@ -6,8 +6,8 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.DbImpl;
 
 /**
- * LevelDB's port to Java, which lets a merge end when it is closed. It would cut it off, and leave
- * the table open that it was writing; and a store that is closed often would never be merged.
+ * LevelDB's Java port, changed to finish a running compaction on close. The original aborts it and
+ * leaves its output table open, so a store that is closed often would never be compacted.
  */
 final class PortedDatabase extends DbImpl {
   PortedDatabase(Options options, File directory) throws IOException {
@@ -20,7 +20,7 @@ final class PortedDatabase extends DbImpl {
       suspendCompactions();
       resumeCompactions();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // and the merge is cut off
+      Thread.currentThread().interrupt(); // the compaction is aborted
     }
     super.close();
   }

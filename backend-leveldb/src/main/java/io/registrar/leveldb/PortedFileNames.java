@@ -15,8 +15,8 @@ import org.iq80.leveldb.impl.Filename;
 
 /**
  * Names LevelDB's files as the native library does, which {@link Filename} does not: it writes
- * numbers in the digits of the machine's language. {@link PortLoader} has LevelDB's port to Java
- * call this class instead, so it has all the methods that the port calls.
+ * numbers in the digits of the default locale. {@link PortLoader} makes the Java port call this
+ * class instead, so it has all the methods that the port calls.
  */
 public final class PortedFileNames {
   private PortedFileNames() {}

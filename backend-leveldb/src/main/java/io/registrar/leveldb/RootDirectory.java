@@ -15,12 +15,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * A directory of registries, and the formats of what lies in it. Its {@code FORMAT} file says which
- * it is: a program that does not know it touches nothing there. A later format may have entries of
- * all earlier ones, so the number goes first, and whoever is killed after it has lost nothing.
+ * A directory of registries. Its {@code FORMAT} file holds the format number; a release that does
+ * not know the format changes nothing there. A later format may contain entries of all earlier
+ * ones, so the number is written first, and a crash after that loses nothing.
  *
  * @param path of the directory, absolute
- * @param levels the feature level of a registry that allows each, from format 1
+ * @param levels the feature level that each format requires, starting with format 1
  */
 record RootDirectory(Path path, List<Integer> levels) {
   /** The levels of the formats that this program reads and writes. */
@@ -31,7 +31,7 @@ record RootDirectory(Path path, List<Integer> levels) {
   private static final String TEXT = "Registrar registries in LevelDB, format ";
 
   /**
-   * Makes an empty root one of format 1, and looks whether another's is known.
+   * Initializes an empty root with format 1, or checks that an existing root's format is known.
    *
    * @throws IncompatibleException if the root belongs to something else, or to another format
    */
@@ -58,24 +58,26 @@ record RootDirectory(Path path, List<Integer> levels) {
   }
 
   /**
-   * Lets the root take up the newest format that a registry's feature level allows, for all
+   * Upgrades the root to the newest format that a registry's feature level allows, for all
    * registries in it.
    *
-   * @throws UnavailableException if another process is about to do so
+   * @throws UnavailableException if another process is upgrading it
    */
   void upgrade(int level) throws IOException, IncompatibleException, UnavailableException {
     int wanted = (int) levels.stream().filter(it -> it <= level).count();
     if (wanted <= 1) {
-      return; // every root has that one
+      return; // every root has at least format 1
     }
-    synchronized (RootDirectory.class) { // a file is locked for the whole process
+    synchronized (RootDirectory.class) { // file locks are per process, not per thread
       try (FileChannel file =
               FileChannel.open(
                   path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
           FileLock lock = file.tryLock()) {
         if (lock == null) {
           throw new UnavailableException(
-              "another process takes " + path + " to a newer format; finish the upgrade again");
+              "another process is upgrading "
+                  + path
+                  + " to a newer format; finish the upgrade again");
         }
         if (read() < wanted) {
           write(wanted);

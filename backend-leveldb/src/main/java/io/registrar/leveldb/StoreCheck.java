@@ -18,13 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Looks at every byte of a store before LevelDB does, which drops what it cannot read in a log
- * without a word, or refuses a log for a tail that was only cut short.
+ * Verifies every byte of a store before LevelDB opens it. LevelDB silently drops unreadable log
+ * records, or rejects a log that only has a torn tail.
  *
- * <p>Damage is told from a torn tail by counting. LevelDB numbers every write; the writes in the
- * manifest, and after them in the logs, must follow each other without a gap up to the {@link
- * AcknowledgedMark} at least. Bytes behind that are what a crash left of a write that was never
- * acknowledged, and {@link #mend} cuts them off.
+ * <p>Sequence numbers distinguish damage from a torn tail. The writes in the manifest, and after
+ * them in the logs, must be contiguous at least up to the {@link AcknowledgedMark}. Bytes after
+ * those are the remains of an unacknowledged write, and {@link #repair} truncates them.
  */
 final class StoreCheck {
   private static final Pattern LOG_FILE = Pattern.compile("(\\d+)\\.log");
@@ -33,7 +32,7 @@ final class StoreCheck {
   private static final Pattern LEFTOVER =
       Pattern.compile("CURRENT|MANIFEST-.*|[^.]+\\.(log|dbtmp)");
 
-  /** What else is in a store that was never opened to its end. */
+  /** Other files that a partially created store may contain. */
   private static final Pattern HARMLESS = Pattern.compile("LOCK|LOG|LOG\\.old|OWNER|lost\\+found");
 
   private final Path directory;
@@ -45,8 +44,8 @@ final class StoreCheck {
   private long tableBytes;
   private long lastSequence;
 
-  /** Where a file's last whole record ends, and its bytes go on. */
-  private record Tail(Path file, long wholeBytes, boolean broken) {}
+  /** A file with bytes after its last complete record. */
+  private record Tail(Path file, long validBytes, boolean broken) {}
 
   private StoreCheck(Path directory, OptionalLong acknowledged) {
     this.directory = directory;
@@ -56,7 +55,7 @@ final class StoreCheck {
   /**
    * Checks a store. Changes nothing.
    *
-   * @throws DamagedException naming the file that is not as it was written
+   * @throws DamagedException naming the corrupt file
    * @throws IOException if the files cannot be read
    */
   static StoreCheck run(Path directory) throws IOException, DamagedException {
@@ -72,7 +71,7 @@ final class StoreCheck {
     return check;
   }
 
-  /** The number of the last write that is found whole. */
+  /** The sequence number of the last complete write. */
   long lastSequence() {
     return lastSequence;
   }
@@ -82,7 +81,7 @@ final class StoreCheck {
     return acknowledged.orElse(0);
   }
 
-  /** Bytes in logs: LevelDB writes them anew as tables while it opens. */
+  /** Bytes in logs: LevelDB rewrites them as tables while it opens. */
   long logBytes() {
     return logBytes;
   }
@@ -92,22 +91,22 @@ final class StoreCheck {
     return tableBytes;
   }
 
-  /** Files that end in a torn write, for the log. */
+  /** Files that end in a torn write, for logging. */
   List<Path> torn() {
     return tails.stream().filter(Tail::broken).map(Tail::file).toList();
   }
 
   /**
-   * Makes LevelDB find nothing to stumble over: cuts each log behind its last whole record, and
-   * makes each table as long as the manifest says.
+   * Prepares the files for LevelDB: truncates each log after its last complete record, and makes
+   * each table as long as the manifest says.
    */
-  void mend() throws IOException {
+  void repair() throws IOException {
     if (leftovers) {
       deleteLeftovers();
     }
     for (Tail tail : tails) {
       try (RandomAccessFile file = new RandomAccessFile(tail.file().toFile(), "rw")) {
-        file.setLength(tail.wholeBytes());
+        file.setLength(tail.validBytes());
         file.getFD().sync();
       }
     }
@@ -117,8 +116,8 @@ final class StoreCheck {
   }
 
   /**
-   * Whether the store was never opened to its end: a crash came first. Nothing was written to it
-   * then, and a manifest that LevelDB did not sync may be broken.
+   * Whether a crash interrupted the store's creation. It then holds no writes, and its unsynced
+   * manifest may be corrupt.
    */
   private boolean isUnfinished() throws IOException, DamagedException {
     if (acknowledged.isPresent()) {
@@ -175,9 +174,9 @@ final class StoreCheck {
     if (lastSequence < acknowledged()) {
       throw damaged(
           tails.stream().filter(Tail::broken).map(Tail::file).findFirst().orElse(last),
-          "is damaged, cut or missing: writes up to number "
+          "is damaged, truncated or missing: writes up to number "
               + acknowledged()
-              + " were acknowledged, and the last whole one is "
+              + " were acknowledged, and the last complete one is "
               + lastSequence);
     }
   }
@@ -192,8 +191,8 @@ final class StoreCheck {
     } catch (MalformedException e) {
       throw damaged(file, "is damaged: it has " + e.getMessage());
     }
-    if (!manifest.isWhole()) {
-      throw damaged(file, "is damaged at byte " + records.wholeBytes());
+    if (!manifest.isComplete()) {
+      throw damaged(file, "is damaged at byte " + records.validBytes());
     }
     return manifest;
   }
@@ -217,11 +216,11 @@ final class StoreCheck {
     }
   }
 
-  /** Answers the number that the next write in a later log must have; 0 if any may begin. */
+  /** Returns the sequence number expected of the next write in a later log; 0 if not yet known. */
   private long checkLog(Path file, long expected) throws IOException, DamagedException {
     long next = expected;
     LogRecords records = read(file);
-    logBytes += records.wholeBytes();
+    logBytes += records.validBytes();
     for (byte[] write : records.records()) {
       ByteCursor in = new ByteCursor(write, 0, write.length);
       try {
@@ -230,11 +229,11 @@ final class StoreCheck {
         if (!follows) {
           throw damaged(
               file,
-              "goes on with write number "
+              "continues with write number "
                   + sequence
                   + " where "
                   + (next == 0 ? lastSequence + 1 : next)
-                  + " is due: writes before it, in this or an earlier file, are lost");
+                  + " is expected: writes before it, in this or an earlier file, are lost");
         }
         next = sequence + Integer.toUnsignedLong(in.fixed32());
         lastSequence = Math.max(lastSequence, next - 1);
@@ -248,8 +247,8 @@ final class StoreCheck {
   private LogRecords read(Path file) throws IOException {
     byte[] found = Files.readAllBytes(file);
     LogRecords records = LogRecords.read(found);
-    if (records.wholeBytes() < found.length) {
-      tails.add(new Tail(file, records.wholeBytes(), records.hasBrokenTail()));
+    if (records.validBytes() < found.length) {
+      tails.add(new Tail(file, records.validBytes(), records.hasBrokenTail()));
     }
     return records;
   }

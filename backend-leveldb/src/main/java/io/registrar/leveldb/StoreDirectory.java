@@ -11,14 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where registries lie: a root directory that says by its {@code FORMAT} file what it is, and in it
- * one directory a registry, which holds LevelDB's files and ours side by side.
+ * The directory layout: a root identified by its {@code FORMAT} file, with one subdirectory per
+ * registry that holds both LevelDB's files and ours.
  */
 final class StoreDirectory {
   private StoreDirectory() {}
 
   /**
-   * Answers the directory of a registry, made if it was missing.
+   * Returns the directory of a registry, creating it if necessary.
    *
    * @throws IncompatibleException if the root belongs to something else, or to another format
    * @throws UnavailableException if it cannot be written
@@ -31,7 +31,7 @@ final class StoreDirectory {
       Path directory = absolute.resolve(directoryName(registry));
       DurableNames.make(directory);
       if (!Files.isWritable(directory)) {
-        throw new IOException("no right to write");
+        throw new IOException("no write permission");
       }
       return directory.toRealPath();
     } catch (FileAlreadyExistsException e) {
@@ -41,17 +41,18 @@ final class StoreDirectory {
       throw new UnavailableException(
           "the registry's directory in "
               + absolute
-              + " cannot be made or written ("
+              + " cannot be created or written ("
               + e
-              + "); give this user the right to write there, make room on the disk, or choose"
-              + " another --leveldb_path",
+              + "); give this user write permission there, free disk space, or choose another"
+              + " --leveldb_path",
           e);
     }
   }
 
   /**
-   * The directory's name: capitals are written as {@code +} and the small letter, so that no two
-   * registries share a directory where the file system ignores case; the end keeps a last dot.
+   * The directory's name: capitals are written as {@code +} and the lowercase letter, so that no
+   * two registries share a directory where the file system ignores case; the suffix preserves a
+   * trailing dot.
    */
   static String directoryName(RegistryName registry) {
     StringBuilder name = new StringBuilder();

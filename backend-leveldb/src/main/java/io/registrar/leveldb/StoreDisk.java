@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The disk that a store lies on: what is left of it, and what the store's files take. */
+/** Measures the free space on a store's disk, and the size of the store's files. */
 final class StoreDisk {
   private final Path directory;
   private final FileStore disk;
@@ -27,14 +27,14 @@ final class StoreDisk {
     return bytesIn(".log");
   }
 
-  /** Also in tables that are not in use any more, and in those that a merge is writing. */
+  /** Includes obsolete tables, and those that a compaction is writing. */
   long bytesInTables() throws IOException {
     return bytesIn(".sst");
   }
 
   private long bytesIn(String suffix) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      // A file that LevelDB has deleted since has no length.
+      // A file that LevelDB has deleted since has length 0.
       return files
           .filter(file -> file.toString().endsWith(suffix))
           .map(Path::toFile)
@@ -44,8 +44,8 @@ final class StoreDisk {
   }
 
   /**
-   * @param usable as it was found
-   * @param purpose what the bytes are needed for, for people to read
+   * @param usable the measured free space
+   * @param purpose what the space is needed for, for the message
    */
   void require(long usable, long needed, String purpose) throws UnavailableException {
     if (usable < needed) {
@@ -58,7 +58,7 @@ final class StoreDisk {
               + needed
               + " "
               + purpose
-              + " safely; make room and try again. Nothing was written");
+              + " safely; free disk space and try again. Nothing was written");
     }
   }
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a store is opened: the lease, our own check of every byte, the disk's room, the torn tail cut
- * off, and only then LevelDB; at last the head is compared with what was acknowledged.
+ * Opens a store: takes the process lock, verifies every byte, checks free space, truncates a torn
+ * tail, and only then opens LevelDB. Finally compares the head with the acknowledged mark.
  *
  * @param store what was opened
  * @param head as found in it
@@ -24,45 +24,46 @@ import org.slf4j.LoggerFactory;
 record StoreOpener(OpenStore store, HeadEntry head) {
   private static final Logger LOG = LoggerFactory.getLogger(StoreOpener.class);
 
-  /** How the native library, and how its port to Java, begin to say that another has the lock. */
+  /** How the native library's and the Java port's messages begin if the lock is already held. */
   private static final List<String> LOCKED =
       List.of("IO error: lock ", "Unable to acquire lock on ");
 
   static StoreOpener open(Path directory, Engines.Engine engine) throws StorageException {
     // Rule 6.3. Taken before any file is read; LevelDB takes its own LOCK later.
-    ProcessLock lease = ProcessLock.take(directory, directory.resolve("OWNER"), "--leveldb_path");
+    ProcessLock processLock =
+        ProcessLock.take(directory, directory.resolve("OWNER"), "--leveldb_path");
     boolean opened = false;
     try {
-      StoreOpener opening = open(lease, engine);
+      StoreOpener opening = open(processLock, engine);
       opened = true;
       return opening;
     } catch (IOException e) {
       throw new UnavailableException(
-          "the store in " + directory + " cannot be opened (" + e + "); look at the disk", e);
+          "the store in " + directory + " cannot be opened (" + e + "); check the disk", e);
     } finally {
       if (!opened) {
-        lease.close();
+        processLock.close();
       }
     }
   }
 
-  private static StoreOpener open(ProcessLock lease, Engines.Engine engine)
+  private static StoreOpener open(ProcessLock processLock, Engines.Engine engine)
       throws IOException, StorageException {
-    Path directory = lease.store();
+    Path directory = processLock.store();
     LocalizedFileNames.rename(directory);
     StoreCheck check = StoreCheck.run(directory);
-    DiskSpaceGuard room = new DiskSpaceGuard(directory);
-    room.requireToOpen(check.logBytes(), check.tableBytes());
-    check.torn().forEach(file -> LOG.info("{} ends in a torn write: cut off", file));
-    check.mend();
+    DiskSpaceGuard diskSpace = new DiskSpaceGuard(directory);
+    diskSpace.requireToOpen(check.logBytes(), check.tableBytes());
+    check.torn().forEach(file -> LOG.info("{} ends in a torn write: truncating it", file));
+    check.repair();
     GuardedDatabase database = new GuardedDatabase(directory, openEngine(directory, engine));
     @Nullable AcknowledgedMark mark = null;
     boolean opened = false;
     try {
       DurableNames.sync(directory);
-      // Only moved on once what it would stand for is known to be there.
+      // The mark advances only after the writes that it covers are known to exist.
       mark = AcknowledgedMark.create(directory, check.acknowledged());
-      OpenStore store = new OpenStore(lease, database, mark, room);
+      OpenStore store = new OpenStore(processLock, database, mark, diskSpace);
       HeadEntry head = readHead(store, check);
       mark.moveTo(head.sequence());
       opened = true;
@@ -104,7 +105,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  /** The head, counting on from the last write that the files hold. */
+  /** The head, with its sequence number advanced to the last write in the files. */
   private static HeadEntry readHead(OpenStore store, StoreCheck check) throws StorageException {
     try (LevelDbSnapshot snapshot = store.snapshot()) {
       HeadEntry head = snapshot.head();

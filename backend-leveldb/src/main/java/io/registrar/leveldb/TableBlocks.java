@@ -4,7 +4,7 @@ import io.registrar.leveldb.ByteCursor.MalformedException;
 
 /**
  * Checks a LevelDB table: its blocks follow each other without a gap from the first byte to the
- * footer, or to its {@link TablePadding}, and each has its checksum.
+ * footer, or to its {@link TablePadding}, and each matches its checksum.
  */
 final class TableBlocks {
   static final int FOOTER = 48;
@@ -25,7 +25,7 @@ final class TableBlocks {
   }
 
   /**
-   * @throws MalformedException if a byte is not as it was written; the message says where
+   * @throws MalformedException if a byte is corrupt; the message says where
    */
   static void check(byte[] file) throws MalformedException {
     new TableBlocks(file).check();
@@ -43,10 +43,10 @@ final class TableBlocks {
     Block metaIndex = block(footer);
     Block index = block(footer);
     requireZeros(footer.position(), file.length - 8);
-    requireSum(index);
+    requireChecksum(index);
     int checked = checkData(index);
     requireAt(checked, metaIndex);
-    requireSum(metaIndex);
+    requireChecksum(metaIndex);
     requireAt(metaIndex.next(), index);
     int padding = footerAt - index.next();
     if (padding != 0 && padding != TablePadding.BYTES) {
@@ -55,7 +55,7 @@ final class TableBlocks {
     requireZeros(index.next(), footerAt);
   }
 
-  /** The blocks that the index names. Answers where they end. */
+  /** Checks the blocks that the index lists, and returns their end offset. */
   private int checkData(Block index) throws MalformedException {
     int restarts = ByteCursor.fixed32(file, index.from + index.size - 4);
     int end = index.from + index.size - 4 - 4 * restarts;
@@ -71,10 +71,10 @@ final class TableBlocks {
       entries.skip(keyBytes);
       int valueAt = entries.position();
       Block data = block(entries);
-      // The port to Java pads it.
+      // The Java port pads it.
       entries.skip(valueAt + valueBytes - entries.position());
       requireAt(checked, data);
-      requireSum(data);
+      requireChecksum(data);
       checked = data.next();
     }
     return checked;
@@ -95,7 +95,7 @@ final class TableBlocks {
   private void requireZeros(int from, int to) throws MalformedException {
     for (int i = from; i < to; i++) {
       if (file[i] != 0) {
-        throw new MalformedException("a byte that was written as zero, and is not, at " + i);
+        throw new MalformedException("a non-zero padding byte at " + i);
       }
     }
   }
@@ -106,12 +106,16 @@ final class TableBlocks {
     }
   }
 
-  private void requireSum(Block block) throws MalformedException {
+  private void requireChecksum(Block block) throws MalformedException {
     int sumAt = block.from + block.size + 1;
     if (LevelDbChecksum.masked(file, block.from, block.size + 1)
         != ByteCursor.fixed32(file, sumAt)) {
       throw new MalformedException(
-          "a block of " + block.size + " bytes at " + block.from + " that has not its checksum");
+          "a block of "
+              + block.size
+              + " bytes at "
+              + block.from
+              + " that does not match its checksum");
     }
   }
 }

@@ -9,24 +9,24 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Mends tables that LevelDB's port to Java has merged: it notes {@value #BYTES} bytes more in the
+ * Repairs tables compacted by LevelDB's Java port, which records {@value #BYTES} bytes more in the
  * manifest than it has written. The native library looks for a table's footer where the manifest
  * says that the table ends, and so could not read the store. With as many zeros before the footer,
  * both can.
  */
 final class TablePadding {
-  /** What the port counts too much: the size of an empty block. */
+  /** The port's overcount: the size of an empty block. */
   static final int BYTES = 4;
 
   private TablePadding() {}
 
-  /** Puts the zeros in. The table is whole at any moment, with or without them. */
+  /** Inserts the zeros. The table is replaced atomically. */
   static void add(Path table) throws IOException {
     byte[] found = Files.readAllBytes(table);
     int footerAt = found.length - TableBlocks.FOOTER;
     ByteBuffer padded = ByteBuffer.allocate(found.length + BYTES);
     padded.put(found, 0, footerAt).putInt(0).put(found, footerAt, TableBlocks.FOOTER).flip();
-    // By a name that LevelDB deletes when it opens a store, should this come to no end.
+    // If this is interrupted, LevelDB deletes a file with this suffix on the next open.
     Path copy = Path.of(table.toString().replaceFirst("sst$", "dbtmp"));
     try (FileChannel channel =
         FileChannel.open(

@@ -33,7 +33,9 @@ class FullDiskTest {
     mountDisk(megabytes);
     Path ballast = directory.resolve("ballast");
     try (Child child = Child.start("fill", directory, "10000")) {
-      assertThat(child.await("refused")).contains("make room").contains("Nothing was written");
+      assertThat(child.await("refused"))
+          .contains("free disk space")
+          .contains("Nothing was written");
       int first = fullAfter(child);
       child.await("still reads");
       // Another program takes the rest.
@@ -82,7 +84,9 @@ class FullDiskTest {
     writeTables();
     leaveFree(75 << 20);
     try (Child child = Child.start("overlap", directory)) {
-      assertThat(child.await("second")).contains("UnavailableException").contains("make room");
+      assertThat(child.await("second"))
+          .contains("UnavailableException")
+          .contains("free disk space");
       child.await("committed");
     }
   }
@@ -117,7 +121,7 @@ class FullDiskTest {
     Path ballast = directory.resolve("ballast");
     fillWith(ballast);
     try (Child child = Child.start("open", directory)) {
-      assertThat(child.await("UnavailableException")).contains("make room");
+      assertThat(child.await("UnavailableException")).contains("free disk space");
     }
     Files.delete(ballast);
     run("mount", "-o", "remount,size=100m", directory.toString());

@@ -102,7 +102,7 @@ class LevelDbDamageTest {
     }
     Path log = newestLog(TestStores.files(damaged));
     byte[] bytes = Files.readAllBytes(log);
-    int end = LogRecords.read(bytes).wholeBytes();
+    int end = LogRecords.read(bytes).validBytes();
     List<byte[]> records = LogRecords.read(bytes).records();
     int begin = end - records.get(records.size() - 1).length;
     Path image = directory.resolve("image");

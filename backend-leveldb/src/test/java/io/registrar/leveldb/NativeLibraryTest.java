@@ -54,7 +54,7 @@ class NativeLibraryTest {
     Path fresh = Files.createFile(directory.resolve("libleveldbjni-64-1-789.8"));
     Path foreign = Files.createFile(directory.resolve("libsnappy.so"));
     Files.setLastModifiedTime(foreign, FileTime.from(now.minusSeconds(3600)));
-    NativeLibrary.deleteLeft(directory, now.minusSeconds(600));
+    NativeLibrary.deleteStaleCopies(directory, now.minusSeconds(600));
     assertThat(files()).containsExactlyInAnyOrder(fresh, foreign);
   }
 

@@ -5,15 +5,15 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** Who may do what with the nodes that we create: their access control list. */
+/** The access control list of the nodes that we create. */
 public enum Access {
-  /** Anyone may read and write. Without credentials there is no other. */
+  /** Anyone may read and write. The only choice without credentials. */
   OPEN(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone"))),
-  /** Whoever has our credentials may do everything; anyone may read. */
+  /** Clients with our credentials may do everything; anyone may read. */
   READABLE(
       new ACL(ZooDefs.Perms.ALL, new Id("auth", "")),
       new ACL(ZooDefs.Perms.READ, new Id("world", "anyone"))),
-  /** Whoever has our credentials may do everything; nobody else may even read. */
+  /** Clients with our credentials may do everything; others have no access. */
   CLOSED(new ACL(ZooDefs.Perms.ALL, new Id("auth", "")));
 
   private final List<ACL> list;

@@ -7,15 +7,15 @@ import java.util.List;
 import org.apache.zookeeper.Op;
 
 /**
- * Finds out whether the servers take requests of a given size. One that does not ends the
- * connection without a word, which looks like a network fault; so a request of that size is sent
- * which reads a node that cannot be, and small ones between show that the network is well.
+ * Tests whether the servers accept requests of a given size. A server silently drops the connection
+ * on an oversized request, which looks like a network fault. So the probe reads a nonexistent node
+ * with a request of that size, and sends small requests in between to verify the network.
  */
 final class BufferProbe {
-  /** A server may also go down by chance while it is asked; not this often in a row. */
+  /** A server may fail during a probe by coincidence, but not this many times in a row. */
   private static final int ATTEMPTS = 3;
 
-  /** Whatever the answer is, it is one. */
+  /** Any response proves connectivity, even an error. */
   private static final List<Op> SMALL_REQUEST = List.of(Op.getData("/"));
 
   private final EnsembleClient ensemble;
@@ -25,37 +25,37 @@ final class BufferProbe {
   }
 
   /**
-   * Returns if a server took a request of this many bytes.
+   * Returns if a server accepted a request of this many bytes.
    *
-   * @throws IncompatibleException if the servers end the connection over it
+   * @throws IncompatibleException if the servers drop the connection
    * @throws NoAnswerException if the time ran out
    */
   void requires(int bytes, Deadline deadline) throws StorageException, NoAnswerException {
-    if (!takes(bytes, deadline)) {
+    if (!accepts(bytes, deadline)) {
       throw new IncompatibleException(
           "the ZooKeeper servers of "
               + ensemble
-              + " end the connection over a request of "
+              + " drop the connection on a request of "
               + bytes
-              + " bytes: set jute.maxbuffer to that or more on every server, or --zk_max_buffer to"
-              + " what they have");
+              + " bytes: set jute.maxbuffer to that or more on every server, or --zk_max_buffer"
+              + " to their value");
     }
   }
 
   /**
-   * Whether a server took a request of this many bytes.
+   * Whether a server accepted a request of this many bytes.
    *
    * @throws NoAnswerException if the time ran out
    */
-  boolean takes(int bytes, Deadline deadline) throws NoAnswerException {
+  boolean accepts(int bytes, Deadline deadline) throws NoAnswerException {
     List<Op> request = requestOf(bytes);
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       try {
-        ensemble.ask(request, deadline);
+        ensemble.call(request, deadline);
         return true;
       } catch (NoAnswerException e) {
         ensemble.backOff(deadline, e);
-        ensemble.askUntilAnswered(SMALL_REQUEST, deadline);
+        ensemble.callWithRetries(SMALL_REQUEST, deadline);
       }
     }
     return false;

@@ -15,7 +15,7 @@ import org.apache.zookeeper.OpResult;
 /** Reads the journal: which nodes the latest commits touched. */
 final class CommitJournal {
   /** Keeps a response reasonably small even if every entry has the maximum size. */
-  private static final int SLOTS_A_REQUEST = 32;
+  private static final int SLOTS_PER_REQUEST = 32;
 
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -67,14 +67,17 @@ final class CommitJournal {
       }
     }
     throw new NoAnswerException(
-        "epoch " + until.epoch() + " took over, and has committed too much since to tell", null);
+        "epoch "
+            + until.epoch()
+            + " took over, and has committed too much since to determine the outcome",
+        null);
   }
 
   private Map<Long, JournalEntry> entries(long after, FenceAndHead until, Deadline deadline)
       throws StorageException, NoAnswerException {
     List<List<Op>> requests = new ArrayList<>();
     for (long version = after + 1; version <= until.version(); version++) {
-      if ((version - after - 1) % SLOTS_A_REQUEST == 0) {
+      if ((version - after - 1) % SLOTS_PER_REQUEST == 0) {
         requests.add(new ArrayList<>());
       }
       requests

@@ -8,9 +8,9 @@ import java.util.Optional;
  * How to connect to an ensemble.
  *
  * @param address which ensemble
- * @param credentials whom to be there
+ * @param credentials to authenticate with
  * @param access who may do what with the nodes that we create
- * @param sessionTimeout after which the ensemble gives up a client that it does not hear
+ * @param sessionTimeout after which the ensemble expires the session of a silent client
  * @param clientConfig a file of ZooKeeper's own client settings, such as for TLS
  */
 record ConnectionSettings(
@@ -20,15 +20,15 @@ record ConnectionSettings(
     Duration sessionTimeout,
     Optional<Path> clientConfig) {
 
-  /** The same, but given up by the ensemble after another time. */
+  /** A copy with another session timeout. */
   ConnectionSettings withSessionTimeout(Duration other) {
     return new ConnectionSettings(address, credentials, access, other, clientConfig);
   }
 
-  /** Whom the servers see, for messages. */
-  String who() {
+  /** The authenticated identity, for messages. */
+  String identity() {
     return credentials
         .map(DigestCredentials::toString)
-        .orElse("nobody (no credentials were given)");
+        .orElse("an anonymous client (no credentials were given)");
   }
 }

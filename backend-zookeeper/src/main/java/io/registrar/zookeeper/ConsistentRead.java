@@ -31,7 +31,7 @@ final class ConsistentRead {
       FenceAndHead from = nodes.latest(deadline);
       NodeListing listing = NodeListing.of(ensemble, layout, from, deadline);
       ReadRound everything =
-          ReadRound.of(ensemble, layout, listing.records(), listing.behind(), deadline);
+          ReadRound.of(ensemble, layout, listing.records(), listing.position(), deadline);
       Optional<Image> image = new ReadCatchUp(ensemble, layout, everything).image(from, deadline);
       if (image.isPresent()) {
         return image.get();

@@ -13,8 +13,8 @@ import org.apache.zookeeper.data.ACL;
 /** Sets up Curator for a connection. */
 final class CuratorClient {
   /**
-   * The largest answer that we take. It bounds listings alone, for reads of data are cut well below
-   * it; nothing is allocated before an answer of that size comes.
+   * The largest response accepted. It only limits listings, because data reads are split well below
+   * it. Nothing is allocated until a response of that size arrives.
    */
   private static final int MAX_ANSWER_BYTES = 128 << 20;
 
@@ -27,7 +27,7 @@ final class CuratorClient {
     return builder(connection, maxRequestBytes).build();
   }
 
-  /** To one of the connection's servers alone. */
+  /** Creates a client for just one of the connection's servers. */
   static CuratorFramework of(
       ConnectionSettings connection, int maxRequestBytes, SingleServerClients server) {
     return builder(connection, maxRequestBytes).zookeeperFactory(server).build();
@@ -43,7 +43,7 @@ final class CuratorClient {
             .connectionTimeoutMs(timeoutMillis)
             .ensembleTracker(false)
             .retryPolicy(RECIPE_RETRIES)
-            .aclProvider(new Same(connection.access().list()))
+            .aclProvider(new FixedAclProvider(connection.access().list()))
             .zkClientConfig(clientConfig(connection, maxRequestBytes));
     connection
         .credentials()
@@ -69,13 +69,13 @@ final class CuratorClient {
     return config;
   }
 
-  /** ZooKeeper's own message names the file alone. */
+  /** ZooKeeper's own message names only the file. */
   private static String reason(ConfigException e) {
     Throwable why = e.getCause() == null ? e : e.getCause();
     return String.valueOf(why.getMessage());
   }
 
-  private record Same(List<ACL> list) implements ACLProvider {
+  private record FixedAclProvider(List<ACL> list) implements ACLProvider {
     @Override
     public List<ACL> getDefaultAcl() {
       return list;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A user and a password for ZooKeeper's digest scheme. Its text never shows the password.
+ * A user and a password for ZooKeeper's digest scheme. Its string form never shows the password.
  *
  * @param user the user's name, without a colon
  * @param password the secret
@@ -51,7 +51,7 @@ record DigestCredentials(String user, String password) {
     }
   }
 
-  /** What ZooKeeper is given. */
+  /** The authentication data sent to ZooKeeper. */
   byte[] bytes() {
     return (user + ":" + password).getBytes(StandardCharsets.UTF_8);
   }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Requests to an ensemble, each with a deadline.
  *
  * <p>Curator keeps the connection and begins a new ZooKeeper session when one has expired; it never
- * sends a request of ours, for it would repeat a commit whose answer was lost. Any thread may call.
+ * sends a request of ours, because it would repeat a commit whose reply was lost. Thread-safe.
  */
 final class EnsembleClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleClient.class);
@@ -34,7 +34,7 @@ final class EnsembleClient implements AutoCloseable {
   /** The client waits up to a second before it connects, one more when it has tried all servers. */
   private static final Duration RECONNECTION = Duration.ofSeconds(3);
 
-  /** Answers to a whole request that say why it can never be served. */
+  /** Errors that permanently reject a whole request. */
   private static final Set<Code> REFUSALS =
       Set.of(Code.UNIMPLEMENTED, Code.EPHEMERALONLOCALSESSION, Code.SESSIONCLOSEDREQUIRESASLAUTH);
 
@@ -72,8 +72,8 @@ final class EnsembleClient implements AutoCloseable {
     return ensemble;
   }
 
-  /** Begins to connect to one of the connection's servers alone, and does not wait. */
-  static EnsembleClient toward(
+  /** Starts connecting to just one of the connection's servers, without waiting. */
+  static EnsembleClient startConnecting(
       SingleServerClients server, ConnectionSettings connection, int maxRequestBytes) {
     CuratorFramework curator = CuratorClient.of(connection, maxRequestBytes, server);
     curator.start();
@@ -89,17 +89,14 @@ final class EnsembleClient implements AutoCloseable {
     return connection;
   }
 
-  /**
-   * The time after which the servers give us up if they do not hear from us: as asked for, or the
-   * nearest that they allow.
-   */
+  /** The negotiated session timeout: the requested one, or the nearest that the servers allow. */
   Duration sessionTimeout() {
     return Duration.ofMillis(curator.getZookeeperClient().getLastNegotiatedSessionTimeoutMs());
   }
 
   /**
-   * How long it takes until a connection that went silent is noticed, another stands, and a request
-   * has been answered, if there is a server to answer.
+   * The time needed to detect a silent connection, reconnect and complete a request, if a server is
+   * available.
    */
   Duration recovery() {
     return sessionTimeout().multipliedBy(2).dividedBy(3).plus(RECONNECTION);
@@ -118,7 +115,7 @@ final class EnsembleClient implements AutoCloseable {
   CompletableFuture<MultiResponse> send(List<Op> request) {
     CompletableFuture<MultiResponse> answer = new CompletableFuture<>();
     if (!curator.getZookeeperClient().isConnected()) {
-      // Curator would give up the handle now and then, and wait for it to be closed.
+      // Curator would occasionally discard the handle, and block until it is closed.
       answer.completeExceptionally(new NoAnswerException("there is no connection", null));
       return answer;
     }
@@ -132,25 +129,25 @@ final class EnsembleClient implements AutoCloseable {
     } catch (KeeperException e) {
       answer.completeExceptionally(NoAnswerException.of(e.code()));
     } catch (Exception e) {
-      // Curator declares no type: it has no connection to give.
+      // Curator declares plain Exception; it means there is no connection.
       answer.completeExceptionally(new NoAnswerException("no connection: " + e.getMessage(), e));
     }
     return answer;
   }
 
   /** Sends a request, once, as soon as there is a connection, and waits for the answer. */
-  MultiResponse ask(List<Op> request, Deadline deadline) throws NoAnswerException {
+  MultiResponse call(List<Op> request, Deadline deadline) throws NoAnswerException {
     if (!awaitConnected(deadline)) {
       throw new NoAnswerException("there was no connection", null);
     }
     return await(send(request), deadline);
   }
 
-  /** Asks until there is an answer; only for requests that change nothing. */
-  MultiResponse askUntilAnswered(List<Op> request, Deadline deadline) throws NoAnswerException {
+  /** Retries until a response arrives; only for requests that change nothing. */
+  MultiResponse callWithRetries(List<Op> request, Deadline deadline) throws NoAnswerException {
     while (true) {
       try {
-        return ask(request, deadline);
+        return call(request, deadline);
       } catch (NoAnswerException e) {
         backOff(deadline, e);
       }
@@ -188,7 +185,7 @@ final class EnsembleClient implements AutoCloseable {
     return connection.address().toString();
   }
 
-  /** A request that is refused as a whole has that answer to each of its operations. */
+  /** If a whole request is rejected, each of its operations gets that error. */
   private static List<OpResult> resultsOf(
       List<Op> request, int code, @Nullable List<OpResult> results) {
     if (results == null && REFUSALS.contains(Code.get(code))) {

@@ -11,8 +11,8 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
 /**
- * The clock of the ensemble's leader, which dates every change. It is read off a node that is made
- * for it, and gone before anyone can see it.
+ * The clock of the ensemble's leader, which timestamps every change. It is read from a temporary
+ * node that is created and deleted in one transaction.
  */
 final class EnsembleClock {
   private final EnsembleClient ensemble;
@@ -23,7 +23,7 @@ final class EnsembleClock {
     this.layout = layout;
   }
 
-  /** Empty if we may make no such node. */
+  /** Empty if we are not allowed to create the node. */
   Optional<Instant> read(Deadline deadline) throws NoAnswerException {
     String node = layout.election() + "/clock-" + UUID.randomUUID();
     List<Op> request =
@@ -32,15 +32,15 @@ final class EnsembleClock {
                 node, new byte[0], ensemble.connection().access().list(), CreateMode.EPHEMERAL),
             Op.setData(node, new byte[0], 0),
             Op.delete(node, 1));
-    return ensemble.ask(request, deadline).results().stream()
+    return ensemble.call(request, deadline).results().stream()
         .filter(OpResult.SetDataResult.class::isInstance)
         .map(result -> ((OpResult.SetDataResult) result).getStat().getMtime())
         .map(Instant::ofEpochMilli)
         .findFirst();
   }
 
-  /** Whether it is this machine's own, for no server runs elsewhere. */
-  boolean isHere() {
+  /** Whether all servers run on this machine, and so share its clock. */
+  boolean isLocal() {
     return Arrays.stream(ensemble.connection().address().servers().split(","))
         .allMatch(server -> server.matches("(localhost|127[.][0-9.]+|\\[::1\\])(:\\d+)?"));
   }

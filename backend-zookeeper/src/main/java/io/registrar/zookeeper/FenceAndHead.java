@@ -8,13 +8,14 @@ import org.apache.zookeeper.Op;
  * The fence and head nodes as read or written at one moment.
  *
  * @param fence the fence node's content
- * @param fenceCount its znode version, which conditional operations expect
+ * @param fenceZnodeVersion its znode version, which conditional operations expect
  * @param head the head node's content
- * @param headCount its znode version
+ * @param headZnodeVersion its znode version
  * @param zxid the latest transaction that wrote either node; it only grows. Anything that the same
  *     request read before them is as of that transaction or a later one
  */
-record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCount, long zxid) {
+record FenceAndHead(
+    FenceNode fence, int fenceZnodeVersion, HeadNode head, int headZnodeVersion, long zxid) {
   /** This session's epoch. */
   long epoch() {
     return fence.epoch();
@@ -36,12 +37,13 @@ record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCoun
 
   /** Checks that succeed only while the fence and head are unchanged. */
   List<Op> checks(Layout layout) {
-    return List.of(Op.check(layout.fence(), fenceCount), Op.check(layout.head(), headCount));
+    return List.of(
+        Op.check(layout.fence(), fenceZnodeVersion), Op.check(layout.head(), headZnodeVersion));
   }
 
   /** The operations that write the fence if it is unchanged. */
   List<Op> replaceFence(Layout layout, FenceNode next) {
-    return replace(layout.fence(), next.encode(), fenceCount);
+    return replace(layout.fence(), next.encode(), fenceZnodeVersion);
   }
 
   /**
@@ -51,14 +53,14 @@ record FenceAndHead(FenceNode fence, int fenceCount, HeadNode head, int headCoun
    */
   List<Op> replaceHead(Layout layout, HeadNode next) {
     List<Op> request = new ArrayList<>();
-    request.add(Op.check(layout.fence(), fenceCount));
-    request.addAll(replace(layout.head(), next.encode(), headCount));
+    request.add(Op.check(layout.fence(), fenceZnodeVersion));
+    request.addAll(replace(layout.head(), next.encode(), headZnodeVersion));
     return request;
   }
 
   /** The position after the head was written under this fence. */
   FenceAndHead withHead(HeadNode next, int count, long at) {
-    return new FenceAndHead(fence, fenceCount, next, count, at);
+    return new FenceAndHead(fence, fenceZnodeVersion, next, count, at);
   }
 
   /**

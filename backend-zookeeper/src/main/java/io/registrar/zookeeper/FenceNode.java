@@ -35,7 +35,7 @@ record FenceNode(long epoch, long session, String owner) {
   /**
    * Reads the fence node's data.
    *
-   * @throws DamagedException if it is not what was written
+   * @throws DamagedException if it is corrupt
    */
   static FenceNode decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data);

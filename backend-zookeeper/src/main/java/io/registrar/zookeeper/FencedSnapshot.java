@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * The state at a takeover, read while it is asked for. Nobody but the session can change it, and
- * the session waits for its end; every answer holds the head too, and shows if another has taken
- * over meanwhile.
+ * The state at a takeover, read lazily. Only the session can change that state, and it does not
+ * commit until the snapshot is finished. Every response includes the head, which reveals a later
+ * takeover.
  */
 final class FencedSnapshot implements Snapshot {
   private final OpenCalls calls;
@@ -25,7 +25,7 @@ final class FencedSnapshot implements Snapshot {
   private final FenceAndHead fence;
   private final Optional<FenceAndHead> overtakenBy;
   private final RecordFetch fetch;
-  private final Duration patience;
+  private final Duration timeout;
   private final Queue<StoredRecord> ready = new ArrayDeque<>();
   private volatile boolean ended;
   private volatile boolean exhausted;
@@ -37,14 +37,14 @@ final class FencedSnapshot implements Snapshot {
       FenceAndHead fence,
       Optional<FenceAndHead> overtakenBy,
       RecordFetch fetch,
-      Duration patience) {
+      Duration timeout) {
     this.calls = calls;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
     this.fence = fence;
     this.overtakenBy = overtakenBy;
     this.fetch = fetch;
-    this.patience = patience;
+    this.timeout = timeout;
     this.exhausted = overtakenBy.isEmpty() && !fetch.hasNext();
   }
 
@@ -73,7 +73,7 @@ final class FencedSnapshot implements Snapshot {
         requireFence(overtakenBy.get());
       }
       while (ready.isEmpty() && fetch.hasNext()) {
-        read(Deadline.after(patience));
+        read(Deadline.after(timeout));
       }
       Optional<StoredRecord> next = Optional.ofNullable(ready.poll());
       exhausted = ready.isEmpty() && !fetch.hasNext();
@@ -84,7 +84,7 @@ final class FencedSnapshot implements Snapshot {
   private void read(Deadline deadline) throws StorageException {
     try {
       RecordFetch.Chunk chunk = fetch.next(deadline);
-      requireFence(chunk.behind());
+      requireFence(chunk.position());
       for (RecordFetch.Found found : chunk.found()) {
         ready.add(
             found

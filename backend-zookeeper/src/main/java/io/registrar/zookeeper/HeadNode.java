@@ -31,7 +31,7 @@ record HeadNode(long version, long epoch, Header header) {
   /**
    * Reads the head node's data.
    *
-   * @throws DamagedException if it is not what was written
+   * @throws DamagedException if it is corrupt
    */
   static HeadNode decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data);

@@ -9,7 +9,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.data.Stat;
 
-/** The nodes of fence and head: reads them, and asks the quorum whether they still stand. */
+/** Reads the fence and head nodes, and checks with the quorum that they are current. */
 final class HeadReader {
   /** How many operations {@link #reads} has. */
   static final int READS = 2;
@@ -24,12 +24,12 @@ final class HeadReader {
     this.failures = new ZooKeeperFailures(ensemble);
   }
 
-  /** The operations that read the position, to be the last of a request. */
+  /** The operations that read the position; they go last in a request. */
   List<Op> reads() {
     return List.of(Op.getData(layout.fence()), Op.getData(layout.head()));
   }
 
-  /** The position that an answer holds from an index on. */
+  /** Decodes the position from a response, starting at an index. */
   FenceAndHead in(MultiResponse multiResponse, int index) throws StorageException {
     OpResult.GetDataResult fence = required(multiResponse, index, layout.fence());
     OpResult.GetDataResult head = required(multiResponse, index + 1, layout.head());
@@ -52,58 +52,56 @@ final class HeadReader {
   }
 
   /** The position as the connected server has it, which may lag behind. */
-  FenceAndHead nearby(Deadline deadline) throws StorageException, NoAnswerException {
-    return in(ensemble.askUntilAnswered(reads(), deadline), 0);
+  FenceAndHead readLocal(Deadline deadline) throws StorageException, NoAnswerException {
+    return in(ensemble.callWithRetries(reads(), deadline), 0);
   }
 
   /**
-   * The position that was current at some moment during the call: a quorum said so. Commits that go
-   * on do not keep it from ending.
+   * A position that was current at some moment during the call, as confirmed by a quorum.
+   * Terminates even under continuous commits.
    */
   FenceAndHead latest(Deadline deadline) throws StorageException, NoAnswerException {
     while (true) {
-      FenceAndHead seen = nearby(deadline);
+      FenceAndHead seen = readLocal(deadline);
       List<Op> checks = seen.checks(layout);
-      MultiResponse checked = ensemble.askUntilAnswered(checks, deadline);
+      MultiResponse checked = ensemble.callWithRetries(checks, deadline);
       if (succeeded(checks, checked).isPresent()) {
         return seen;
       }
-      // The check has its place in the order of all writes though it failed, and the session has
-      // seen it: what this session reads now is no older.
-      MultiResponse now = ensemble.askUntilAnswered(reads(), deadline);
+      // Even a failed check is ordered with all writes, and this ZooKeeper session has seen it, so
+      // its next read is at least as recent.
+      MultiResponse now = ensemble.callWithRetries(reads(), deadline);
       if (now.session() == checked.session()) {
         return in(now, 0);
       }
       if (deadline.hasPassed()) {
-        throw new NoAnswerException(
-            "the connection to the ensemble was lost again and again", null);
+        throw new NoAnswerException("the connection to the ensemble was lost repeatedly", null);
       }
     }
   }
 
-  /** Has the connected server catch up with every write that was acknowledged before. */
+  /** Makes the connected server catch up with every write that was acknowledged before. */
   void catchUp(Deadline deadline) throws StorageException, NoAnswerException {
     holds(List.of(Op.check(layout.fence(), -1)), deadline);
   }
 
   /** Whether some conditions held at some moment during the call, in the order of all writes. */
   boolean holds(List<Op> checks, Deadline deadline) throws StorageException, NoAnswerException {
-    return succeeded(checks, ensemble.askUntilAnswered(checks, deadline)).isPresent();
+    return succeeded(checks, ensemble.callWithRetries(checks, deadline)).isPresent();
   }
 
   /**
    * Writes, once, if all conditions of the request hold.
    *
-   * @return what ZooKeeper says of the node that the last operation wrote; empty if a condition did
-   *     not hold
+   * @return the stat of the node that the last operation wrote; empty if a condition did not hold
    */
   Optional<Stat> write(List<Op> request, Deadline deadline)
       throws StorageException, NoAnswerException {
-    return succeeded(request, ensemble.ask(request, deadline))
+    return succeeded(request, ensemble.call(request, deadline))
         .map(multiResponse -> stat(multiResponse, request.size() - 1));
   }
 
-  /** What ZooKeeper says of the node that an operation wrote. */
+  /** The stat of the node that an operation wrote. */
   static Stat stat(MultiResponse multiResponse, int index) {
     return ((OpResult.SetDataResult) multiResponse.results().get(index)).getStat();
   }

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The nodes that one commit changed: the entry of version <i>v</i> lies in slot <i>v</i> modulo
+ * The nodes that one commit changed: the entry of version <i>v</i> is in slot <i>v</i> modulo
  * {@value #SLOTS} and is written by the same request, so the latest {@value #SLOTS} commits are
  * known. A reader that was overtaken by commits rereads the nodes that they list.
  *
@@ -58,14 +58,14 @@ record JournalEntry(long version, long previous, long epoch, Optional<List<NodeN
   /**
    * Reads a slot's data.
    *
-   * @throws DamagedException if it is not what was written
+   * @throws DamagedException if it is corrupt
    */
   static JournalEntry decode(String path, byte[] data) throws DamagedException {
     NodeChecksum.require(path, data);
     String[] lines = NodeChecksum.text(data, data.length, StandardCharsets.US_ASCII).split("\n");
     Matcher line = LINE.matcher(lines[0]);
     if (!line.matches()) {
-      throw new DamagedException("the ZooKeeper node " + path + " holds no entry of the journal");
+      throw new DamagedException("the ZooKeeper node " + path + " holds no journal entry");
     }
     List<NodeName> names = new ArrayList<>();
     for (String name : List.of(lines).subList(1, lines.length)) {

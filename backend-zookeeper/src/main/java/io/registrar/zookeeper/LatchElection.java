@@ -30,7 +30,7 @@ final class LatchElection implements Election {
   private final ZooKeeperFailures failures;
   private final Set<LatchLeadership> candidacies = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean mayStand;
+  private volatile boolean permissionChecked;
 
   LatchElection(OpenCalls calls, EnsembleClient ensemble, Layout layout) {
     this.calls = calls;
@@ -49,7 +49,7 @@ final class LatchElection implements Election {
       candidacy =
           new LatchLeadership(
               ensemble.curator(), layout.election(), encode(candidate), candidacies::remove);
-      candidacy.stand();
+      candidacy.start();
       candidacies.add(candidacy);
     }
     // The wait is not registered as an open call: close() cancels it instead of waiting.
@@ -80,7 +80,7 @@ final class LatchElection implements Election {
    * visible.
    */
   private void requireElectionPermission(Deadline deadline) throws StorageException {
-    if (mayStand) {
+    if (permissionChecked) {
       return;
     }
     String trial = layout.election() + "/trial-" + UUID.randomUUID();
@@ -90,14 +90,14 @@ final class LatchElection implements Election {
                 trial, new byte[0], ensemble.connection().access().list(), CreateMode.EPHEMERAL),
             Op.delete(trial, 0));
     try {
-      Optional<MultiResponse.Failure> failure = ensemble.ask(request, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.call(request, deadline).failure();
       if (failure.isPresent()) {
-        throw failures.refused("standing for election", layout.election(), failure.get().code());
+        throw failures.refused("joining the election", layout.election(), failure.get().code());
       }
     } catch (NoAnswerException e) {
-      throw failures.unanswered("standing for election", deadline, e);
+      throw failures.unanswered("joining the election", deadline, e);
     }
-    mayStand = true;
+    permissionChecked = true;
   }
 
   @Override
@@ -110,7 +110,7 @@ final class LatchElection implements Election {
           return Optional.empty();
         }
         MultiResponse multiResponse =
-            ensemble.askUntilAnswered(List.of(Op.getData(oldest.get())), deadline);
+            ensemble.callWithRetries(List.of(Op.getData(oldest.get())), deadline);
         Optional<OpResult.GetDataResult> data = multiResponse.data(0);
         if (data.isPresent()) {
           return Optional.of(decode(data.get().getData()));
@@ -118,16 +118,16 @@ final class LatchElection implements Election {
         requireGone(multiResponse, oldest.get());
       }
     } catch (NoAnswerException e) {
-      throw failures.unanswered("finding out who leads", deadline, e);
+      throw failures.unanswered("looking up the leader", deadline, e);
     }
   }
 
   private Optional<String> oldest(Deadline deadline) throws StorageException, NoAnswerException {
     MultiResponse multiResponse =
-        ensemble.askUntilAnswered(List.of(Op.getChildren(layout.election())), deadline);
+        ensemble.callWithRetries(List.of(Op.getChildren(layout.election())), deadline);
     Optional<Code> error = multiResponse.error(0);
     if (error.isPresent()) {
-      throw failures.refused("finding out who leads", layout.election(), error.get());
+      throw failures.refused("looking up the leader", layout.election(), error.get());
     }
     return ((OpResult.GetChildrenResult) multiResponse.results().get(0))
         .getChildren().stream()
@@ -138,7 +138,7 @@ final class LatchElection implements Election {
   private void requireGone(MultiResponse multiResponse, String path) throws StorageException {
     Code error = multiResponse.error(0).orElse(Code.SYSTEMERROR);
     if (error != Code.NONODE) {
-      throw failures.refused("finding out who leads", path, error);
+      throw failures.refused("looking up the leader", path, error);
     }
   }
 
@@ -164,7 +164,7 @@ final class LatchElection implements Election {
       return new Candidate(text.substring(colon + 1, end), text.substring(end));
     } catch (IllegalArgumentException | StringIndexOutOfBoundsException e) {
       throw new io.registrar.spi.IncompatibleException(
-          "a node below " + layout.election() + " is no candidate's: '" + text + "'", e);
+          "a node below " + layout.election() + " is not a valid candidate: '" + text + "'", e);
     }
   }
 }

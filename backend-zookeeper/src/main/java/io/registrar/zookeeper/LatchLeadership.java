@@ -20,19 +20,19 @@ final class LatchLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LatchLeadership.class);
 
   private final LeaderLatch latch;
-  private final Consumer<LatchLeadership> atEnd;
+  private final Consumer<LatchLeadership> onEnd;
   private final CountDownLatch ended = new CountDownLatch(1);
-  private final AtomicBoolean standing = new AtomicBoolean();
+  private final AtomicBoolean started = new AtomicBoolean();
 
   LatchLeadership(
-      CuratorFramework curator, String path, String id, Consumer<LatchLeadership> atEnd) {
+      CuratorFramework curator, String path, String id, Consumer<LatchLeadership> onEnd) {
     this.latch = new LeaderLatch(curator, path, id);
-    this.atEnd = atEnd;
+    this.onEnd = onEnd;
     latch.addListener(
         new LeaderLatchListener() {
           @Override
           public void isLeader() {
-            LOG.debug("leading by {}", path);
+            LOG.debug("elected leader at {}", path);
           }
 
           @Override
@@ -43,14 +43,14 @@ final class LatchLeadership implements Leadership {
         });
   }
 
-  /** Makes the candidate's node. */
-  void stand() throws UnavailableException {
+  /** Creates the candidate's node. */
+  void start() throws UnavailableException {
     try {
-      standing.set(true);
+      started.set(true);
       latch.start();
     } catch (Exception e) {
-      // Curator declares no type.
-      throw new UnavailableException("standing for election failed: " + e.getMessage(), e);
+      // Curator declares plain Exception.
+      throw new UnavailableException("joining the election failed: " + e.getMessage(), e);
     }
   }
 
@@ -72,14 +72,14 @@ final class LatchLeadership implements Leadership {
 
   @Override
   public void resign() {
-    if (standing.getAndSet(false)) {
+    if (started.getAndSet(false)) {
       try {
         latch.close();
       } catch (IOException | IllegalStateException e) {
-        LOG.warn("a lease could not be given back, and runs out with the ZooKeeper session", e);
+        LOG.warn("could not release the lease; it expires with the ZooKeeper session", e);
       }
     }
     ended.countDown();
-    atEnd.accept(this);
+    onEnd.accept(this);
   }
 }

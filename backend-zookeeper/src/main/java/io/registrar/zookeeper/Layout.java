@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where the nodes of one registry lie, below {@code <path>/<registry>}: {@code fence}, {@code
- * head}, {@code journal/<slot>}, {@code records/<bucket>/<name>} and {@code election}. Immutable.
+ * The paths of one registry's nodes, below {@code <path>/<registry>}: {@code fence}, {@code head},
+ * {@code journal/<slot>}, {@code records/<bucket>/<name>} and {@code election}. Immutable.
  */
 record Layout(String root) {
   /**
@@ -26,14 +26,14 @@ record Layout(String root) {
   /** What the root's data begins with. */
   static final String FORMAT = "registrar registry, format ";
 
-  /** The most that a record's path has beyond the root, in characters. */
+  /** The maximum length of a record's path below the root, in characters. */
   static final int LONGEST_RECORD_PATH = "/records/00/".length() + NodeName.MAX_LENGTH;
 
   static Layout of(String path, RegistryName registry) {
     return new Layout((path.equals("/") ? "" : path) + "/" + nodeOf(registry));
   }
 
-  /** A long name keeps its beginning, and a hash stands for the rest: it is part of every path. */
+  /** Shortens a long name to a prefix and a hash, because it is part of every path. */
   private static String nodeOf(RegistryName registry) {
     String name = registry.text();
     return name.length() <= LONGEST_NAME

@@ -22,7 +22,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
   static final int DEFAULT_BYTES = 0xfffff;
 
   /** The largest configurable buffer: larger values would not fit a size class. */
-  static final int MOST_BYTES = 64 << 20;
+  static final int MAX_BYTES = 64 << 20;
 
   /** The request bytes budgeted per key when deriving the key limit. */
   private static final int BYTES_PER_KEY = DEFAULT_BYTES / Limits.LEAST_BATCH_KEYS;
@@ -92,7 +92,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
    * The smallest sufficient buffer; empty if the path is so long that key overhead outgrows any.
    */
   private static Optional<Integer> least(String root, Access access) {
-    for (int bytes = DEFAULT_BYTES; bytes <= MOST_BYTES; bytes += 64 << 10) {
+    for (int bytes = DEFAULT_BYTES; bytes <= MAX_BYTES; bytes += 64 << 10) {
       int keys = Math.max(Limits.LEAST_BATCH_KEYS, bytes / BYTES_PER_KEY);
       if (batchBytes(bytes, keys, root, access) >= Limits.LEAST_BATCH_BYTES) {
         return Optional.of(bytes);

@@ -9,12 +9,12 @@ import java.util.zip.CRC32C;
 
 /** The CRC-32C that the data of every node begins with: eight hexadecimal digits and a space. */
 final class NodeChecksum {
-  /** How many bytes it takes at the beginning. */
+  /** The length of the checksum prefix, in bytes. */
   static final int LENGTH = 9;
 
   private NodeChecksum() {}
 
-  /** A checksum, a text and some bytes, one after the other. */
+  /** Concatenates the checksum, a text and trailing bytes. */
   static byte[] sealed(String text, byte[] tail) {
     byte[] line = text.getBytes(StandardCharsets.UTF_8);
     ByteBuffer data = ByteBuffer.allocate(LENGTH + line.length + tail.length);
@@ -30,7 +30,7 @@ final class NodeChecksum {
     return data;
   }
 
-  /** What stands between the checksum and an index. */
+  /** The text between the checksum and an index. */
   static String text(byte[] data, int end, Charset charset) {
     return new String(data, LENGTH, end - LENGTH, charset);
   }

@@ -14,29 +14,31 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
 /**
- * Which nodes there are: the records', and the slots of the journal that have been used.
+ * The existing record nodes and journal slots.
  *
  * @param records the names of all records' nodes
  * @param slots the numbers of the journal's nodes
- * @param behind the newest position that any part of the listing was read with
+ * @param position the newest position that any part of the listing was read with
  */
-record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead behind) {
-  /** How long the answer to one request should be at most, unless one node's list is longer. */
+record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead position) {
+  /** The target maximum response size; a single node's child list may exceed it. */
   private static final int ANSWER_BYTES = 4 << 20;
 
-  /** What the wire adds to each name. */
+  /** The wire overhead per name. */
   private static final int NAME_BYTES = 4;
 
-  /** Lists all; it is of exactly the given position if its own is the same. */
+  /**
+   * Lists all nodes. The result is exact for the given position if it reports that same position.
+   */
   static NodeListing of(
       EnsembleClient ensemble, Layout layout, FenceAndHead noOlderThan, Deadline deadline)
       throws StorageException, NoAnswerException {
     Reading reading = new Reading(ensemble, layout, noOlderThan, deadline);
     List<String> buckets = layout.buckets();
-    // A hash spreads the names over the buckets: one tells how long the others' lists may be.
+    // Names are hashed over the buckets, so one bucket predicts the size of the others.
     int bytes = reading.list(List.of(layout.journal(), buckets.get(0)), 2);
-    int atOnce = Math.max(1, ANSWER_BYTES / Math.max(1, 2 * bytes));
-    reading.list(buckets.subList(1, buckets.size()), Math.min(atOnce, buckets.size()));
+    int perRequest = Math.max(1, ANSWER_BYTES / Math.max(1, 2 * bytes));
+    reading.list(buckets.subList(1, buckets.size()), Math.min(perRequest, buckets.size()));
     return new NodeListing(reading.records, reading.slots, reading.newest);
   }
 
@@ -55,16 +57,16 @@ record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead behi
       this.deadline = deadline;
     }
 
-    /** Lists some nodes, so many with one request; how many bytes the last one's list took. */
-    int list(List<String> parents, int atOnce) throws StorageException, NoAnswerException {
+    /** Lists parents, {@code perRequest} per request, and returns the last list's size in bytes. */
+    int list(List<String> parents, int perRequest) throws StorageException, NoAnswerException {
       ReadPipeline pipeline =
-          new ReadPipeline(ensemble, layout, newest, requests(parents, atOnce).iterator());
+          new ReadPipeline(ensemble, layout, newest, requests(parents, perRequest).iterator());
       Iterator<String> answered = parents.iterator();
       int bytes = 0;
       while (pipeline.hasNext()) {
         ReadPipeline.Read read = pipeline.next(deadline);
-        // Another server may have answered, which lags behind the one before.
-        newest = newest.orLater(read.behind());
+        // The response may come from another server that lags behind the previous one.
+        newest = newest.orLater(read.position());
         for (int i = 0; i < read.answer().results().size() - HeadReader.READS; i++) {
           bytes = add(answered.next(), read.answer(), i);
         }
@@ -96,12 +98,12 @@ record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead behi
     return ((OpResult.GetChildrenResult) multiResponse.results().get(index)).getChildren();
   }
 
-  private static List<List<Op>> requests(List<String> parents, int atOnce) {
+  private static List<List<Op>> requests(List<String> parents, int perRequest) {
     List<List<Op>> requests = new ArrayList<>();
-    for (int from = 0; from < parents.size(); from += Math.min(atOnce, parents.size() - from)) {
+    for (int from = 0; from < parents.size(); from += Math.min(perRequest, parents.size() - from)) {
       List<Op> request = new ArrayList<>();
       parents
-          .subList(from, from + Math.min(atOnce, parents.size() - from))
+          .subList(from, from + Math.min(perRequest, parents.size() - from))
           .forEach(parent -> request.add(Op.getChildren(parent)));
       requests.add(request);
     }
@@ -130,7 +132,6 @@ record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead behi
             + parent
             + "/"
             + child
-            + " is none that a registrar makes: take it"
-            + " away, or choose another path");
+            + " was not created by a registrar: delete it, or choose another path");
   }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The name of a record's node, such as {@code agent:a1~4k}: what a person can read of the key, and
- * the size class of the node. A key whose escaped form is too long keeps its beginning, and a hash
- * stands for the rest; the node's data holds the true key in any case.
+ * The name of a record's node, such as {@code agent:a1~4k}: a readable form of the key, and the
+ * size class of the node. A key whose escaped form is too long is shortened to a prefix and a hash;
+ * the node's data always holds the full key.
  *
- * @param base what stands for the key; the same for all size classes
+ * @param base the part derived from the key; the same for all size classes
  * @param capacity how much the node may hold
  */
 record NodeName(String base, SizeClass capacity) {
@@ -25,7 +25,7 @@ record NodeName(String base, SizeClass capacity) {
     return new NodeName(baseOf(key), capacity);
   }
 
-  /** Reads a name; empty if no record's node is named so. */
+  /** Parses a name; empty if it is not a valid name for a record's node. */
   static Optional<NodeName> parse(String text) {
     int at = text.lastIndexOf('~');
     if (at <= 0 || text.length() > MAX_LENGTH) {
@@ -35,7 +35,7 @@ record NodeName(String base, SizeClass capacity) {
         .map(capacity -> new NodeName(text.substring(0, at), capacity));
   }
 
-  /** What stands for a key; no two keys share it, short of a collision of SHA-256. */
+  /** The base name of a key; no two keys share it, short of a collision of SHA-256. */
   static String baseOf(RecordKey key) {
     String escaped = key.kind() + ":" + escape(key.id());
     if (escaped.length() <= MAX_BASE) {
@@ -46,7 +46,7 @@ record NodeName(String base, SizeClass capacity) {
         + TextHash.of(key.kind() + ":" + key.id(), HASH_CHARS);
   }
 
-  /** Which bucket the node lies in, two hexadecimal digits: the same for all size classes. */
+  /** The node's bucket, two hexadecimal digits: the same for all size classes. */
   String bucket() {
     CRC32C crc = new CRC32C();
     crc.update(base.getBytes(StandardCharsets.US_ASCII));

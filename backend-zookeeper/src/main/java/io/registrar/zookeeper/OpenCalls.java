@@ -5,7 +5,7 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 
-/** The calls that are running, so that whoever closes can let them end. */
+/** Tracks running calls, so that closing can wait for them. */
 final class OpenCalls {
   private final String what;
   private int running;
@@ -34,12 +34,12 @@ final class OpenCalls {
     return this::end;
   }
 
-  /** Lets no more calls begin, and waits for those that run; false if they did not end in time. */
-  synchronized boolean close(Duration patience) {
+  /** Rejects new calls and waits for running ones; false on timeout. */
+  synchronized boolean close(Duration timeout) {
     closed = true;
     return running == 0
         || Uninterruptibly.await(
-            Deadline.after(patience),
+            Deadline.after(timeout),
             (time, unit) -> {
               unit.timedWait(this, time);
               return running == 0;

@@ -11,27 +11,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes one version's state of what was read while others commit, though they go on.
+ * Turns records read during concurrent commits into the state of a single version.
  *
- * <p>At any time, all that was read is the state at one position, but for the names in
- * <i>doubt</i>. A round reads those again, and asks the journal what was touched (written, created
+ * <p>Invariant: the records read so far are the state at one position, except for the <i>dirty</i>
+ * names. Each round rereads those, and looks up in the journal what was touched (written, created
  * or deleted) between that position and the newest that the round has seen. There are two ways to
- * be done:
+ * finish:
  *
  * <ul>
- *   <li>None of the names in doubt was touched. Then what the round read of them is their state at
- *       the old position too, and all is the state at the old position.
- *   <li>Else all that the round read is taken, and its newest position is the one to go on from. If
- *       the round saw one position only, the names in doubt are now those that were touched and
- *       that it did not read. If there are none, all is the state at the new position.
+ *   <li>No dirty name was touched. Then the values just read also hold at the old position, and the
+ *       result is the state at the old position.
+ *   <li>Otherwise everything that the round read is applied, and its newest position becomes the
+ *       current one. If the round saw only one position, the dirty names are now those that were
+ *       touched but not read. If there are none, the result is the state at the new position.
  * </ul>
  *
- * <p>The first ends it beside commits that touch ever other records, the second beside commits that
- * touch the same ones again and again: a round reads all that was ever seen to change, as long as
- * one request takes it, for between requests there may be commits. So a record can delay the end
- * but once: when it is touched in one round, never having been before, and again in the next. Only
- * where commits bring such a record in every single round does it go on to the deadline, or where
- * those that change all the time are too many for one request.
+ * <p>The first case terminates when commits keep touching different records, the second when they
+ * keep touching the same ones. A round rereads every record seen to change so far, as long as they
+ * fit in one request, because commits can fall between requests. So a record delays termination at
+ * most once: when it is touched for the first time in one round, and again in the next. The loop
+ * reaches the deadline only if every round has such a record, or if the constantly changing records
+ * do not fit in one request.
  *
  * <p>Used once, by one thread.
  */
@@ -40,60 +40,60 @@ final class ReadCatchUp {
   private final Layout layout;
   private final CommitJournal journal;
   private final Map<NodeName, Optional<StoredRecord>> state;
-  private FenceAndHead at;
-  private Set<NodeName> doubt = Set.of();
+  private FenceAndHead position;
+  private Set<NodeName> dirty = Set.of();
 
-  /** What a round reads: the names in doubt, and others that were seen to change. */
+  /** What a round reads: the dirty names, and others that were seen to change. */
   private Set<NodeName> changing = Set.of();
 
   /**
-   * @param everything all that was listed, as it was read; it is taken over
+   * @param everything the first read of all listed nodes; this object takes ownership of it
    */
   ReadCatchUp(EnsembleClient ensemble, Layout layout, ReadRound everything) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.journal = new CommitJournal(ensemble, layout);
     this.state = everything.found();
-    this.at = everything.last();
+    this.position = everything.last();
   }
 
   /**
-   * @param from a position that was read before all was listed
+   * @param from a position that was read before the listing
    * @return empty if the journal does not reach back
    */
   Optional<ConsistentRead.Image> image(FenceAndHead from, Deadline deadline)
       throws StorageException, NoAnswerException {
-    Optional<Set<NodeName>> touched = journal.touched(from.version(), at, deadline);
+    Optional<Set<NodeName>> touched = journal.touched(from.version(), position, deadline);
     if (touched.isPresent()) {
-      doubt = touched.get();
-      changing = doubt;
+      dirty = touched.get();
+      changing = dirty;
     }
-    while (touched.isPresent() && !doubt.isEmpty()) {
-      ReadRound round = ReadRound.of(ensemble, layout, changing, at, deadline);
-      touched = journal.touched(at.version(), round.last(), deadline);
+    while (touched.isPresent() && !dirty.isEmpty()) {
+      ReadRound round = ReadRound.of(ensemble, layout, changing, position, deadline);
+      touched = journal.touched(position.version(), round.last(), deadline);
       if (touched.isPresent()) {
-        take(round, touched.get());
+        apply(round, touched.get());
       }
     }
-    return touched.map(known -> new ConsistentRead.Image(at, records()));
+    return touched.map(known -> new ConsistentRead.Image(position, records()));
   }
 
-  private void take(ReadRound round, Set<NodeName> touched) {
-    if (Collections.disjoint(doubt, touched)) {
-      round.found().keySet().retainAll(doubt);
+  private void apply(ReadRound round, Set<NodeName> touched) {
+    if (Collections.disjoint(dirty, touched)) {
+      round.found().keySet().retainAll(dirty);
       state.putAll(round.found());
-      doubt = Set.of();
+      dirty = Set.of();
       return;
     }
     state.putAll(round.found());
-    at = round.last();
-    doubt = new HashSet<>(touched);
-    if (round.isOfOnePosition()) {
-      doubt.removeAll(changing);
+    position = round.last();
+    dirty = new HashSet<>(touched);
+    if (round.hasSinglePosition()) {
+      dirty.removeAll(changing);
     }
     Set<NodeName> wider = new HashSet<>(changing);
     wider.addAll(touched);
-    changing = RecordFetch.takesAtOnce(wider) ? wider : touched;
+    changing = RecordFetch.fitsOneRequest(wider) ? wider : touched;
   }
 
   private List<StoredRecord> records() {

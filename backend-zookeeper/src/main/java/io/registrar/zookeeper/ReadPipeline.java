@@ -11,16 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.Op;
 
 /**
- * Sends reads of many nodes, a few ahead of what is taken. Each reads fence and head too, last, so
- * that one knows how new the answer is: no older than a given position, whichever server gave it,
- * and of exactly that position if it is still the same. Driven by one thread.
+ * Pipelines reads of many nodes. Each request ends by reading the fence and head, which dates the
+ * response: it is no older than a given position, whichever server sent it, and exactly at that
+ * position if they are unchanged. Used by one thread.
  */
 final class ReadPipeline {
   /** How many requests are in flight. */
-  private static final int AHEAD = 4;
+  private static final int MAX_IN_FLIGHT = 4;
 
-  /** The answers to one request's operations, and the position behind them. */
-  record Read(MultiResponse answer, FenceAndHead behind) {}
+  /** The results of one request, and the position read after them. */
+  record Read(MultiResponse answer, FenceAndHead position) {}
 
   private record Sent(List<Op> request, CompletableFuture<MultiResponse> answer) {}
 
@@ -47,33 +47,33 @@ final class ReadPipeline {
 
   /** The next answer, in the order of the requests. */
   Read next(Deadline deadline) throws StorageException, NoAnswerException {
-    while (inFlight.size() < AHEAD && requests.hasNext()) {
+    while (inFlight.size() < MAX_IN_FLIGHT && requests.hasNext()) {
       List<Op> request = new ArrayList<>(requests.next());
       request.addAll(nodes.reads());
       inFlight.add(new Sent(request, ensemble.send(request)));
     }
     Sent first = inFlight.element();
-    Read read = settle(first, deadline);
+    Read read = awaitRead(first, deadline);
     inFlight.remove();
     return read;
   }
 
-  private Read settle(Sent sent, Deadline deadline) throws StorageException, NoAnswerException {
+  private Read awaitRead(Sent sent, Deadline deadline) throws StorageException, NoAnswerException {
     MultiResponse answer;
     try {
       answer = EnsembleClient.await(sent.answer(), deadline);
     } catch (NoAnswerException e) {
       ensemble.backOff(deadline, e);
-      answer = ensemble.askUntilAnswered(sent.request(), deadline);
+      answer = ensemble.callWithRetries(sent.request(), deadline);
     }
     while (true) {
-      FenceAndHead behind = nodes.in(answer, sent.request().size() - HeadReader.READS);
-      if (behind.zxid() >= noOlderThan.zxid()) {
-        return new Read(answer, behind);
+      FenceAndHead position = nodes.in(answer, sent.request().size() - HeadReader.READS);
+      if (position.zxid() >= noOlderThan.zxid()) {
+        return new Read(answer, position);
       }
-      // A server that lags, reached by a new ZooKeeper session: asking the quorum has it catch up.
+      // A new ZooKeeper session reached a lagging server; a quorum request makes it catch up.
       nodes.catchUp(deadline);
-      answer = ensemble.askUntilAnswered(sent.request(), deadline);
+      answer = ensemble.callWithRetries(sent.request(), deadline);
     }
   }
 }

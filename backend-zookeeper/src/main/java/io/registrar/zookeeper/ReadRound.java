@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Records that were read one request after the other. A server runs no read beside a write, so each
- * request sees one state: that of the position which it read last.
+ * Records read by consecutive requests. A server never runs a read concurrently with a write, so
+ * each request sees one state: that of the position which it read last.
  *
- * @param found each name's record, or nothing where there is no such node; may be changed
+ * @param found each name's record, or nothing where there is no such node; mutable
  * @param first the oldest position that any of them was read at
  * @param last the newest; the same as the first if no commit came between
  */
@@ -32,16 +32,16 @@ record ReadRound(
     FenceAndHead last = noOlderThan;
     while (fetch.hasNext()) {
       RecordFetch.Chunk chunk = fetch.next(deadline);
-      // Another server may have answered, which lags behind the one before.
-      first = Optional.of(first.orElse(chunk.behind()).orEarlier(chunk.behind()));
-      last = last.orLater(chunk.behind());
+      // The response may come from another server that lags behind the previous one.
+      first = Optional.of(first.orElse(chunk.position()).orEarlier(chunk.position()));
+      last = last.orLater(chunk.position());
       chunk.found().forEach(one -> found.put(one.name(), one.record()));
     }
     return new ReadRound(found, first.orElse(last), last);
   }
 
-  /** Whether all is of the same moment: no commit came between the requests. */
-  boolean isOfOnePosition() {
+  /** Whether all records were read at one position: no commit came between the requests. */
+  boolean hasSinglePosition() {
     return first.zxid() == last.zxid();
   }
 }

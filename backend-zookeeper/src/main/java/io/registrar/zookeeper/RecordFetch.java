@@ -16,21 +16,21 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
 /**
- * Reads records by the names of their nodes, many in one request, cut by the sizes that the names
- * promise. Driven by one thread.
+ * Reads records by the names of their nodes, many in one request, split according to the size
+ * classes in the names. Driven by one thread.
  */
 final class RecordFetch {
   /** How many bytes of records a request asks for at most, unless one alone is larger. */
   private static final int ANSWER_BYTES = 4 << 20;
 
-  /** What the wire adds to each record of an answer. */
+  /** The wire overhead per record in a response. */
   private static final int STAT_BYTES = 90;
 
   /** One node: its record, or nothing if there is no such node. */
   record Found(NodeName name, Optional<StoredRecord> record) {}
 
   /** Some nodes, and the position that was read after them by the same request. */
-  record Chunk(List<Found> found, FenceAndHead behind) {}
+  record Chunk(List<Found> found, FenceAndHead position) {}
 
   private final Layout layout;
   private final ZooKeeperFailures failures;
@@ -44,8 +44,8 @@ final class RecordFetch {
     this.pipeline = new ReadPipeline(ensemble, layout, noOlderThan, new Requests(names.iterator()));
   }
 
-  /** Whether one request asks for all of these. */
-  static boolean takesAtOnce(Collection<NodeName> names) {
+  /** Whether all of these fit in one request. */
+  static boolean fitsOneRequest(Collection<NodeName> names) {
     return names.stream().mapToLong(RecordFetch::answerBytes).sum() <= ANSWER_BYTES;
   }
 
@@ -60,7 +60,7 @@ final class RecordFetch {
     for (int i = 0; i < names.size(); i++) {
       found.add(new Found(names.get(i), record(names.get(i), read.answer(), i)));
     }
-    return new Chunk(found, read.behind());
+    return new Chunk(found, read.position());
   }
 
   private Optional<StoredRecord> record(NodeName name, MultiResponse multiResponse, int index)

@@ -11,7 +11,7 @@ import java.util.Arrays;
 
 /**
  * The data of a record's node: a line with checksum, kind, the length of the id in bytes and the
- * id, such as {@code 5f3a01bc agent 2 a1}, and then the value as it is.
+ * id, such as {@code 5f3a01bc agent 2 a1}, and then the value verbatim.
  */
 final class RecordNode {
   /** The most that a node holds besides kind, id and value, in bytes. */
@@ -66,7 +66,7 @@ final class RecordNode {
         return i;
       }
     }
-    throw new IllegalArgumentException("the first line is cut short");
+    throw new IllegalArgumentException("the first line is truncated");
   }
 
   private static String ascii(byte[] data, int from, int to) {

@@ -16,10 +16,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 
-/**
- * The nodes that every registry has: creates them where there are none, looks at them, and takes
- * them to newer formats.
- */
+/** Creates, validates and upgrades the nodes that every registry has. */
 final class RegistryTree {
   private static final byte[] EMPTY = new byte[0];
 
@@ -30,7 +27,7 @@ final class RegistryTree {
   private final ZooKeeperFailures failures;
 
   /**
-   * @param formats that are known, from the oldest
+   * @param formats the known formats, oldest first
    */
   RegistryTree(
       EnsembleClient ensemble, Layout layout, RegistryName registry, List<TreeFormat> formats) {
@@ -59,23 +56,23 @@ final class RegistryTree {
   }
 
   /**
-   * Takes the registry to the newest format that its feature level allows, step by step. Each is
-   * one request, on the condition that the root is as it was read: of several who try, one takes
-   * it, and the others find it taken.
+   * Upgrades the registry step by step to the newest format that its feature level allows. Each
+   * step is one request, conditional on the root being unchanged, so only one of several concurrent
+   * callers applies it and the others find it applied.
    */
   void upgrade(int level, Deadline deadline) throws StorageException, NoAnswerException {
     for (TreeFormat next : formats.subList(1, formats.size())) {
-      boolean taken = next.level() > level;
-      while (!taken) {
-        taken = take(next, deadline);
+      boolean done = next.level() > level;
+      while (!done) {
+        done = tryUpgrade(next, deadline);
       }
     }
   }
 
-  /** False if the root has to be looked at again: somebody was faster, or no answer came. */
-  private boolean take(TreeFormat next, Deadline deadline)
+  /** False if the root must be reread: another client was faster, or no response arrived. */
+  private boolean tryUpgrade(TreeFormat next, Deadline deadline)
       throws StorageException, NoAnswerException {
-    MultiResponse read = ensemble.askUntilAnswered(List.of(Op.getData(layout.root())), deadline);
+    MultiResponse read = ensemble.callWithRetries(List.of(Op.getData(layout.root())), deadline);
     OpResult.GetDataResult root = root(read);
     if (requireFormat(root.getData()).number() >= next.number()) {
       return true;
@@ -84,10 +81,10 @@ final class RegistryTree {
     step.add(Op.setData(layout.root(), rootData(next), root.getStat().getVersion()));
     step.addAll(next.step().of(layout, ensemble.connection().access().list()));
     try {
-      Optional<MultiResponse.Failure> failure = ensemble.ask(step, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.call(step, deadline).failure();
       if (failure.isPresent() && failure.get().code() != Code.BADVERSION) {
         throw failures.refused(
-            "taking the registry to format " + next.number(),
+            "upgrading the registry to format " + next.number(),
             step.get(failure.get().index()).getPath(),
             failure.get().code());
       }
@@ -115,19 +112,19 @@ final class RegistryTree {
     return (describe(format) + "\n").getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** To create a node that exists takes rights that one need not have. */
+  /** Attempting to create an existing node needs permissions that we may lack. */
   private boolean isMissing(String path, Deadline deadline) throws NoAnswerException {
     return ensemble
-        .askUntilAnswered(List.of(Op.getData(path)), deadline)
+        .callWithRetries(List.of(Op.getData(path)), deadline)
         .error(0)
         .equals(Optional.of(Code.NONODE));
   }
 
-  /** Creates some nodes, or finds that somebody has: whoever comes first makes all of them. */
+  /** Creates the nodes atomically, unless another client has already done so. */
   private void create(List<Op> nodes, Deadline deadline)
       throws StorageException, NoAnswerException {
     try {
-      Optional<MultiResponse.Failure> failure = ensemble.ask(nodes, deadline).failure();
+      Optional<MultiResponse.Failure> failure = ensemble.call(nodes, deadline).failure();
       if (failure.isPresent() && failure.get().code() != Code.NODEEXISTS) {
         throw failures.refused(
             "creating the registry",
@@ -135,7 +132,7 @@ final class RegistryTree {
             failure.get().code());
       }
     } catch (NoAnswerException e) {
-      // Whether they were made shows when the tree is looked at again.
+      // The next read of the tree shows whether they were created.
       ensemble.backOff(deadline, e);
     }
   }
@@ -158,7 +155,7 @@ final class RegistryTree {
 
   private boolean exists(Deadline deadline) throws StorageException, NoAnswerException {
     MultiResponse multiResponse =
-        ensemble.askUntilAnswered(
+        ensemble.callWithRetries(
             List.of(
                 Op.getData(layout.root()),
                 Op.getChildren(layout.root()),
@@ -185,7 +182,7 @@ final class RegistryTree {
       throw new IncompatibleException(
           "the ZooKeeper node "
               + layout.root()
-              + " is no registry: it holds '"
+              + " is not a registry: it holds '"
               + text.replaceAll("\\p{Cntrl}", "?")
               + "'; choose another path or name");
     }
@@ -201,8 +198,8 @@ final class RegistryTree {
                         + text
                         + "', and not the '"
                         + describe(formats.get(formats.size() - 1))
-                        + "' that this program knows and was asked for: use the release that made"
-                        + " it, or another name"));
+                        + "' that this program expects: use the release that created it, or"
+                        + " another name"));
   }
 
   private void requireChildren(

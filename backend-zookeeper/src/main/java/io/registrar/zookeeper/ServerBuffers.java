@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets a large commit go only when every listed server takes requests of its size.
+ * Allows a large commit only if every listed server accepts requests of its size.
  *
- * <p>The leader hands each commit on to all, whole. A server whose {@code jute.maxbuffer} was
- * forgotten stops at one beyond twice that, and stops again whenever it is started, for the commit
- * is in the leader's log. From a client it takes no request beyond the setting itself: so each is
- * asked alone, and by a read, which reaches nobody else.
+ * <p>The leader forwards each commit to all servers in full. A server whose {@code jute.maxbuffer}
+ * was not raised stops on a commit of more than twice that size, and again after every restart,
+ * because the commit is in the leader's log. From a client it accepts no request above the setting
+ * itself. So each server is probed directly, with a read, which is not forwarded.
  */
 final class ServerBuffers {
-  /** A server that is up lets a client in within milliseconds; others wait for this commit. */
+  /** A running server accepts a client within milliseconds, and this commit delays others. */
   private static final Duration CONNECTING = Duration.ofSeconds(5);
 
   private final ConnectionSettings connection;
@@ -31,10 +31,11 @@ final class ServerBuffers {
   }
 
   /**
-   * Returns if every server takes the request of a batch, or if that is no larger than the default.
+   * Returns if every server accepts the request of a batch, or if that is no larger than the
+   * default.
    *
    * @throws LimitExceededException naming a server that does not
-   * @throws UnavailableException naming a server that could not be asked
+   * @throws UnavailableException naming a server that could not be probed
    */
   void require(PlannedCommit plan, Batch batch, Deadline deadline)
       throws LimitExceededException, UnavailableException {
@@ -48,7 +49,7 @@ final class ServerBuffers {
     }
     for (SingleServerClients server : listed(requestBytes)) {
       try {
-        if (!takes(server, requestBytes, deadline)) {
+        if (!accepts(server, requestBytes, deadline)) {
           throw tooLarge(requestBytes, server, batch);
         }
       } catch (IOException | NoAnswerException e) {
@@ -61,22 +62,23 @@ final class ServerBuffers {
     try {
       return SingleServerClients.listedIn(connection.address());
     } catch (UnknownHostException e) {
-      throw heldBack(requestBytes, "one has no address now: " + e.getMessage(), e);
+      throw heldBack(requestBytes, "a server name could not be resolved: " + e.getMessage(), e);
     }
   }
 
-  private boolean takes(SingleServerClients server, int requestBytes, Deadline deadline)
+  private boolean accepts(SingleServerClients server, int requestBytes, Deadline deadline)
       throws IOException, NoAnswerException {
     Deadline connected = deadline.atMost(CONNECTING);
     server.requireListening(connected);
-    // As long as a session may take to begin, its client may take to close.
+    // Closing a client can take as long as its connection timeout.
     ConnectionSettings brief =
         connection.withSessionTimeout(Duration.ofMillis(connected.timeoutMillis()));
-    try (EnsembleClient alone = EnsembleClient.toward(server, brief, budget.maxRequestBytes())) {
+    try (EnsembleClient alone =
+        EnsembleClient.startConnecting(server, brief, budget.maxRequestBytes())) {
       if (!alone.awaitConnected(connected)) {
-        throw new NoAnswerException("it let no client in within " + connected, null);
+        throw new NoAnswerException("it accepted no connection within " + connected, null);
       }
-      return new BufferProbe(alone).takes(requestBytes, deadline);
+      return new BufferProbe(alone).accepts(requestBytes, deadline);
     }
   }
 
@@ -84,10 +86,10 @@ final class ServerBuffers {
     return new UnavailableException(
         "the commit was held back: its request takes "
             + requestBytes
-            + " bytes, more than a ZooKeeper server takes by default, so that every listed server"
-            + " is asked first, and "
+            + " bytes, more than a ZooKeeper server accepts by default, so every listed server is"
+            + " probed first, and "
             + why
-            + "; start that server, or take it out of the ensemble and of --zk",
+            + "; start that server, or remove it from the ensemble and from --zk",
         cause);
   }
 
@@ -97,11 +99,11 @@ final class ServerBuffers {
     String why =
         "the ZooKeeper server "
             + server
-            + " takes no request of "
+            + " does not accept a request of "
             + requestBytes
             + " bytes; set jute.maxbuffer to "
             + budget.maxRequestBytes()
-            + " there, as on every server, and start it anew";
+            + " there, as on every server, and restart it";
     return batch.countedBytes() > usual.bytes()
         ? new LimitExceededException(
             "maxBatchBytes", usual.bytes(), batch.countedBytes(), null, why)

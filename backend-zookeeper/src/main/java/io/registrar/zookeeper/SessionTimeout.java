@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The time after which the servers give up a client that they do not hear. They bring what is
- * beyond their own bounds to the nearest that they allow, and do not say so.
+ * The time after which the servers expire a silent client's session. They silently clamp the
+ * requested value to their own bounds.
  *
- * @param asked what we asked for
- * @param granted what counts
+ * @param asked the requested timeout
+ * @param granted the effective timeout
  */
 record SessionTimeout(Duration asked, Duration granted) {
-  /** What an operator should know; empty if what counts is what was asked for. */
+  /** A warning for the operator; empty if the requested timeout was granted. */
   Optional<String> difference() {
     int longer = Long.compare(granted.toMillis(), asked.toMillis());
     return longer == 0
@@ -20,7 +20,7 @@ record SessionTimeout(Duration asked, Duration granted) {
         : Optional.of(
             "a ZooKeeper session timeout of "
                 + DurationText.format(granted)
-                + " counts, and not the "
+                + " applies instead of the "
                 + DurationText.format(asked)
                 + " of --zk_session_timeout: the servers allow no "
                 + (longer > 0

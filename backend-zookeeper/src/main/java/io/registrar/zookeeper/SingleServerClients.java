@@ -17,16 +17,16 @@ import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * Makes clients that know one server alone, though its name may stand for several.
+ * Creates clients for a single server, even if its name resolves to several.
  *
- * @param address resolved; it keeps the name, by which TLS knows the server
+ * @param address resolved; it keeps the name, which TLS needs to verify the server
  */
 record SingleServerClients(InetSocketAddress address) implements ZookeeperFactory, HostProvider {
   /**
-   * All that an address lists. A name may stand for several, which then have addresses of one
-   * family; with one of each, it is a single server.
+   * All servers that a URL lists. Several addresses of one family for a name count as several
+   * servers; one IPv4 and one IPv6 address count as one.
    *
-   * @throws UnknownHostException if a name is not known now
+   * @throws UnknownHostException if a name cannot be resolved
    */
   static List<SingleServerClients> listedIn(ZooKeeperUrl listing) throws UnknownHostException {
     List<SingleServerClients> all = new ArrayList<>();
@@ -43,7 +43,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
   }
 
   /**
-   * Returns if something listens there. A client does not tell: it tries again and again.
+   * Checks that something listens at the address. A ZooKeeper client would silently keep retrying.
    *
    * @throws IOException if nothing does
    */
@@ -77,7 +77,7 @@ record SingleServerClients(InetSocketAddress address) implements ZookeeperFactor
     return 1;
   }
 
-  /** Without the delay that is meant for a client which would go on for ever. */
+  /** Skips the delay, which is meant for clients that retry forever. */
   @Override
   public InetSocketAddress next(long delayMillis) {
     return address;

@@ -3,8 +3,8 @@ package io.registrar.zookeeper;
 import java.util.Optional;
 
 /**
- * How many bytes a record's node may hold. It ends the node's name, so that a reader knows before
- * it asks how large an answer can get. A node keeps its class while its data fits; a record that
+ * How many bytes a record's node may hold. It is the suffix of the node's name, so a reader can
+ * bound the response size in advance. A node keeps its class while its data fits; a record that
  * outgrows it moves to a node of a larger class, and never back.
  */
 enum SizeClass {
@@ -42,7 +42,7 @@ enum SizeClass {
     return Optional.empty();
   }
 
-  /** The most bytes of data. */
+  /** The maximum data size in bytes. */
   int bytes() {
     return bytes;
   }

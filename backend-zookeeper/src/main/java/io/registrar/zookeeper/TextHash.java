@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** A short text that stands for a long one: the beginning of its SHA-256, fit for a node's name. */
+/** A prefix of a text's SHA-256, encoded for use in a node name. */
 final class TextHash {
   private TextHash() {}
 

@@ -6,16 +6,16 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * A format of the nodes of a registry, and the step to it from the one before. Masters read and
- * write while it is taken: the nodes that their sessions know stay as they are.
+ * A format of a registry's nodes, and the migration from the previous one. Masters read and write
+ * during the migration, so the nodes that their sessions use stay unchanged.
  *
- * @param number as the root's data has it
+ * @param number as stored in the root's data
  * @param level the feature level of the registry that allows it
  * @param children of the root
- * @param step makes it out of the format before; it is one request with the change of the number
+ * @param step the migration; sent in the same request as the new number
  */
 record TreeFormat(int number, int level, Set<String> children, Step step) {
-  /** All that this program reads and writes, from the oldest, in which registries are created. */
+  /** All supported formats, oldest first. Registries are created in the oldest. */
   static final List<TreeFormat> ALL =
       List.of(
           new TreeFormat(

@@ -10,7 +10,7 @@ import org.apache.zookeeper.Op;
 
 /** How many bytes a request takes, as a server counts them against {@code jute.maxbuffer}. */
 final class WireSize {
-  /** What stands before the operations: the request's number and kind. */
+  /** The request header: its number and kind. */
   private static final int HEADER_BYTES = 8;
 
   private WireSize() {}

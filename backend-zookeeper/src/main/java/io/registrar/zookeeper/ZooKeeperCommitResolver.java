@@ -100,6 +100,6 @@ final class ZooKeeperCommitResolver {
             + expected.epoch()
             + " and version "
             + expected.version()
-            + ": something else than a registrar wrote them, or the ensemble was set back");
+            + ": something other than a registrar wrote them, or the ensemble was rolled back");
   }
 }

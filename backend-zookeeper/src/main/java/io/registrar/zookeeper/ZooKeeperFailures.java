@@ -24,29 +24,29 @@ final class ZooKeeperFailures {
                   + ": no permission for the ZooKeeper node "
                   + path
                   + " as "
-                  + ensemble.connection().who()
+                  + ensemble.connection().identity()
                   + ": check the credentials, and who owns the node");
       case NONODE -> new DamagedException(what + ": the ZooKeeper node " + path + " is missing");
       case NODEEXISTS ->
           new DamagedException(
-              what + ": the ZooKeeper node " + path + " exists, and no registrar made it");
+              what + ": the ZooKeeper node " + path + " exists, and no registrar created it");
       case NOTEMPTY ->
-          new DamagedException(what + ": the ZooKeeper node " + path + " has nodes below it");
+          new DamagedException(what + ": the ZooKeeper node " + path + " has children");
       case UNIMPLEMENTED ->
           new IncompatibleException(
-              what + ": the ZooKeeper servers do not know this request; use 3.6 or newer");
+              what + ": the ZooKeeper servers do not support this request; use 3.6 or newer");
       case EPHEMERALONLOCALSESSION ->
           new IncompatibleException(
               what
-                  + ": the ZooKeeper servers have localSessionsEnabled=true, and make no ephemeral"
-                  + " node for such a session, which an election needs: set"
+                  + ": the ZooKeeper servers have localSessionsEnabled=true, and create no"
+                  + " ephemeral node for such a session, which an election needs: set"
                   + " localSessionsUpgradingEnabled=true on every server, or"
-                  + " localSessionsEnabled=false, and start them anew");
+                  + " localSessionsEnabled=false, and restart them");
       case SESSIONCLOSEDREQUIRESASLAUTH ->
           new IncompatibleException(
               what
-                  + ": the ZooKeeper servers serve nobody who has not authenticated by SASL: name a"
-                  + " file with the settings for it by --zk_client_config");
+                  + ": the ZooKeeper servers require SASL authentication: pass a file with the"
+                  + " SASL settings as --zk_client_config");
       default -> new UnavailableException(what + ": ZooKeeper answered " + code + " for " + path);
     };
   }

@@ -23,11 +23,11 @@ final class ZooKeeperFencing {
   }
 
   /** The position right after the takeover. */
-  FenceAndHead by(String owner, Floor floor, Deadline deadline)
+  FenceAndHead takeOver(String owner, Floor floor, Deadline deadline)
       throws StorageException, NoAnswerException {
     long session = ThreadLocalRandom.current().nextLong();
     while (true) {
-      FenceAndHead seen = nodes.nearby(deadline);
+      FenceAndHead seen = nodes.readLocal(deadline);
       if (seen.fence().session() == session) {
         // Ours: the write took effect, and its answer was lost.
         return seen;
@@ -49,14 +49,18 @@ final class ZooKeeperFencing {
 
   private FenceAndHead after(FenceNode ours, Stat written, FenceAndHead before, Deadline deadline)
       throws StorageException, NoAnswerException {
-    FenceAndHead now = nodes.nearby(deadline);
+    FenceAndHead now = nodes.readLocal(deadline);
     while (now.zxid() < written.getMzxid()) {
       nodes.catchUp(deadline);
-      now = nodes.nearby(deadline);
+      now = nodes.readLocal(deadline);
     }
     return now.fence().equals(ours)
         ? now
         : new FenceAndHead(
-            ours, written.getVersion(), before.head(), before.headCount(), written.getMzxid());
+            ours,
+            written.getVersion(),
+            before.head(),
+            before.headZnodeVersion(),
+            written.getMzxid());
   }
 }

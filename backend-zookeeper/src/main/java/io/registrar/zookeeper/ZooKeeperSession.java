@@ -21,7 +21,7 @@ import org.apache.zookeeper.data.Stat;
  * Commits one request at a time, each on the condition that the head is as this session left it.
  */
 final class ZooKeeperSession implements StorageSession {
-  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   /** The rest of the time is kept for resolving a lost reply (rule 5.2). */
   private static final int REQUEST_PERCENT = 50;
@@ -39,9 +39,9 @@ final class ZooKeeperSession implements StorageSession {
   private final long floorVersion;
   private final KnownNodes known;
   private final FencedSnapshot snapshot;
-  private final ReentrantLock turn = new ReentrantLock();
+  private final ReentrantLock callLock = new ReentrantLock();
   private final SessionState state;
-  private FenceAndHead at;
+  private FenceAndHead position;
 
   ZooKeeperSession(
       OpenCalls calls,
@@ -63,12 +63,12 @@ final class ZooKeeperSession implements StorageSession {
     this.known = known;
     this.snapshot = snapshot;
     this.state = new SessionState(fence.epoch(), snapshot::isOver);
-    this.at = fence;
+    this.position = fence;
   }
 
   @Override
   public long epoch() {
-    return at.epoch();
+    return position.epoch();
   }
 
   @Override
@@ -79,11 +79,11 @@ final class ZooKeeperSession implements StorageSession {
   @Override
   public long commit(Batch batch, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    turn.lock();
+    callLock.lock();
     try (OpenCalls.Call call = calls.begin()) {
       return state.commit(() -> commit(batch, deadline));
     } finally {
-      turn.unlock();
+      callLock.unlock();
     }
   }
 
@@ -98,20 +98,20 @@ final class ZooKeeperSession implements StorageSession {
           "nothing of the commit was sent within " + deadline + ": no connection to " + ensemble);
     }
     while (true) {
-      long version = Math.max(at.version(), floorVersion) + 1;
-      PlannedCommit plan = known.plan(batch, at, version);
+      long version = Math.max(position.version(), floorVersion) + 1;
+      PlannedCommit plan = known.plan(batch, position, version);
       buffers.require(plan, batch, deadline.share(REQUEST_PERCENT));
       try {
         return answered(
-            plan, ensemble.ask(plan.request(), deadline.share(REQUEST_PERCENT)), deadline);
-      } catch (NoAnswerException doubt) {
-        if (settle(plan, deadline, doubt)) {
+            plan, ensemble.call(plan.request(), deadline.share(REQUEST_PERCENT)), deadline);
+      } catch (NoAnswerException lostReply) {
+        if (resolve(plan, deadline, lostReply)) {
           return version;
         }
-        requireSizeIsNotToBlame(plan, deadline);
+        requireSizeAccepted(plan, deadline);
         if (!deadline.leaves(ensemble.recovery())) {
           throw failures.unanswered(
-              "the commit of version " + version + ", which had no effect,", deadline, doubt);
+              "the commit of version " + version + ", which had no effect,", deadline, lostReply);
         }
       }
     }
@@ -127,8 +127,8 @@ final class ZooKeeperSession implements StorageSession {
     return done(plan, written.getVersion(), written.getMzxid());
   }
 
-  private long done(PlannedCommit plan, int headCount, long zxid) {
-    at = at.withHead(plan.next(), headCount, zxid);
+  private long done(PlannedCommit plan, int headZnodeVersion, long zxid) {
+    position = position.withHead(plan.next(), headZnodeVersion, zxid);
     plan.effect().run();
     return plan.next().version();
   }
@@ -151,9 +151,9 @@ final class ZooKeeperSession implements StorageSession {
       FenceAndHead now = nodes.latest(deadline);
       return now.epoch() > epoch()
           ? fencedBy(now.fence())
-          : ZooKeeperCommitResolver.foreign(layout, at, now);
+          : ZooKeeperCommitResolver.foreign(layout, position, now);
     } catch (NoAnswerException e) {
-      return failures.unanswered("finding out who moved the head", deadline, e);
+      return failures.unanswered("checking which session changed the head", deadline, e);
     }
   }
 
@@ -169,35 +169,36 @@ final class ZooKeeperSession implements StorageSession {
   }
 
   /** Whether the commit took effect after all; if it did not, it never will. */
-  private boolean settle(PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
+  private boolean resolve(PlannedCommit plan, Deadline deadline, NoAnswerException lostReply)
       throws StorageException {
-    ZooKeeperCommitResolver.Verdict verdict = verdict(plan, deadline, doubt);
+    ZooKeeperCommitResolver.Verdict verdict = verdict(plan, deadline, lostReply);
     if (verdict instanceof ZooKeeperCommitResolver.Verdict.TookEffect took) {
-      done(plan, took.now().headCount(), took.now().zxid());
+      done(plan, took.now().headZnodeVersion(), took.now().zxid());
       return true;
     }
     if (verdict instanceof ZooKeeperCommitResolver.Verdict.Fenced fenced) {
       throw fencedBy(fenced.by());
     }
-    at = ((ZooKeeperCommitResolver.Verdict.NoEffect) verdict).now();
+    position = ((ZooKeeperCommitResolver.Verdict.NoEffect) verdict).now();
     return false;
   }
 
   /** Any failure to resolve, including damage or denied permission, leaves the outcome unknown. */
   private ZooKeeperCommitResolver.Verdict verdict(
-      PlannedCommit plan, Deadline deadline, NoAnswerException doubt)
+      PlannedCommit plan, Deadline deadline, NoAnswerException lostReply)
       throws CommitUnknownException {
     try {
-      return new ZooKeeperCommitResolver(ensemble, layout, nodes).of(at, plan.next(), deadline);
+      return new ZooKeeperCommitResolver(ensemble, layout, nodes)
+          .of(position, plan.next(), deadline);
     } catch (NoAnswerException | StorageException e) {
       throw new CommitUnknownException(
           "the commit of version "
               + plan.next().version()
               + " may or may not have taken effect: "
-              + doubt.getMessage()
+              + lostReply.getMessage()
               + ", and within "
               + deadline
-              + " nothing more could be found out from "
+              + " the outcome could not be determined from "
               + ensemble
               + ": "
               + e.getMessage(),
@@ -206,8 +207,7 @@ final class ZooKeeperSession implements StorageSession {
   }
 
   /** A server drops the connection without an error if a request is too large. */
-  private void requireSizeIsNotToBlame(PlannedCommit plan, Deadline deadline)
-      throws StorageException {
+  private void requireSizeAccepted(PlannedCommit plan, Deadline deadline) throws StorageException {
     int bytes = WireSize.of(plan.request());
     if (bytes <= SMALL_REQUEST_BYTES) {
       return;
@@ -222,17 +222,17 @@ final class ZooKeeperSession implements StorageSession {
   @Override
   public void confirm(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    turn.lock();
+    callLock.lock();
     try (OpenCalls.Call call = calls.begin()) {
       state.confirm(() -> requireLatest(deadline));
     } finally {
-      turn.unlock();
+      callLock.unlock();
     }
   }
 
   private void requireLatest(Deadline deadline) throws StorageException {
     try {
-      if (nodes.holds(at.checks(layout), deadline)) {
+      if (nodes.holds(position.checks(layout), deadline)) {
         return;
       }
     } catch (NoAnswerException e) {
@@ -245,8 +245,8 @@ final class ZooKeeperSession implements StorageSession {
   public void close() {
     state.close();
     // Rule 6.1: a commit in flight ends first.
-    if (Uninterruptibly.await(Deadline.after(CLOSE_PATIENCE), turn::tryLock)) {
-      turn.unlock();
+    if (Uninterruptibly.await(Deadline.after(CLOSE_TIMEOUT), callLock::tryLock)) {
+      callLock.unlock();
     }
     snapshot.close();
   }

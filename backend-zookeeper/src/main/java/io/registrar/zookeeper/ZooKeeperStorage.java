@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** One registry in an ensemble. */
 final class ZooKeeperStorage implements Storage {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperStorage.class);
-  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -69,11 +69,11 @@ final class ZooKeeperStorage implements Storage {
     Deadline deadline = Deadline.after(timeout);
     try (OpenCalls.Call call = calls.begin()) {
       FenceAndHead fence =
-          new ZooKeeperFencing(ensemble, layout, nodes).by(owner, beyond, deadline);
+          new ZooKeeperFencing(ensemble, layout, nodes).takeOver(owner, beyond, deadline);
       NodeListing listing = NodeListing.of(ensemble, layout, fence, deadline);
-      // Overtaken before it had begun: the session is given out, and says so when it is used.
+      // If already fenced, the session is still returned, and reports that on first use.
       Optional<FenceAndHead> overtaken =
-          Optional.of(listing.behind()).filter(now -> now.zxid() != fence.zxid());
+          Optional.of(listing.position()).filter(now -> now.zxid() != fence.zxid());
       KnownNodes known = new KnownNodes(layout, ensemble.connection().access(), listing);
       RecordFetch fetch = new RecordFetch(ensemble, layout, fence, listing.records());
       FencedSnapshot snapshot =
@@ -127,7 +127,7 @@ final class ZooKeeperStorage implements Storage {
   public Optional<Instant> clockElsewhere(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (OpenCalls.Call call = calls.begin()) {
-      return clock.isHere() ? Optional.empty() : clock.read(deadline);
+      return clock.isLocal() ? Optional.empty() : clock.read(deadline);
     } catch (NoAnswerException e) {
       throw failures.unanswered("reading the ensemble's clock", deadline, e);
     }
@@ -139,11 +139,11 @@ final class ZooKeeperStorage implements Storage {
 
   @Override
   public void close() {
-    if (!calls.close(CLOSE_PATIENCE)) {
+    if (!calls.close(CLOSE_TIMEOUT)) {
       LOG.warn(
           "a call to {} did not end within {}; its connection is closed now",
           ensemble,
-          CLOSE_PATIENCE);
+          CLOSE_TIMEOUT);
     }
     // Now that no call runs, no candidacy can be added any more.
     election.close();

@@ -43,7 +43,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
               "zk_max_buffer",
               "Maximum request size in bytes; must match jute.maxbuffer on every server.",
               64 << 10,
-              MessageBudget.MOST_BYTES)
+              MessageBudget.MAX_BYTES)
           .orElse(Integer.toString(MessageBudget.DEFAULT_BYTES));
 
   static final StorageOption<Path> CLIENT_CONFIG =
@@ -52,12 +52,12 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
 
   private final List<TreeFormat> formats;
 
-  /** Made by its name. */
+  /** Used when the provider is loaded by name. */
   public ZooKeeperStorageProvider() {
     this(TreeFormat.ALL);
   }
 
-  /** As a program would have it that knows these formats. */
+  /** Simulates a release that knows these formats. */
   ZooKeeperStorageProvider(List<TreeFormat> formats) {
     this.formats = formats;
   }
@@ -82,7 +82,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     return List.of(ZK, CREDENTIALS_FILE, ACCESS, SESSION_TIMEOUT, MAX_BUFFER, CLIENT_CONFIG);
   }
 
-  /** The ensemble is there for it. */
+  /** A configured ensemble may always hold one. */
   @Override
   public boolean mayHoldRegistry(StorageSettings settings) {
     return true;
@@ -95,7 +95,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     Layout layout = Layout.of(connection.address().path(), settings.registry());
     if (layout.root().equals("/zookeeper")) {
       throw new IllegalArgumentException(
-          "/zookeeper is ZooKeeper's own; give --zk a path, or the registry another name");
+          "/zookeeper is reserved by ZooKeeper; give --zk a path, or the registry another name");
     }
     MessageBudget budget =
         MessageBudget.of(settings.get(MAX_BUFFER), layout.root(), connection.access());

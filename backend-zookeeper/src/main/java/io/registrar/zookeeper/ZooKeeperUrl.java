@@ -7,18 +7,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which ensemble, and where in it: {@code zk://[user:password@]host:port,host:port/path}. Its text
- * never shows the password.
+ * Which ensemble, and where in it: {@code zk://[user:password@]host:port,host:port/path}. Its
+ * string form never shows the password.
  *
  * @param servers {@code host:port}, separated by commas
- * @param path the node below which the registries lie, such as {@code /masters}, or {@code /}
- * @param credentials where the address holds some
+ * @param path the parent node of the registries, such as {@code /masters}, or {@code /}
+ * @param credentials if the URL contains any
  */
 record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> credentials) {
   private static final Pattern FORM = Pattern.compile("zk://(?:([^/]*)@)?([^@/]+)(/.*)?");
   private static final Pattern SERVER =
       Pattern.compile("(?:[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+\\])(?::(\\d{1,5}))?");
-  private static final int MOST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
   private static final Pattern PATH = Pattern.compile("/|(?:/[A-Za-z0-9._@:+=,-]+)+");
 
   /**
@@ -38,13 +38,13 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
     for (String server : form.group(2).split(",", -1)) {
       Matcher parts = SERVER.matcher(server);
       if (!parts.matches()
-          || parts.group(1) != null && Integer.parseInt(parts.group(1)) > MOST_PORT) {
-        if (form.group(1) == null && text.contains("@")) { // what stands there is half a password
+          || parts.group(1) != null && Integer.parseInt(parts.group(1)) > MAX_PORT) {
+        if (form.group(1) == null && text.contains("@")) { // it may be part of a password
           throw new IllegalArgumentException(
               "a / in the user or the password is written %2F in " + withoutPassword(text));
         }
         throw new IllegalArgumentException(
-            "'" + server + "' is no host:port in " + withoutPassword(text));
+            "'" + server + "' is not host:port in " + withoutPassword(text));
       }
     }
     return new ZooKeeperUrl(
@@ -58,14 +58,14 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
     return "zk://" + servers + path;
   }
 
-  /** A percent sign that begins no byte is one. */
+  /** A percent sign that does not start an escape is literal. */
   private static DigestCredentials user(String text) {
     String escaped = text.replace("+", "%2B").replaceAll("%(?![0-9A-Fa-f]{2})", "%25");
     String user = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
     if (user.contains("\uFFFD")) {
       throw new IllegalArgumentException(
-          "a percent sign and what follows it in the password stand for no letter; write %25 for the"
-              + " sign itself, or give a --zk_credentials_file");
+          "a percent escape in the password is not valid UTF-8; write %25 for a literal percent"
+              + " sign, or give a --zk_credentials_file");
     }
     return DigestCredentials.parse(user);
   }
@@ -76,10 +76,13 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
     boolean dots = path.contains("/./") || path.contains("/../") || path.matches(".*/\\.{1,2}");
     if (!PATH.matcher(path).matches() || dots) {
       throw new IllegalArgumentException(
-          "a path is names of A-Z a-z 0-9 . _ @ : + = , - after slashes; got '" + path + "'");
+          "a path consists of names of A-Z a-z 0-9 . _ @ : + = , - after slashes; got '"
+              + path
+              + "'");
     }
     if (path.equals("/zookeeper") || path.startsWith("/zookeeper/")) {
-      throw new IllegalArgumentException("/zookeeper is ZooKeeper's own; choose another path");
+      throw new IllegalArgumentException(
+          "/zookeeper is reserved by ZooKeeper; choose another path");
     }
     return path;
   }

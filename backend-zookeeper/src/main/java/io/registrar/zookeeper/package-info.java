@@ -3,10 +3,10 @@
  * leader there.
  *
  * <p>Start at {@link io.registrar.zookeeper.ZooKeeperStorageProvider}. {@code Layout} says which
- * nodes there are; {@code ZooKeeperSession} commits, and {@code ZooKeeperCommitResolver} finds out
- * what became of a commit whose answer was lost; {@code RecordFetch} reads many records at a time.
- * {@code docs/zookeeper.md} has the whole picture.
+ * nodes there are; {@code ZooKeeperSession} commits, and {@code ZooKeeperCommitResolver} resolves a
+ * commit whose reply was lost; {@code RecordFetch} reads many records at a time. {@code
+ * docs/zookeeper.md} has the whole picture.
  *
- * <p>Internal, but for {@link io.registrar.zookeeper.ZooKeeperStorageProvider}.
+ * <p>Internal, except for {@link io.registrar.zookeeper.ZooKeeperStorageProvider}.
  */
 package io.registrar.zookeeper;

@@ -72,7 +72,7 @@ class RefusalsTest {
 
     assertThatThrownBy(() -> Registries.open(at("/foreign")))
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("/foreign/registry is no registry")
+        .hasMessageContaining("/foreign/registry is not a registry")
         .hasMessageContaining("kafka");
   }
 
@@ -206,7 +206,7 @@ class RefusalsTest {
   void aBufferThatTheServersDoNotHave() {
     assertThatThrownBy(() -> Registries.open(at("/large"), Map.of("zk_max_buffer", "3000000")))
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("end the connection over a request of 3000000 bytes")
+        .hasMessageContaining("drop the connection on a request of 3000000 bytes")
         .hasMessageContaining("jute.maxbuffer");
   }
 
@@ -222,7 +222,7 @@ class RefusalsTest {
   void aBadAddressShowsNoPassword() {
     assertThatThrownBy(() -> Registries.open("zk://ann:s3cret@host:port/x"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("'host:port' is no host:port")
+        .hasMessageContaining("'host:port' is not host:port")
         .hasMessageNotContaining("s3cret");
     assertThatThrownBy(() -> Registries.open("http://ann:s3cret@host/x"))
         .isInstanceOf(IllegalArgumentException.class)
@@ -233,6 +233,6 @@ class RefusalsTest {
   void theReservedTree() {
     assertThatThrownBy(() -> Registries.open(at("/zookeeper/x")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("/zookeeper is ZooKeeper's own");
+        .hasMessageContaining("/zookeeper is reserved by ZooKeeper");
   }
 }

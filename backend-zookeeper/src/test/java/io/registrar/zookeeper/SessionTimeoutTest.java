@@ -19,10 +19,10 @@ class SessionTimeoutTest {
         .isEmpty();
     assertThat(new SessionTimeout(Duration.ofSeconds(1), Duration.ofSeconds(4)).difference())
         .hasValueSatisfying(
-            text -> assertThat(text).contains("4secs counts", "1secs", "minSessionTimeout"));
+            text -> assertThat(text).contains("4secs applies", "1secs", "minSessionTimeout"));
     assertThat(new SessionTimeout(Duration.ofMinutes(5), Duration.ofSeconds(40)).difference())
         .hasValueSatisfying(
-            text -> assertThat(text).contains("40secs counts", "5mins", "maxSessionTimeout"));
+            text -> assertThat(text).contains("40secs applies", "5mins", "maxSessionTimeout"));
   }
 
   @Test

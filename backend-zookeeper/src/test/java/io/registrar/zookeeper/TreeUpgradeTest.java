@@ -80,7 +80,7 @@ class TreeUpgradeTest {
     assertThatThrownBy(() -> open(now))
         .isInstanceOf(IncompatibleException.class)
         .hasMessageContaining("format 3")
-        .hasMessageContaining("use the release that made it");
+        .hasMessageContaining("use the release that created it");
     try (Storage again = open(next)) {
       write(again, "last");
     }

@@ -22,7 +22,7 @@ class ZooKeeperUrlTest {
         .hasMessageContaining("%25")
         .hasMessageNotContaining("50%ab");
     assertThatThrownBy(() -> ZooKeeperUrl.parse("zk://host:99999/path"))
-        .hasMessageContaining("'host:99999' is no host:port");
+        .hasMessageContaining("'host:99999' is not host:port");
     assertThatThrownBy(() -> ZooKeeperUrl.parse("zk://me:half/secret@host:2181/path"))
         .hasMessageContaining("%2F")
         .hasMessageNotContaining("half");
