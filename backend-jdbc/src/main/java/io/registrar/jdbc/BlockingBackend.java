@@ -96,19 +96,20 @@ record BlockingBackend(int process, String who, Doing doing, String us) {
 
   /** Explains why it was not terminated, and what an operator can do. */
   String advice() {
-    String byHand = "to end it, run SELECT pg_terminate_backend(" + process + ")";
+    String byHand = "to terminate it, run SELECT pg_terminate_backend(" + process + ")";
     return this
         + " holds the registry's head"
         + switch (doing) {
-          case NOTHING -> ", and " + us + " may not end it: " + byHand + "; " + grant();
-          case HIDDEN -> ", and " + us + " may not see what it does: " + byHand + "; " + grant();
-          case WORKING -> " and works: " + byHand;
+          case NOTHING -> ", and " + us + " may not terminate it: " + byHand + "; " + grant();
+          case HIDDEN -> ", and " + us + " may not see its activity: " + byHand + "; " + grant();
+          case WORKING -> " and is busy: " + byHand;
           case COMMITTING ->
-              ", and waits for a synchronous standby or may be about to. It is never ended for us,"
-                  + " for that would show what no standby has: look after the standbys"
-                  + " (pg_stat_replication, synchronous_standby_names)";
+              ", and waits for a synchronous standby or may be about to. It is never terminated"
+                  + " automatically, because that would expose a commit that no standby has:"
+                  + " check the standbys (pg_stat_replication, synchronous_standby_names)";
           case BACKGROUND ->
-              " for the server itself: let no logical replication write to the registry's tables";
+              " as a background process: do not let logical replication write to the registry's"
+                  + " tables";
           case PREPARED -> ": find it in pg_prepared_xacts, and run ROLLBACK PREPARED";
         };
   }
@@ -116,7 +117,7 @@ record BlockingBackend(int process, String who, Doing doing, String us) {
   private String grant() {
     return "GRANT pg_read_all_stats, pg_signal_backend TO "
         + us
-        + " lets a master do it, unless it is a superuser's";
+        + " lets a master do it, unless the process belongs to a superuser";
   }
 
   @Override

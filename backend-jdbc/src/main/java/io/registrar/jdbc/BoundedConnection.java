@@ -14,21 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection each use of which ends in time: the server gives up the statement, and if it does
- * not even say so, the connection is aborted. Driven by one thread; {@link #abort} by any.
+ * A connection on which every call has a deadline: the server cancels the statement, and if it does
+ * not respond at all, the connection is aborted. Used by one thread; {@link #abort} by any.
  */
 final class BoundedConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BoundedConnection.class);
 
-  /** Of a deadline's length, what the server may take; the rest is for its answer. */
+  /** The server's share of a timeout; the rest is for its response. */
   private static final int SERVER_PERCENT = 80;
 
   /** The connection that {@link #JDBI} is about to open a handle on, for this thread. */
   private static final ThreadLocal<Connection> LENT = new ThreadLocal<>();
 
   /**
-   * One for all connections: it keeps the statements that it has parsed, and to make another one
-   * costs as much as a read.
+   * Shared by all connections: it caches parsed statements, and creating one costs as much as a
+   * read.
    */
   private static final Jdbi JDBI =
       Jdbi.create(new Lending()).setSqlParser(new ColonPrefixSqlParser());
@@ -37,7 +37,7 @@ final class BoundedConnection implements AutoCloseable {
   private final Watchdog watchdog;
   private long statementMillis;
   private int backend;
-  private volatile long heard = System.nanoTime();
+  private volatile long lastResponseNanos = System.nanoTime();
 
   BoundedConnection(Connection connection, Watchdog watchdog) {
     this.connection = connection;
@@ -45,8 +45,8 @@ final class BoundedConnection implements AutoCloseable {
   }
 
   /**
-   * Which process of the server serves this connection. Asked of the server itself: what the driver
-   * was told at the login is a pooler's invention where there is one.
+   * The pid of this connection's backend. Queried from the server, because behind a pooler the pid
+   * reported at login is not the real one.
    */
   int backend(Deadline deadline) throws SQLException {
     if (backend == 0) {
@@ -57,19 +57,19 @@ final class BoundedConnection implements AutoCloseable {
     return backend;
   }
 
-  /** For how long nothing has come from the server. */
-  Duration quietFor() {
-    return Duration.ofNanos(System.nanoTime() - heard);
+  /** The time since the server last responded. */
+  Duration idleTime() {
+    return Duration.ofNanos(System.nanoTime() - lastResponseNanos);
   }
 
-  /** Asks the server for a sign of life; false if none comes in time. */
-  boolean answers(Deadline deadline) {
+  /** Pings the server; false if it does not respond in time. */
+  boolean ping(Deadline deadline) {
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
       boolean alive = connection.isValid(0);
-      heard = System.nanoTime();
+      lastResponseNanos = System.nanoTime();
       return alive;
     } catch (SQLException e) {
-      LOG.debug("no sign of life: {}", e.getMessage());
+      LOG.debug("the connection check failed: {}", e.getMessage());
       return false;
     }
   }
@@ -80,7 +80,7 @@ final class BoundedConnection implements AutoCloseable {
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
       limitStatements(deadline);
       T result = call.on(connection);
-      heard = System.nanoTime();
+      lastResponseNanos = System.nanoTime();
       return result;
     }
   }
@@ -92,7 +92,7 @@ final class BoundedConnection implements AutoCloseable {
       limitStatements(deadline);
       try (Handle handle = handle()) {
         T result = call.on(handle);
-        heard = System.nanoTime();
+        lastResponseNanos = System.nanoTime();
         return result;
       } catch (JdbiException e) {
         throw SqlFailures.sqlOf(e);
@@ -111,7 +111,7 @@ final class BoundedConnection implements AutoCloseable {
 
   private void limitStatements(Deadline deadline) throws SQLException {
     long millis = Math.max(1, deadline.length().toMillis() * SERVER_PERCENT / 100);
-    // A round trip, so not for the microseconds in which two calls of the same timeout differ.
+    // This costs a round trip, so ignore small differences between calls with the same timeout.
     if (Math.abs(millis - statementMillis) * 10 > statementMillis) {
       try (Statement statement = connection.createStatement()) {
         statement.execute("set statement_timeout = " + millis);
@@ -128,19 +128,19 @@ final class BoundedConnection implements AutoCloseable {
     }
   }
 
-  /** Ends the call in progress, if there is one, and the connection. */
+  /** Aborts the call in progress, if there is one, and the connection. */
   void abort() {
     Watchdog.abort(connection);
   }
 
-  /** Takes leave of the server, or gives the connection back to where it came from. */
+  /** Closes the connection gracefully, or returns it to its pool. */
   @Override
   public void close() {
     try {
       connection.close();
     } catch (SQLException e) {
-      // It was lost or aborted, and whoever used it has been told; it must not hide that.
-      LOG.debug("a connection was closed that had ended: {}", e.getMessage());
+      // The caller already has the failure that broke the connection; do not mask it.
+      LOG.debug("closing a broken connection failed: {}", e.getMessage());
     }
   }
 

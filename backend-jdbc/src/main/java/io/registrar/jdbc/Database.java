@@ -6,9 +6,7 @@ import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import org.jdbi.v3.core.Handle;
 
-/**
- * One registry's way to its database: all connections come from here. May be used by any thread.
- */
+/** The source of all connections to one registry's database. Thread-safe. */
 final class Database implements AutoCloseable {
   private final RegistryName registry;
   private final JdbcSettings settings;
@@ -76,17 +74,17 @@ final class Database implements AutoCloseable {
                         + " has lost its row in registrar_head: restore the table from a backup"));
   }
 
-  /** A connection of its own, which the caller ends. */
-  HostConnector.LoggedIn logIn(Deadline deadline) throws SQLException {
+  /** Opens a dedicated connection, which the caller must close. */
+  HostConnector.Login logIn(Deadline deadline) throws SQLException {
     return primary.connect(deadline);
   }
 
-  /** A connection of its own to write on, which the caller ends. */
+  /** Opens a dedicated write connection, which the caller must close. */
   WriteConnection writer(Deadline deadline) throws SQLException {
     return new WriteConnection(primary.connect(deadline), this);
   }
 
-  /** A connection out of the pool, to which closing gives it back. */
+  /** Borrows a pooled connection; closing it returns it. */
   BoundedConnection borrow(Deadline deadline) throws SQLException {
     return pool.borrow(deadline);
   }

@@ -15,8 +15,8 @@ import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
 /**
- * Which database, as the driver's URL says it. Its text form names hosts, ports and database alone,
- * for a URL may carry what is nobody's business.
+ * A database URL. Its string form shows only hosts, ports and database, because the URL may contain
+ * secrets.
  *
  * @param url the driver's URL, without a password
  * @param shown {@code host:port/database}, with each host if there are several
@@ -25,14 +25,14 @@ record DatabaseAddress(String url, String shown) {
   private static final String FORM = "jdbc:postgresql://HOST[:PORT]/DATABASE[?PARAMETER=VALUE&...]";
 
   /**
-   * @throws IllegalArgumentException if it is no URL of PostgreSQL's driver, or carries a password
+   * @throws IllegalArgumentException if it is not a PostgreSQL JDBC URL, or carries a password
    */
   static DatabaseAddress parse(String url) {
     String stripped = url.strip();
     if (carriesPassword(stripped)) {
       throw new IllegalArgumentException(
-          "a URL is seen in process lists and must not hold a password: leave it out, and give"
-              + " --jdbc_password_file=PATH");
+          "a URL is visible in process lists and must not hold a password: leave it out, and"
+              + " give --jdbc_password_file=PATH");
     }
     Properties parts = parts(stripped);
     return new DatabaseAddress(
@@ -43,8 +43,8 @@ record DatabaseAddress(String url, String shown) {
   }
 
   /**
-   * Each host as an address of its own, with the same parameters, in the order in which they are to
-   * be asked: that of the URL, or any with {@code loadBalanceHosts=true}.
+   * One address per host, with the same parameters, in the order to try them: that of the URL, or
+   * random with {@code loadBalanceHosts=true}.
    */
   List<DatabaseAddress> hosts() {
     Properties parts = parts(url);
@@ -95,7 +95,7 @@ record DatabaseAddress(String url, String shown) {
 
   /** Where one server listens. */
   private record Endpoint(String host, String port) {
-    /** The driver takes the last of several parameters of a name, before what precedes them. */
+    /** The last occurrence of a parameter overrides everything earlier in the URL. */
     String alone(String url) {
       return url
           + (url.contains("?") ? "&" : "?")

@@ -8,11 +8,11 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sockets whose closing waits for a second at most. Without a bound, a TLS connection that is
- * closed first waits for whoever writes on it, to take leave of the server: for ever, if the server
- * has stopped reading, and the writer was to be ended by that very closing.
+ * Creates sockets whose close blocks for at most a second. Without a bound, closing a TLS
+ * connection waits for any writer before it sends {@code close_notify}. That is forever if the
+ * server has stopped reading, although the close was meant to unblock that writer.
  *
- * <p>Public because the driver makes it, by its name; nobody else needs it.
+ * <p>Public only because the driver instantiates it by name.
  */
 public final class EndableSockets extends SocketFactory {
   private static final int LINGER_SECONDS = 1;
@@ -23,9 +23,7 @@ public final class EndableSockets extends SocketFactory {
   @Override
   public Socket createSocket() {
     return new Socket() {
-      /**
-       * What TLS goes by. The kernel is not told: its closing would wait for the other end, too.
-       */
+      /** Read by the TLS layer. Not set in the kernel, where close would also wait for the peer. */
       @Override
       public int getSoLinger() {
         return LINGER_SECONDS;

@@ -22,19 +22,19 @@ final class HeadLock {
   private static final Logger LOG = LoggerFactory.getLogger(HeadLock.class);
 
   /** The grace period for a backend that waits for its client, and the polling interval. */
-  private static final Duration PATIENCE = Duration.ofMillis(200);
+  private static final Duration IDLE_GRACE = Duration.ofMillis(200);
 
   /**
    * The grace period for a busy backend that blocks a takeover or commit resolution. Also the delay
    * before a blocker that is not terminated is logged.
    */
-  private static final Duration WORK = Duration.ofSeconds(2);
+  private static final Duration BUSY_GRACE = Duration.ofSeconds(2);
 
   /** The grace period when a commit is blocked: effectively unlimited, as it need not fence. */
-  private static final Duration ANY_WORK = Duration.ofDays(1);
+  private static final Duration UNLIMITED_GRACE = Duration.ofDays(1);
 
   /** The timeout of one poll, so that a dead connection does not use up the whole wait. */
-  private static final Duration LOOK = Duration.ofSeconds(5);
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
   private final ReadPool pool;
   private final Watchdog watchdog;
@@ -50,12 +50,12 @@ final class HeadLock {
    * @param waiting the connection that is about to run it
    */
   Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline) throws SQLException {
-    return watch(waiting, deadline, WORK);
+    return watch(waiting, deadline, BUSY_GRACE);
   }
 
   /** Watches for blockers of a commit; busy backends are not terminated. */
   Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline) throws SQLException {
-    return watch(waiting, deadline, ANY_WORK);
+    return watch(waiting, deadline, UNLIMITED_GRACE);
   }
 
   private Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline, Duration work)
@@ -64,7 +64,7 @@ final class HeadLock {
     CountDownLatch done = new CountDownLatch(1);
     Watchdog.Guard start =
         watchdog.after(
-            deadline.atMost(PATIENCE),
+            deadline.atMost(IDLE_GRACE),
             () -> startBreaker(() -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
     return () -> {
       start.close();
@@ -79,22 +79,24 @@ final class HeadLock {
   }
 
   private void terminateBlockers(int pid, Deadline deadline, Deadline work, CountDownLatch done) {
-    Deadline silence = Deadline.after(WORK);
-    Set<String> told = new HashSet<>();
+    Deadline logAfter = Deadline.after(BUSY_GRACE);
+    Set<String> logged = new HashSet<>();
     try {
       do {
         try {
-          for (BlockingBackend holder : end(pid, work, deadline.atMost(LOOK), done)) {
-            if (silence.hasPassed() && told.add(holder.advice())) {
+          for (BlockingBackend holder : end(pid, work, deadline.atMost(POLL_TIMEOUT), done)) {
+            if (logAfter.hasPassed() && logged.add(holder.advice())) {
               LOG.warn("{}", holder.advice());
             }
           }
         } catch (SQLException e) {
-          if (told.add(SqlFailures.reason(e))) {
-            LOG.warn("Looking who holds the registry's head failed: {}", SqlFailures.reason(e));
+          if (logged.add(SqlFailures.reason(e))) {
+            LOG.warn(
+                "Could not find out which process holds the registry's head: {}",
+                SqlFailures.reason(e));
           }
         }
-      } while (!done.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
+      } while (!done.await(IDLE_GRACE.toMillis(), TimeUnit.MILLISECONDS) && !deadline.hasPassed());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -133,7 +135,7 @@ final class HeadLock {
     try {
       boolean ended = connection.query(deadline, handle -> holder.end(handle, pid));
       if (ended) {
-        LOG.warn("{} held the registry's head, and was ended.", holder);
+        LOG.warn("{} held the registry's head, and was terminated.", holder);
       }
       return ended;
     } catch (SQLException e) {

@@ -48,7 +48,7 @@ final class HeadTable {
       """;
 
   /** Idempotent, so that a delayed duplicate resolution changes nothing. */
-  private static final String OUTDATE =
+  private static final String RAISE_GUARD =
       """
       update registrar_head
       set fence = greatest(fence, :fence), timeline = :timeline
@@ -70,7 +70,7 @@ final class HeadTable {
 
   /** All statements, for inspecting their query plans. */
   static List<String> statements() {
-    return List.of(READ, CREATE, TAKE, OUTDATE, NEXT_EPOCH);
+    return List.of(READ, CREATE, TAKE, RAISE_GUARD, NEXT_EPOCH);
   }
 
   Optional<HeadRow> read(Handle handle) {
@@ -104,9 +104,9 @@ final class HeadTable {
   }
 
   /** Invalidates all commits with an earlier guard; empty if the epoch has ended. */
-  Optional<HeadRow> outdate(Handle handle, long epoch, long commitGuard, ServerState server) {
+  Optional<HeadRow> raiseGuard(Handle handle, long epoch, long commitGuard, ServerState server) {
     return handle
-        .createQuery(OUTDATE)
+        .createQuery(RAISE_GUARD)
         .bind("name", name)
         .bind("epoch", epoch)
         .bind("fence", commitGuard)

@@ -50,7 +50,7 @@ final class HighWaterMark {
                 + ", version "
                 + version
                 + " there. A standby without the last commits was promoted, or a backup restored:"
-                + " bring the later state back, or start anew from this one on purpose");
+                + " restore the later state, or deliberately restart from this one");
       }
       return head;
     }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs in to a host: within its time, and with the session set up for us whatever the server's
- * defaults are. May be used by any thread.
+ * Logs in to a host within a deadline, and configures the session independently of the server's
+ * defaults. Thread-safe.
  */
 final class HostConnector {
   private static final Logger LOG = LoggerFactory.getLogger(HostConnector.class);
@@ -36,28 +36,28 @@ final class HostConnector {
   }
 
   /**
-   * @param connection with nothing bounded any more
-   * @param server what the server said of itself
+   * @param connection with the login's network timeout removed
+   * @param server the state that the server reported
    */
-  record LoggedIn(Connection connection, ServerState server) {
-    /** Ends a connection that is not used after all. */
-    void leave() {
+  record Login(Connection connection, ServerState server) {
+    /** Closes a connection that will not be used. */
+    void discard() {
       try {
         connection.close();
       } catch (SQLException e) {
-        LOG.debug("a connection had ended before it was closed: {}", e.getMessage());
+        LOG.debug("closing a broken connection failed: {}", e.getMessage());
       }
     }
   }
 
-  /** A new connection to a server, whatever that is. */
-  LoggedIn connect(DatabaseAddress host, Deadline deadline) throws SQLException {
+  /** Opens a connection without checking whether the server may be used. */
+  Login connect(DatabaseAddress host, Deadline deadline) throws SQLException {
     PgConnection connection = logIn(host, deadline);
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
-      // Reading was bounded for the login; from now on the watchdog bounds every call.
+      // The socket timeout covered only the login; from now on the watchdog bounds every call.
       connection.setNetworkTimeout(Runnable::run, 0);
       SessionSetup.apply(connection);
-      return new LoggedIn(connection, ServerProbe.ask(connection));
+      return new Login(connection, ServerProbe.ask(connection));
     } catch (SQLException | JdbiException | Error e) {
       Watchdog.abort(connection);
       throw e;
@@ -70,7 +70,7 @@ final class HostConnector {
     }
     Connection connection = DRIVER.connect(host.url(), properties(deadline));
     if (connection == null) {
-      throw new SQLException("the driver does not take " + host, "08001");
+      throw new SQLException("the driver does not accept " + host, "08001");
     }
     return connection.unwrap(PgConnection.class);
   }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Why each of several hosts cannot be used, as far as one search has heard. For one thread. */
+/** Records why each host was unusable during one search. Not thread-safe. */
 final class HostFailures {
   private final Map<DatabaseAddress, SQLException> failures = new LinkedHashMap<>();
 
-  /** Until more is heard, none has answered. */
+  /** Every host counts as timed out until it responds. */
   HostFailures(List<DatabaseAddress> hosts) {
     hosts.forEach(host -> failures.put(host, new SQLException("no answer in time", "08001")));
   }
@@ -20,27 +20,29 @@ final class HostFailures {
     failures.put(host, failure);
   }
 
-  /** The host can be used, as far as it goes. */
+  /** Clears the failure of a host that looks usable so far. */
   void remove(DatabaseAddress host) {
     failures.remove(host);
   }
 
-  /** One failure that tells of all, and is of the kind that gives the most hope. */
+  /** Combines all failures into one, of the kind most likely to be transient. */
   SQLException all() {
     String why =
         failures.entrySet().stream()
             .map(failure -> failure.getKey() + ": " + SqlFailures.reason(failure.getValue()))
             .collect(Collectors.joining("; "));
     SQLException kind =
-        failures.values().stream().max(Comparator.comparing(HostFailures::hope)).orElseThrow();
+        failures.values().stream().max(Comparator.comparing(HostFailures::retryRank)).orElseThrow();
     return kind instanceof UnfitServerException unfit
         ? new UnfitServerException(unfit.reason(), why)
         : new SQLException("no host can be used: " + why, kind.getSQLState());
   }
 
-  private static int hope(SQLException failure) {
+  private static int retryRank(SQLException failure) {
     if (failure instanceof UnfitServerException unfit) {
-      return unfit.reason() == UnfitServerException.Reason.REPLACED ? 2 : unfit.mayPass() ? 1 : 0;
+      return unfit.reason() == UnfitServerException.Reason.REPLACED
+          ? 2
+          : unfit.isTransient() ? 1 : 0;
     }
     return SqlFailures.isOutage(failure) ? 3 : 0;
   }

@@ -12,20 +12,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One search for the primary among several hosts. Each is asked on a thread of its own, so that one
- * that is silent takes no time from the others. Where nothing is known yet of the registry's
- * server, all are heard, for an old primary that has come back answers as the new one does; later,
- * the first that is known to be right will do.
+ * One search for the primary among several hosts. Each is probed on its own thread, so a silent
+ * host does not delay the others. Until the registry's server has been identified, the search waits
+ * for all hosts, because a restarted old primary looks like the new one. After that, the first
+ * match wins.
  */
 final class HostSearch {
-  /** How long a host is waited for before the next one in the order is asked as well. */
+  /** How long to wait for a host before also probing the next. */
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private final List<DatabaseAddress> hosts;
   private final HostConnector hostConnector;
   private final ServerIdentityGuard system;
-  private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-  private final Map<DatabaseAddress, HostConnector.LoggedIn> primaries = new HashMap<>();
+  private final BlockingQueue<ProbeResult> answers = new LinkedBlockingQueue<>();
+  private final Map<DatabaseAddress, HostConnector.Login> primaries = new HashMap<>();
   private final HostFailures failures;
   private boolean over;
 
@@ -37,80 +37,80 @@ final class HostSearch {
   }
 
   /** A connection, if the host is a primary, or why there is none. */
-  private record Answer(
+  private record ProbeResult(
       DatabaseAddress host,
-      HostConnector.@Nullable LoggedIn primary,
+      HostConnector.@Nullable Login primary,
       @Nullable SQLException failure) {}
 
   /**
    * A connection to the primary that the registry is on.
    *
-   * @throws SQLException saying of each host why it is none
+   * @throws SQLException with the reason why each host was rejected
    */
-  HostConnector.LoggedIn find(Deadline deadline) throws SQLException {
+  HostConnector.Login find(Deadline deadline) throws SQLException {
     try {
-      hear(deadline);
+      probeHosts(deadline);
       return choose();
     } finally {
       end();
     }
   }
 
-  /** Until one is known to be right, all have answered, or the time is over. */
-  private void hear(Deadline deadline) throws SQLException {
+  /** Probes until a host matches, all have responded, or the deadline passes. */
+  private void probeHosts(Deadline deadline) throws SQLException {
     Duration headStart = system.isGuarding() ? HEAD_START : Duration.ZERO;
-    int asked = 0;
-    int heard = 0;
+    int started = 0;
+    int responded = 0;
     boolean settled = false;
-    while (!settled && heard < hosts.size()) {
-      if (asked < hosts.size()) {
-        ask(hosts.get(asked++), deadline);
+    while (!settled && responded < hosts.size()) {
+      if (started < hosts.size()) {
+        startProbe(hosts.get(started++), deadline);
       }
-      boolean all = asked == hosts.size();
-      Answer answer = await(all ? deadline.left() : headStart);
+      boolean all = started == hosts.size();
+      ProbeResult answer = await(all ? deadline.left() : headStart);
       if (answer != null) {
-        heard++;
-        settled = recordFailure(answer);
+        responded++;
+        settled = recordResult(answer);
       } else {
         settled = all;
       }
     }
   }
 
-  private void ask(DatabaseAddress host, Deadline deadline) {
+  private void startProbe(DatabaseAddress host, Deadline deadline) {
     Thread thread =
         new Thread(() -> deliver(answer(host, deadline)), "registrar-jdbc-login-" + host);
     thread.setDaemon(true);
     thread.start();
   }
 
-  private Answer answer(DatabaseAddress host, Deadline deadline) {
+  private ProbeResult answer(DatabaseAddress host, Deadline deadline) {
     try {
-      HostConnector.LoggedIn found = hostConnector.connect(host, deadline);
+      HostConnector.Login found = hostConnector.connect(host, deadline);
       try {
         found.server().requirePrimary();
-        return new Answer(host, found, null);
+        return new ProbeResult(host, found, null);
       } catch (UnfitServerException e) {
-        found.leave();
-        return new Answer(host, null, e);
+        found.discard();
+        return new ProbeResult(host, null, e);
       }
     } catch (SQLException | RuntimeException e) {
-      return new Answer(host, null, SqlFailures.sqlOf(e));
+      return new ProbeResult(host, null, SqlFailures.sqlOf(e));
     }
   }
 
-  private @Nullable Answer await(Duration time) throws SQLException {
+  private @Nullable ProbeResult await(Duration time) throws SQLException {
     try {
       return answers.poll(time.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new SQLException("interrupted while the hosts were asked", "08001", e);
+      throw new SQLException("interrupted while probing the hosts", "08001", e);
     }
   }
 
-  /** Whether no other answer is needed. */
-  private boolean recordFailure(Answer answer) {
-    HostConnector.LoggedIn primary = answer.primary();
+  /** Records a probe's result, and returns whether the search can stop. */
+  private boolean recordResult(ProbeResult answer) {
+    HostConnector.Login primary = answer.primary();
     if (answer.failure() != null) {
       failures.put(answer.host(), answer.failure());
     }
@@ -122,11 +122,11 @@ final class HostSearch {
     return system.isKnown(primary.server());
   }
 
-  private HostConnector.LoggedIn choose() throws SQLException {
+  private HostConnector.Login choose() throws SQLException {
     DatabaseAddress best = hosts.get(0);
-    HostConnector.LoggedIn chosen = null;
+    HostConnector.Login chosen = null;
     for (DatabaseAddress host : hosts) {
-      HostConnector.LoggedIn found = primaries.get(host);
+      HostConnector.Login found = primaries.get(host);
       if (found != null && (chosen == null || system.prefers(found.server(), chosen.server()))) {
         best = host;
         chosen = found;
@@ -145,21 +145,21 @@ final class HostSearch {
     }
   }
 
-  private synchronized void deliver(Answer answer) {
+  private synchronized void deliver(ProbeResult answer) {
     if (!over) {
       answers.add(answer);
     } else if (answer.primary() != null) {
-      answer.primary().leave();
+      answer.primary().discard();
     }
   }
 
-  /** Takes leave of whoever was not chosen, or answers later. */
+  /** Closes the connections that were not chosen, including those that arrive later. */
   private synchronized void end() {
     over = true;
-    primaries.values().forEach(HostConnector.LoggedIn::leave);
-    for (Answer late = answers.poll(); late != null; late = answers.poll()) {
+    primaries.values().forEach(HostConnector.Login::discard);
+    for (ProbeResult late = answers.poll(); late != null; late = answers.poll()) {
       if (late.primary() != null) {
-        late.primary().leave();
+        late.primary().discard();
       }
     }
   }

@@ -43,7 +43,7 @@ final class JdbcCommitResolver {
    * @param head the head after the resolution
    * @param writer a new connection for the session, if the epoch is still current
    */
-  record Settled(HeadRow head, Optional<WriteConnection> writer) {}
+  record Resolution(HeadRow head, Optional<WriteConnection> writer) {}
 
   /**
    * Retries until the deadline, because the server may be restarting.
@@ -53,7 +53,7 @@ final class JdbcCommitResolver {
    * @throws FencedException if the commit had no effect, and the epoch is over
    * @throws DamagedException if the head is neither as before nor as after the commit
    */
-  Settled settle(Deadline deadline) throws StorageException {
+  Resolution resolve(Deadline deadline) throws StorageException {
     boolean interrupted = false;
     SQLException last = lost;
     try {
@@ -81,18 +81,19 @@ final class JdbcCommitResolver {
             + database.address()
             + ", the answer was lost ("
             + SqlFailures.reason(lost)
-            + "), and what became of it could not be found out in time: "
+            + "), and the outcome could not be determined in time: "
             + SqlFailures.reason(last),
         last);
   }
 
-  private Settled attempt(Deadline deadline) throws SQLException, StorageException {
+  private Resolution attempt(Deadline deadline) throws SQLException, StorageException {
     WriteConnection writer = database.writer(deadline);
     boolean kept = false;
     try (Watchdog.Guard guard = database.headLock().watch(writer.connection(), deadline)) {
-      Settled settled = writer.connection().query(deadline, handle -> outdate(handle, writer));
-      kept = settled.writer().isPresent();
-      return settled;
+      Resolution resolution =
+          writer.connection().query(deadline, handle -> raiseGuard(handle, writer));
+      kept = resolution.writer().isPresent();
+      return resolution;
     } finally {
       if (!kept) {
         writer.abort();
@@ -100,9 +101,11 @@ final class JdbcCommitResolver {
     }
   }
 
-  private Settled outdate(Handle handle, WriteConnection writer) throws StorageException {
+  private Resolution raiseGuard(Handle handle, WriteConnection writer) throws StorageException {
     Optional<HeadRow> moved =
-        database.heads().outdate(handle, known.epoch(), known.commitGuard() + 1, writer.server());
+        database
+            .heads()
+            .raiseGuard(handle, known.epoch(), known.commitGuard() + 1, writer.server());
     if (moved.isEmpty()) {
       return overtaken(handle);
     }
@@ -110,11 +113,11 @@ final class JdbcCommitResolver {
     if (version != next && version != known.version()) {
       throw neither(moved.get());
     }
-    return new Settled(moved.get(), Optional.of(writer));
+    return new Resolution(moved.get(), Optional.of(writer));
   }
 
   /** A later epoch has fenced any delayed commit. The epoch history shows our last version. */
-  private Settled overtaken(Handle handle) throws StorageException {
+  private Resolution overtaken(Handle handle) throws StorageException {
     HeadRow head = database.head(handle);
     if (head.epoch() < known.epoch()) {
       throw neither(head);
@@ -128,7 +131,7 @@ final class JdbcCommitResolver {
               + head.epoch()
               + " while version "
               + next
-              + " was under way, and where it ended is not remembered any more",
+              + " was in flight, and the epoch history no longer shows its last version",
           lost);
     }
     if (end.getAsLong() == known.version()) {
@@ -144,7 +147,7 @@ final class JdbcCommitResolver {
     if (end.getAsLong() != next) {
       throw neither(head);
     }
-    return new Settled(head, Optional.empty());
+    return new Resolution(head, Optional.empty());
   }
 
   private DamagedException neither(HeadRow head) {

@@ -58,6 +58,6 @@ final class JdbcFencing {
         return head.get();
       }
     }
-    throw new SQLTimeoutException("others took over all the time");
+    throw new SQLTimeoutException("every attempt lost to a concurrent takeover");
   }
 }

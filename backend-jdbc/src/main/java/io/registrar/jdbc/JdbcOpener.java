@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a registry: looks at the server, makes what is missing, and finds the head. While no server
- * can be used, as in the middle of a failover, it tries again until its time is over.
+ * Opens a registry: checks the server, creates what is missing, and reads the head. While no server
+ * is usable, for example during a failover, it retries until the deadline.
  */
 final class JdbcOpener {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcOpener.class);
@@ -41,10 +41,10 @@ final class JdbcOpener {
           return database;
         } catch (SQLException failure) {
           SQLException e = PoolerProbe.explained(failure);
-          if (!mayPass(e)) {
-            // An attempt that had no time left says nothing of why the others had failed.
-            SQLException telling = earlier != null && deadline.hasPassed() ? earlier : e;
-            throw SqlFailures.ofOpening(settings.address(), deadline, telling);
+          if (!isTransient(e)) {
+            // An attempt that ran out of time does not explain the earlier failures.
+            SQLException reported = earlier != null && deadline.hasPassed() ? earlier : e;
+            throw SqlFailures.ofOpening(settings.address(), deadline, reported);
           }
           if (earlier == null) {
             LOG.warn(
@@ -64,14 +64,14 @@ final class JdbcOpener {
   }
 
   /**
-   * A standby that is the only host given, or its certificate if that is not trusted, is a mistake
-   * sooner than a failover.
+   * With a single host, a standby or an untrusted certificate suggests misconfiguration rather than
+   * a failover.
    */
-  private boolean mayPass(SQLException e) {
+  private boolean isTransient(SQLException e) {
     boolean wrong =
         e instanceof UnfitServerException unfit
                 && unfit.reason() == UnfitServerException.Reason.NOT_PRIMARY
-            || SqlFailures.isDistrust(e);
+            || SqlFailures.isUntrustedCertificate(e);
     boolean mistaken = wrong && settings.address().hosts().size() == 1;
     return SqlFailures.isOutage(e)
         && !mistaken
@@ -80,12 +80,12 @@ final class JdbcOpener {
   }
 
   private void prepare(Database database) throws SQLException, StorageException {
-    HostConnector.LoggedIn loggedIn = database.logIn(deadline);
-    ServerState server = loggedIn.server();
+    HostConnector.Login login = database.logIn(deadline);
+    ServerState server = login.server();
     Schema schema = new Schema(server, settings);
     try (BoundedConnection connection =
-        new BoundedConnection(loggedIn.connection(), database.watchdog())) {
-      PoolerProbe.requireSessions(loggedIn.connection(), database, deadline);
+        new BoundedConnection(login.connection(), database.watchdog())) {
+      PoolerProbe.requireSessions(login.connection(), database, deadline);
       HeadRow head =
           connection.query(
               deadline,
@@ -108,7 +108,8 @@ final class JdbcOpener {
             new DamagedException(
                 "the tables at "
                     + settings.address()
-                    + " hold records of this registry, and registrar_head has no row for it: nothing"
-                    + " is begun over them; restore the database from a backup"));
+                    + " hold records of this registry, and registrar_head has no row for it:"
+                    + " refusing to create a registry over them; restore the database from a"
+                    + " backup"));
   }
 }

@@ -76,7 +76,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     Deadline deadline = Deadline.after(timeout);
     calls.lock();
     try {
-      state.confirm(() -> head.look("confirm", deadline));
+      state.confirm(() -> head.verify("confirm", deadline));
     } catch (StorageException e) {
       storage.recordFailure(e);
       throw e;
@@ -85,7 +85,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     }
   }
 
-  /** Unlocks, and gives up the connection if the call has ended the session. */
+  /** Unlocks, and drops the connection if the call has ended the session. */
   private void finishCall() {
     try {
       // Resolving a lost reply can show both that the commit took effect and that a fence followed.
@@ -123,9 +123,10 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
         calls.unlock();
       }
     } else {
-      LOG.warn("A call of epoch {} to {} hangs; its connection is cut.", epoch, database.address());
+      LOG.warn(
+          "A call of epoch {} to {} hangs; its connection is aborted.", epoch, database.address());
       writer.end();
     }
-    storage.forget(this);
+    storage.untrack(this);
   }
 }

@@ -10,12 +10,12 @@ import java.util.Optional;
  * How to reach and use the database.
  *
  * @param address which database
- * @param user who logs in, unless the address or the system says it
- * @param passwordFile where the password is, if one is asked for
+ * @param user the login name, unless the URL or the system supplies it
+ * @param passwordFile where the password is, if one is required
  * @param poolSize the most connections for reading
  * @param fetchSize the most records that are fetched at a time
  * @param connectTimeout how long one login may take
- * @param lease how long an elected master leads after it was last heard of
+ * @param lease how long an elected master leads after its last renewal
  * @param acceptedSystem another server that the registry was moved to on purpose
  * @param tables the versions of the tables that are known, from the oldest
  */

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One transaction that reads and sees nothing of what comes after its beginning. It ends, and its
- * connection goes back to the pool, with the last record or with {@link #close}.
+ * A read-only, repeatable-read transaction. It ends, and its connection goes back to the pool, with
+ * the last record or with {@link #close}.
  */
 final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
   static final String BEGIN = "begin transaction isolation level repeatable read, read only";
@@ -28,9 +28,9 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
 
   private final HeadRow head;
   private final DatabaseAddress address;
-  private final Duration patience;
+  private final Duration timeout;
   private final RecordPages pages;
-  private final Consumer<JdbcSnapshot> atEnd;
+  private final Consumer<JdbcSnapshot> onEnd;
   private final ReentrantLock reading = new ReentrantLock();
   private final Queue<StoredRecord> fetched = new ArrayDeque<>();
   private volatile @Nullable BoundedConnection connection;
@@ -46,14 +46,14 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
       HeadRow head,
       BoundedConnection connection,
       Database database,
-      Duration patience,
-      Consumer<JdbcSnapshot> atEnd) {
+      Duration timeout,
+      Consumer<JdbcSnapshot> onEnd) {
     this.head = head;
     this.connection = connection;
     this.address = database.address();
     this.pages = new RecordPages(database.registry(), database.settings().fetchSize());
-    this.patience = patience;
-    this.atEnd = atEnd;
+    this.timeout = timeout;
+    this.onEnd = onEnd;
   }
 
   @Override
@@ -97,7 +97,7 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
   }
 
   private void fetch(BoundedConnection from) throws StorageException {
-    Deadline deadline = Deadline.after(patience);
+    Deadline deadline = Deadline.after(timeout);
     try {
       fetched.addAll(from.call(deadline, pages::next));
       if (fetched.isEmpty()) {
@@ -120,7 +120,7 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
     closed = true;
     BoundedConnection from = connection;
     if (from != null && reading.isLocked()) {
-      from.abort(); // whoever reads waits no longer
+      from.abort(); // unblocks the reader
     }
     reading.lock();
     try {
@@ -140,13 +140,13 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
     }
     try (held) {
       if (!held.isClosed()) {
-        held.call(Deadline.after(patience), JdbcSnapshot::endTransaction);
+        held.call(Deadline.after(timeout), JdbcSnapshot::endTransaction);
       }
     } catch (SQLException e) {
-      LOG.debug("the end of {} at {} failed: {}", this, address, e.getMessage());
+      LOG.debug("closing {} at {} failed: {}", this, address, e.getMessage());
       held.abort();
     }
-    atEnd.accept(this);
+    onEnd.accept(this);
   }
 
   private static boolean endTransaction(java.sql.Connection connection) throws SQLException {

@@ -79,7 +79,7 @@ final class JdbcStorage implements Storage {
       highWater.raise(taken.head());
       try {
         SessionSnapshot snapshot = atFence(taken.head(), deadline);
-        return keep(new JdbcSession(this, taken, snapshot, floor.version()));
+        return track(new JdbcSession(this, taken, snapshot, floor.version()));
       } catch (SQLException | StorageException e) {
         taken.writer().abort();
         throw e;
@@ -92,7 +92,7 @@ final class JdbcStorage implements Storage {
     }
   }
 
-  /** The fence came first; so a snapshot that still shows it shows the state at the fence. */
+  /** The takeover came first, so a snapshot with the same epoch shows the state at the takeover. */
   private SessionSnapshot atFence(HeadRow fence, Deadline deadline)
       throws SQLException, StorageException {
     JdbcSnapshot snapshot = snapshot(deadline);
@@ -128,7 +128,7 @@ final class JdbcStorage implements Storage {
                 handle.execute(JdbcSnapshot.BEGIN);
                 return least.require(database.head(handle));
               });
-      return keep(new JdbcSnapshot(head, connection, database, deadline.length(), this::forget));
+      return track(new JdbcSnapshot(head, connection, database, deadline.length(), this::untrack));
     } catch (SQLException | StorageException e) {
       connection.abort();
       connection.close();
@@ -144,7 +144,7 @@ final class JdbcStorage implements Storage {
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    throw new NotSupportedException("the registry in PostgreSQL keeps no changes to follow");
+    throw new NotSupportedException("the registry in PostgreSQL has no change feed");
   }
 
   @Override
@@ -152,14 +152,14 @@ final class JdbcStorage implements Storage {
     requireOpen();
     if (database.settings().tables().stream()
         .noneMatch(it -> it.number() > 1 && it.level() <= level)) {
-      return; // the first version is what every opening makes
+      return; // opening always creates the first version
     }
     Deadline deadline = Deadline.after(timeout);
     try {
-      HostConnector.LoggedIn loggedIn = database.logIn(deadline);
-      Schema schema = new Schema(loggedIn.server(), database.settings());
+      HostConnector.Login login = database.logIn(deadline);
+      Schema schema = new Schema(login.server(), database.settings());
       try (BoundedConnection connection =
-          new BoundedConnection(loggedIn.connection(), database.watchdog())) {
+          new BoundedConnection(login.connection(), database.watchdog())) {
         connection.query(
             deadline,
             handle -> {
@@ -205,13 +205,13 @@ final class JdbcStorage implements Storage {
     }
   }
 
-  /** What is closed already need not be closed with the storage. */
-  void forget(Resource resource) {
+  /** Stops tracking a resource that has been closed. */
+  void untrack(Resource resource) {
     resources.remove(resource);
   }
 
-  /** Has what is given out end with the storage. */
-  <R extends Resource> R keep(R resource) throws ClosedException {
+  /** Tracks a resource, so that it is closed with the storage. */
+  <R extends Resource> R track(R resource) throws ClosedException {
     resources.add(resource);
     if (closed) {
       resource.close();
@@ -251,7 +251,7 @@ final class JdbcStorage implements Storage {
     database.close();
   }
 
-  /** What a storage has given out and ends with it. */
+  /** A resource that is closed with its storage. */
   interface Resource {
     void close();
   }

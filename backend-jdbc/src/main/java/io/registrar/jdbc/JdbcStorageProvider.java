@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all masters that
  * have its address; fenced by a row, with an election by a lease. {@code docs/jdbc.md} says what
- * PostgreSQL has to promise for it.
+ * PostgreSQL has to guarantee.
  */
 public final class JdbcStorageProvider implements StorageProvider {
   static final StorageOption<DatabaseAddress> URL =
@@ -63,17 +63,17 @@ public final class JdbcStorageProvider implements StorageProvider {
 
   private final List<TableVersion> tables;
 
-  /** Made by its name. */
+  /** Used when the provider is loaded by name. */
   public JdbcStorageProvider() {
     this(TableVersion.ALL);
   }
 
-  /** As a program would have it that knows these versions of the tables. */
+  /** Simulates a release that knows these table versions. */
   JdbcStorageProvider(List<TableVersion> tables) {
     this.tables = tables;
   }
 
-  /** One that runs out before it can be renewed would have master after master win and end. */
+  /** A lease that expires before it can be renewed would make leadership flap. */
   private static Duration readLease(String text) {
     Duration lease = DurationText.parse(text);
     if (lease.compareTo(Duration.ofSeconds(1)) < 0) {
@@ -103,7 +103,7 @@ public final class JdbcStorageProvider implements StorageProvider {
         URL, USER, PASSWORD_FILE, POOL_SIZE, FETCH_SIZE, CONNECT_TIMEOUT, LEASE, ACCEPT_SYSTEM);
   }
 
-  /** The URL names a database that is there for it. */
+  /** A configured database may always hold one. */
   @Override
   public boolean mayHoldRegistry(StorageSettings settings) {
     return true;

@@ -5,31 +5,31 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A thread that looks after a session's connection while nobody uses it, until it is ended. */
+/** A thread that probes a session's idle connection until it is stopped. */
 final class KeepAlive {
   private final CountDownLatch ended = new CountDownLatch(1);
 
   /**
-   * @param beat what to do again and again; it says after how long
+   * @param probe the periodic task; returns the delay until its next run
    */
-  KeepAlive(String name, Supplier<Duration> beat) {
-    Thread thread = new Thread(() -> run(beat), "registrar-jdbc-keep-alive-" + name);
+  KeepAlive(String name, Supplier<Duration> probe) {
+    Thread thread = new Thread(() -> run(probe), "registrar-jdbc-keep-alive-" + name);
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void run(Supplier<Duration> beat) {
+  private void run(Supplier<Duration> probe) {
     try {
       Duration pause = Duration.ZERO;
       while (!ended.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-        pause = beat.get();
+        pause = probe.get();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Idempotent; does not wait for a beat that is under way. */
+  /** Idempotent; does not wait for a running probe. */
   void end() {
     ended.countDown();
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A lease election in which candidates poll a few times per second. Thread-safe. */
 final class LeaseElection implements Election, JdbcStorage.Resource {
-  static final Duration ASK_AGAIN = Duration.ofMillis(200);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final JdbcStorage storage;
   private final Database database;
@@ -40,8 +40,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       OptionalLong term = ask("campaign", question, handle -> leases.win(handle, candidate));
       if (term.isPresent()) {
         LeaseLeadership won =
-            storage.keep(new LeaseLeadership(database, leases, term.getAsLong(), asked));
-        won.start(storage::forget);
+            storage.track(new LeaseLeadership(database, leases, term.getAsLong(), asked));
+        won.start(storage::untrack);
         return Optional.of(won);
       }
     } while (!pause(deadline));
@@ -75,7 +75,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       return deadline.hasPassed();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while another led at " + database.address(), e);
+      throw new UnavailableException(
+          "interrupted while waiting for the lease at " + database.address(), e);
     }
   }
 
@@ -84,7 +85,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
    * mistaken for an unreachable election.
    */
   static Duration pauseOf(Duration left) {
-    return left.compareTo(ASK_AGAIN.multipliedBy(2)) < 0 ? left : ASK_AGAIN;
+    return left.compareTo(POLL_INTERVAL.multipliedBy(2)) < 0 ? left : POLL_INTERVAL;
   }
 
   /** Wakes waiting candidates; called when the storage has been closed. */

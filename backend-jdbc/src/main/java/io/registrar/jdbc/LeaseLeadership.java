@@ -42,12 +42,12 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     this.validUntil = validFrom(asked);
   }
 
-  void start(Consumer<JdbcStorage.Resource> atEnd) {
+  void start(Consumer<JdbcStorage.Resource> onEnd) {
     Thread thread =
         new Thread(
             () -> {
               renewUntilEnd();
-              atEnd.accept(this);
+              onEnd.accept(this);
             },
             "registrar-jdbc-lease-" + database.registry());
     thread.setDaemon(true);
@@ -152,10 +152,10 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     }
     Deadline deadline = Deadline.after(RESIGN);
     try (BoundedConnection connection = database.borrow(deadline)) {
-      connection.query(deadline, handle -> leases.giveBack(handle, term));
+      connection.query(deadline, handle -> leases.release(handle, term));
     } catch (SQLException e) {
       LOG.warn(
-          "The lease of term {} at {} could not be given back, and runs out: {}",
+          "The lease of term {} at {} could not be released, and will expire: {}",
           term,
           database.address(),
           SqlFailures.reason(e));

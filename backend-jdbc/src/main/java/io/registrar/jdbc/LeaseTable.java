@@ -33,7 +33,7 @@ final class LeaseTable {
       where name = :name and term = :term and expires_at > clock_timestamp()
       """;
 
-  private static final String GIVE_BACK =
+  private static final String RELEASE =
       """
       update registrar_lease set expires_at = '-infinity' where name = :name and term = :term
       """;
@@ -50,7 +50,7 @@ final class LeaseTable {
 
   /** All statements, for inspecting their query plans. */
   static List<String> statements() {
-    return List.of(LEADER, WIN, RENEW, GIVE_BACK);
+    return List.of(LEADER, WIN, RENEW, RELEASE);
   }
 
   Optional<Candidate> leader(Handle handle) {
@@ -98,7 +98,7 @@ final class LeaseTable {
   }
 
   /** Releases the lease, so that the next candidate wins. */
-  int giveBack(Handle handle, long term) {
-    return handle.createUpdate(GIVE_BACK).bind("name", name).bind("term", term).execute();
+  int release(Handle handle, long term) {
+    return handle.createUpdate(RELEASE).bind("name", name).bind("term", term).execute();
   }
 }

@@ -15,11 +15,11 @@ final class LeaseWatch {
   /**
    * In our own lease periods: a leader whose lease is up to thirty times as long renews in time.
    */
-  private static final int PATIENCE = 10;
+  private static final int ABANDONED_AFTER_LEASES = 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaseWatch.class);
 
-  private final Duration patience;
+  private final Duration timeout;
   private String seen = "";
   private Deadline renewal = Deadline.after(Duration.ZERO);
 
@@ -27,7 +27,7 @@ final class LeaseWatch {
    * @param lease this master's lease period
    */
   LeaseWatch(Duration lease) {
-    patience = lease.multipliedBy(PATIENCE);
+    timeout = lease.multipliedBy(ABANDONED_AFTER_LEASES);
   }
 
   /**
@@ -38,15 +38,15 @@ final class LeaseWatch {
   synchronized boolean isAbandoned(String end) {
     if (!end.equals(seen)) {
       seen = end;
-      renewal = Deadline.after(patience);
+      renewal = Deadline.after(timeout);
     }
     if (renewal.hasPassed()) {
       LOG.warn(
-          "A lease until {} was not renewed for {}, and does not count any more: the database's clock"
-              + " was set back, or its holder has a lease of more than {}.",
+          "A lease until {} was not renewed for {}, and is treated as abandoned: the database's"
+              + " clock was set back, or its holder has a lease of more than {}.",
           end,
-          patience,
-          patience.multipliedBy(3));
+          timeout,
+          timeout.multipliedBy(3));
     }
     return renewal.hasPassed();
   }

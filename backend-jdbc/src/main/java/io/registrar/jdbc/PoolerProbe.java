@@ -15,19 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a pooler stands between a connection and its server, and if so, whether it
- * keeps them together. One that hands out its server sessions by transaction takes away the
- * settings and prepared statements on which all rests, now and then.
+ * Detects a connection pooler, and checks that it uses session pooling. Transaction pooling
+ * intermittently loses the settings and prepared statements that this backend relies on.
  */
 final class PoolerProbe {
   private static final Logger LOG = LoggerFactory.getLogger(PoolerProbe.class);
 
-  /** How long a notification is first waited for, and how often twice as long. */
+  /** The first wait for a notification; it doubles in each round. */
   private static final int FIRST_WAIT_MILLIS = 50;
 
   private static final int ROUNDS = 7;
 
-  /** So PgBouncer says it, in any language. */
+  /** PgBouncer's message, which is not localized. */
   private static final String UNSUPPORTED = "unsupported startup parameter: ";
 
   private final Connection connection;
@@ -39,14 +38,14 @@ final class PoolerProbe {
     this.backend = backend;
   }
 
-  /** One that leaves nothing behind in a session that may be another's by then. */
+  /** An unprepared statement, which leaves no state in a server session that may be reassigned. */
   static Statement statement(Connection connection) throws SQLException {
     Statement statement = connection.createStatement();
     statement.unwrap(PGStatement.class).setPrepareThreshold(0);
     return statement;
   }
 
-  /** Which process of the server answers on this connection. */
+  /** The pid of the backend that serves this connection. */
   static int backend(Connection connection) throws SQLException {
     return number(connection, "select pg_backend_pid()");
   }
@@ -55,7 +54,7 @@ final class PoolerProbe {
    * Refuses a pooler that does not keep a server session for each connection.
    *
    * @param connection that was just made
-   * @param database for a second one beside it
+   * @param database for opening a second connection
    * @throws UnfitServerException saying what to set there
    */
   static void requireSessions(Connection connection, Database database, Deadline deadline)
@@ -64,24 +63,24 @@ final class PoolerProbe {
     try (Watchdog.Guard guard = database.watchdog().guard(connection, deadline)) {
       backend = backend(connection);
       if (backend == connection.unwrap(PGConnection.class).getBackendPID()) {
-        return; // the server itself said at the login who it is
+        return; // no pooler: the login reported the real pid
       }
       try (Connection other = database.logIn(deadline).connection();
           Watchdog.Guard otherGuard = database.watchdog().guard(other, deadline)) {
         new PoolerProbe(connection, backend).requireOwnSession(other);
       }
     }
-    LOG.info("{} is reached through a pooler, which keeps sessions.", database.address());
+    LOG.info("{} is reached through a pooler in session mode.", database.address());
   }
 
-  /** Adds what to do where PgBouncer has refused a login for what it does not know. */
+  /** Adds advice if PgBouncer rejected the login because of an unknown parameter. */
   static SQLException explained(SQLException e) {
-    String said = String.valueOf(e.getMessage());
-    int at = said.indexOf(UNSUPPORTED);
+    String message = String.valueOf(e.getMessage());
+    int at = message.indexOf(UNSUPPORTED);
     if (at < 0) {
       return e;
     }
-    String parameter = said.substring(at + UNSUPPORTED.length()).strip();
+    String parameter = message.substring(at + UNSUPPORTED.length()).strip();
     return new UnfitServerException(
         UnfitServerException.Reason.SETTINGS,
         "PgBouncer does not know the driver's parameter "
@@ -90,39 +89,41 @@ final class PoolerProbe {
   }
 
   /**
-   * A notification reaches a connection on which nothing is asked only if a server session belongs
-   * to it: that is certain. So is the opposite where another process of the server answers now, or
-   * the same one answers somebody else. What neither shows in seconds is taken for the opposite.
+   * A notification on an idle connection proves that the connection owns a server session. A
+   * changed backend, or the same backend serving another connection, proves transaction pooling. If
+   * neither is seen within seconds, transaction pooling is assumed.
    */
   private void requireOwnSession(Connection other) throws SQLException {
     run("listen " + channel);
     int wait = FIRST_WAIT_MILLIS;
     for (int round = 0; round < ROUNDS; round++, wait *= 2) {
-      String word = Integer.toString(round);
+      String payload = Integer.toString(round);
       int elsewhere =
           number(
-              other, "select pg_backend_pid() from pg_notify('" + channel + "', '" + word + "')");
+              other,
+              "select pg_backend_pid() from pg_notify('" + channel + "', '" + payload + "')");
       if (elsewhere == backend) {
-        throw transactionsAlone();
+        throw transactionPooling();
       }
-      if (hears(word, wait)) {
+      if (receives(payload, wait)) {
         run("unlisten " + channel);
         return;
       }
       if (backend(connection) != backend) {
-        throw transactionsAlone();
+        throw transactionPooling();
       }
     }
-    throw transactionsAlone();
+    throw transactionPooling();
   }
 
-  /** An earlier word may come late, with the answer to a question, and proves nothing. */
-  private boolean hears(String word, int millis) throws SQLException {
+  /** An earlier round's payload may arrive late, with a query's result, and proves nothing. */
+  private boolean receives(String payload, int millis) throws SQLException {
     PGConnection quiet = connection.unwrap(PGConnection.class);
     Deadline deadline = Deadline.after(Duration.ofMillis(millis));
     while (!deadline.hasPassed()) {
-      PGNotification[] heard = quiet.getNotifications(deadline.timeoutMillis());
-      if (heard != null && Arrays.stream(heard).anyMatch(one -> one.getParameter().equals(word))) {
+      PGNotification[] received = quiet.getNotifications(deadline.timeoutMillis());
+      if (received != null
+          && Arrays.stream(received).anyMatch(one -> one.getParameter().equals(payload))) {
         return true;
       }
     }
@@ -143,11 +144,11 @@ final class PoolerProbe {
     }
   }
 
-  private static UnfitServerException transactionsAlone() {
+  private static UnfitServerException transactionPooling() {
     return new UnfitServerException(
         UnfitServerException.Reason.SETTINGS,
-        "a pooler on the way hands out its server sessions by transaction, and with them settings"
-            + " and prepared statements get lost: set pool_mode = session for this database or"
-            + " user in PgBouncer, or connect to the server itself");
+        "a connection pooler uses transaction pooling, which loses settings and prepared"
+            + " statements: set pool_mode = session for this database or user in PgBouncer, or"
+            + " connect directly to the server");
   }
 }

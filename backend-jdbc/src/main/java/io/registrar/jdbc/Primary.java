@@ -10,12 +10,12 @@ import java.util.WeakHashMap;
 import org.postgresql.jdbc.PgConnection;
 
 /**
- * Makes connections to the primary that the registry is on, whichever of the hosts that is now. May
- * be used by any thread.
+ * Connects to the primary that the registry is on, whichever of the hosts that is now. May be used
+ * by any thread.
  */
 final class Primary {
-  /** Of the time, what all hosts may take to answer where all are heard: one may be silent. */
-  private static final int HEARING_PERCENT = 50;
+  /** The share of the timeout spent waiting for all hosts to respond, since one may be silent. */
+  private static final int SEARCH_PERCENT = 50;
 
   private final JdbcSettings settings;
   private final HostConnector hostConnector;
@@ -34,31 +34,31 @@ final class Primary {
    *
    * @throws UnfitServerException if a server answers, but must not be used
    */
-  HostConnector.LoggedIn connect(Deadline deadline) throws SQLException {
+  HostConnector.Login connect(Deadline deadline) throws SQLException {
     List<DatabaseAddress> hosts = settings.address().hosts();
-    HostConnector.LoggedIn found =
+    HostConnector.Login found =
         hosts.size() == 1 ? only(hosts.get(0), deadline) : oneOf(hosts, deadline);
     servers.put(found.connection(), found.server());
     return found;
   }
 
-  private HostConnector.LoggedIn only(DatabaseAddress host, Deadline deadline) throws SQLException {
-    HostConnector.LoggedIn found =
+  private HostConnector.Login only(DatabaseAddress host, Deadline deadline) throws SQLException {
+    HostConnector.Login found =
         hostConnector.connect(host, deadline.atMost(settings.connectTimeout()));
     try {
       system.require(found.server());
       return found;
     } catch (UnfitServerException e) {
-      found.leave();
+      found.discard();
       throw e;
     }
   }
 
-  private HostConnector.LoggedIn oneOf(List<DatabaseAddress> hosts, Deadline deadline)
+  private HostConnector.Login oneOf(List<DatabaseAddress> hosts, Deadline deadline)
       throws SQLException {
-    Deadline hearing = system.isGuarding() ? deadline : deadline.share(HEARING_PERCENT);
+    Deadline search = system.isGuarding() ? deadline : deadline.share(SEARCH_PERCENT);
     return new HostSearch(hosts, hostConnector, system)
-        .find(hearing.atMost(settings.connectTimeout()));
+        .find(search.atMost(settings.connectTimeout()));
   }
 
   /** Whether a connection from here leads to a server that has been replaced since. */

@@ -15,9 +15,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the {@link Primary} in the form that the pool wants. While a server cannot be reached
- * and somebody waits for it, it tries again and again: the pool itself would pause for up to 5
- * seconds between its attempts, and leave a server unused that is back.
+ * Adapts {@link Primary} to the pool. Keeps retrying while the server is unreachable and a borrower
+ * is waiting. The pool itself would back off for up to 5 seconds, leaving a recovered server
+ * unused.
  */
 final class PrimaryDataSource implements DataSource {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -28,7 +28,7 @@ final class PrimaryDataSource implements DataSource {
   private volatile @Nullable SQLException failure;
 
   /**
-   * @param awaited whether somebody waits for a connection
+   * @param awaited whether a borrower waits for a connection
    */
   PrimaryDataSource(Primary primary, Duration timeout, BooleanSupplier awaited) {
     this.primary = primary;
@@ -62,10 +62,10 @@ final class PrimaryDataSource implements DataSource {
 
   @Override
   public Connection getConnection(String user, String password) throws SQLException {
-    throw new SQLFeatureNotSupportedException("who logs in is decided by the settings");
+    throw new SQLFeatureNotSupportedException("the credentials come from the storage settings");
   }
 
-  /** How long a login takes is decided by the settings. */
+  /** Ignored: the login timeout comes from the storage settings. */
   @Override
   public void setLoginTimeout(int seconds) {}
 
@@ -79,13 +79,13 @@ final class PrimaryDataSource implements DataSource {
     return null;
   }
 
-  /** It writes no log of its own. */
+  /** Ignored: this data source does not log. */
   @Override
   public void setLogWriter(@Nullable PrintWriter out) {}
 
   @Override
   public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-    throw new SQLFeatureNotSupportedException("it writes no log of its own");
+    throw new SQLFeatureNotSupportedException("this data source has no logger");
   }
 
   @Override

@@ -13,11 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections for all that comes and goes: reads, elections, looking who blocks. HikariCP keeps
- * them; a wait for one ends with the caller's own deadline, for which its pool is used directly.
+ * Pooled connections for short tasks: reads, elections and finding blockers. HikariCP's pool is
+ * used directly, so that borrowing can honour the caller's deadline.
  *
- * <p>Connections are made when they are needed, and let go when they have not been for a while. May
- * be used by any thread.
+ * <p>Connections are opened on demand and closed after an idle period. Thread-safe.
  */
 final class ReadPool implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadPool.class);
@@ -26,10 +25,10 @@ final class ReadPool implements AutoCloseable {
   private static final long SLICE_MILLIS = 500;
 
   /**
-   * How long one that has not been used for a while is asked whether it is alive, whatever time the
-   * borrower has; HikariCP knows no less than a second.
+   * The timeout for validating an idle connection, regardless of the borrower's deadline.
+   * HikariCP's minimum is one second.
    */
-  private static final long ALIVE_MILLIS = 1000;
+  private static final long VALIDATION_MILLIS = 1000;
 
   private final PrimaryDataSource source;
   private final HikariPool pool;
@@ -50,7 +49,7 @@ final class ReadPool implements AutoCloseable {
     config.setMaximumPoolSize(settings.poolSize());
     config.setMinimumIdle(0);
     config.setIdleTimeout(IDLE_MILLIS);
-    config.setValidationTimeout(ALIVE_MILLIS);
+    config.setValidationTimeout(VALIDATION_MILLIS);
     config.setInitializationFailTimeout(-1);
     config.validate();
     pool = new HikariPool(config);
@@ -72,7 +71,7 @@ final class ReadPool implements AutoCloseable {
         throw new SQLException("the pool was closed", "08003");
       }
       try {
-        // In slices, for one who waits is not woken when the pool is closed.
+        // Wait in slices, because closing the pool does not wake waiting threads.
         long millis = Math.min(SLICE_MILLIS, deadline.timeoutMillis());
         Connection connection = pool.getConnection(millis);
         if (!primary.isReplaced(connection)) {
@@ -87,7 +86,7 @@ final class ReadPool implements AutoCloseable {
     }
   }
 
-  /** The pool knows that nothing came in time; why, the source does. */
+  /** Adds the data source's last failure, since the pool reports only a timeout. */
   private SQLException explained(SQLException e) {
     return source
         .failure()
@@ -102,7 +101,7 @@ final class ReadPool implements AutoCloseable {
     try {
       pool.shutdown();
     } catch (InterruptedException e) {
-      LOG.warn("interrupted while closing connections; they end by themselves");
+      LOG.warn("interrupted while closing connections; they will close on their own");
       Thread.currentThread().interrupt();
     }
   }

@@ -21,7 +21,7 @@ final class ReconnectingWriter {
   static final Duration QUIET = Duration.ofSeconds(3);
 
   /** The probe's timeout. */
-  private static final Duration SIGN = Duration.ofSeconds(2);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final Logger LOG = LoggerFactory.getLogger(ReconnectingWriter.class);
@@ -67,12 +67,12 @@ final class ReconnectingWriter {
     if (quiet == null) {
       return QUIET;
     }
-    Duration left = QUIET.minus(quiet.connection().quietFor());
+    Duration left = QUIET.minus(quiet.connection().idleTime());
     if (!quiet.isClosed() && left.compareTo(Duration.ZERO) > 0) {
       return left;
     }
-    if (quiet.isClosed() || !quiet.connection().answers(deadline.atMost(SIGN))) {
-      LOG.info("The quiet connection to {} was lost, and is made anew.", database.address());
+    if (quiet.isClosed() || !quiet.connection().ping(deadline.atMost(PROBE_TIMEOUT))) {
+      LOG.info("The idle connection to {} was lost, and will be reopened.", database.address());
       drop();
     }
     return QUIET;

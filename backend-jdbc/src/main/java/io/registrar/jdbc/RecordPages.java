@@ -11,14 +11,15 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Reads a registry's records in the order of their keys, page by page: each is cut by a number of
- * records and by bytes, so that neither a million small records nor a few large ones fill the heap.
+ * Reads a registry's records in the order of their keys, page by page: each is limited by a number
+ * of records and by bytes, so that neither a million small records nor a few large ones fill the
+ * heap.
  */
 final class RecordPages {
   /** A page ends with the record that reaches this size. */
   private static final int PAGE_BYTES = 8 << 20;
 
-  /** The sizes are known without reading the values: those of records beyond the cut stay. */
+  /** Sizes are known without reading the values, so values beyond the limit are not fetched. */
   static final String PAGE =
       """
       select kind, id, value from (

@@ -20,22 +20,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The tables and views, with a version each: tables of a newer version are refused, views of a
- * newer version left alone. Safe when several processes make them at once.
+ * newer version left alone. Safe when several processes create them concurrently.
  *
- * <p>The tables are made in their first version, and taken further by {@link #upgrade} alone: until
- * then a master of an earlier release can use them. All registries in the schema share them, so the
- * last one whose upgrade is finished takes them along.
+ * <p>The tables are created in their first version, and migrated only by {@link #upgrade}: until
+ * then a master of an earlier release can use them. All registries in the schema share them, so
+ * they are migrated when the last registry finishes its upgrade.
  */
 final class Schema {
   private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
 
-  /** The views of each version; each leaves those before as they are. */
+  /** The views of each version; each leaves the earlier ones unchanged. */
   private static final List<String> VIEWS = List.of("views.sql", "views-2.sql");
 
-  /** Any number that is the same in every process: its bytes spell "registra". */
+  /** The advisory lock key, the same in every process: its bytes spell "registra". */
   private static final long LOCK = 0x7265676973747261L;
 
-  /** No right to create; no schema to create in. */
+  /** SQLStates: no permission to create; no schema to create in. */
   private static final Set<String> NOT_ALLOWED = Set.of("42501", "3F000");
 
   private static final String FIND = "select to_regclass('registrar_schema') is not null";
@@ -46,7 +46,7 @@ final class Schema {
       on conflict (part) do update set version = excluded.version
       """;
 
-  /** Who has written something here, and has not said that an upgrade to a level is finished. */
+  /** The registries that have commits and have not finished the upgrade to a level. */
   private static final String BEHIND =
       """
       select name from registrar_head h
@@ -68,9 +68,9 @@ final class Schema {
     this.versions = settings.tables();
   }
 
-  /** Makes what is missing, and checks what is there. */
+  /** Creates what is missing, and validates what exists. */
   void ensure(Handle handle) throws SQLException, IncompatibleException {
-    if (!isMade(handle)) {
+    if (!exists(handle)) {
       change(handle, () -> create(handle));
     }
     checkShape(handle);
@@ -79,12 +79,12 @@ final class Schema {
     }
   }
 
-  /** They are for people: a master that may not make them works without. */
+  /** Views are only for operators: a master without permission to create them still works. */
   private void addViews(Handle handle) throws SQLException {
     try {
       change(handle, () -> createViews(handle));
     } catch (IncompatibleException e) {
-      LOG.info("the views at {} stay as an earlier release made them: {}", address, e.getMessage());
+      LOG.info("the views at {} could not be upgraded: {}", address, e.getMessage());
     }
   }
 
@@ -96,13 +96,13 @@ final class Schema {
       if (version(handle, "tables") == now) {
         throw e;
       }
-      checkShape(handle); // somebody has taken a step meanwhile
+      checkShape(handle); // another process migrated the tables meanwhile
     }
   }
 
   /**
-   * Takes the tables to the newest version that a registry's feature level allows, step by step:
-   * all of it, or nothing.
+   * Migrates the tables to the newest version that a registry's feature level allows, step by step
+   * in one transaction.
    *
    * @throws UnavailableException if there are registries in the schema whose upgrade is not
    *     finished
@@ -131,7 +131,7 @@ final class Schema {
       throw new UnavailableException(
           "the tables at "
               + address
-              + " stay in their version, for they are shared with "
+              + " were not upgraded, because they are shared with "
               + String.join(", ", behind)
               + ": finish the upgrade of these registries too, or delete what is left of them");
     }
@@ -151,7 +151,7 @@ final class Schema {
         .list();
   }
 
-  private boolean isMade(Handle handle) throws IncompatibleException {
+  private boolean exists(Handle handle) throws IncompatibleException {
     return handle.createQuery(FIND).mapTo(Boolean.class).one()
         && version(handle, "tables") > 0
         && version(handle, "views") > 0;
@@ -174,12 +174,12 @@ final class Schema {
   }
 
   private void create(Handle handle) throws SQLException, IncompatibleException {
-    if (isMade(handle)) {
-      return; // by somebody else, while the lock was waited for
+    if (exists(handle)) {
+      return; // created by another process while we waited for the lock
     }
     handle.execute("set local client_min_messages = warning");
     TableVersion first = versions.get(0);
-    run(handle, first.script()); // it leaves tables alone that are there
+    run(handle, first.script()); // skips existing tables
     if (version(handle, "tables") == 0) {
       first.shape().check(handle, address);
       remember(handle, "tables", first.number());
@@ -195,12 +195,12 @@ final class Schema {
     }
   }
 
-  /** Something that is done to the tables in one transaction. */
+  /** A schema change made in one transaction. */
   private interface Change {
     void make() throws SQLException, IncompatibleException;
   }
 
-  /** One at a time: whoever comes second waits, and finds all done. */
+  /** Serializes changes with an advisory lock: a second process waits, then finds the work done. */
   private void change(Handle handle, Change change) throws SQLException, IncompatibleException {
     try {
       handle.begin();
@@ -225,12 +225,12 @@ final class Schema {
     handle.createUpdate(REMEMBER).bind("part", part).bind("version", version).execute();
   }
 
-  /** Past Jdbi, which would take the colons of casts and of texts for its own. */
+  /** Bypasses Jdbi, which would parse the colons in casts and strings as parameters. */
   private static void run(Handle handle, String script) throws SQLException {
     try (InputStream stream = Schema.class.getResourceAsStream(script);
         var statement = handle.getConnection().createStatement()) {
       if (stream == null) {
-        throw new IllegalStateException("the program lacks its own " + script);
+        throw new IllegalStateException("missing class path resource " + script);
       }
       statement.execute(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
@@ -245,8 +245,9 @@ final class Schema {
               + address
               + " does not exist, or "
               + server.user()
-              + " has no right to use it; correct currentSchema=NAME in --jdbc_url, or run: CREATE"
-              + " SCHEMA IF NOT EXISTS \"NAME\"; GRANT CREATE, USAGE ON SCHEMA \"NAME\" TO \""
+              + " has no permission to use it; correct currentSchema=NAME in --jdbc_url, or run:"
+              + " CREATE SCHEMA IF NOT EXISTS \"NAME\"; GRANT CREATE, USAGE ON SCHEMA"
+              + " \"NAME\" TO \""
               + server.user()
               + "\"",
           e);

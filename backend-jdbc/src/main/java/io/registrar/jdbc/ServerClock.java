@@ -6,7 +6,7 @@ import org.jdbi.v3.core.Handle;
 
 /** The clock of the machine that the server runs on. */
 final class ServerClock {
-  /** Over a socket of the file system neither end has an address. */
+  /** Over a Unix domain socket neither end has an address. */
   private static final String READ =
       """
       select floor(extract(epoch from clock_timestamp()) * 1000)::bigint

@@ -19,7 +19,7 @@ final class ServerIdentityGuard {
 
   private final String registry;
   private final Optional<Long> accepted;
-  private boolean anew;
+  private boolean explicitlyAccepted;
   private @Nullable Long systemId;
   private int timeline;
   private long promotions;
@@ -38,19 +38,19 @@ final class ServerIdentityGuard {
    * @throws UnfitServerException if they do not match
    */
   synchronized void expect(HeadRow head, ServerState server) throws UnfitServerException {
-    anew = accepted.isPresent() && accepted.get() == server.systemId();
-    systemId = anew || head.systemId() == 0 ? server.systemId() : head.systemId();
-    timeline = anew || head.timeline() == 0 ? server.timeline() : head.timeline();
+    explicitlyAccepted = accepted.isPresent() && accepted.get() == server.systemId();
+    systemId = explicitlyAccepted || head.systemId() == 0 ? server.systemId() : head.systemId();
+    timeline = explicitlyAccepted || head.timeline() == 0 ? server.timeline() : head.timeline();
     require(server);
     if (server.systemId() == 0) {
       LOG.warn(
-          "The server does not say its system identifier (pg_control_system): another server, or a"
-              + " copy, in its place will not be noticed.");
+          "The server does not report its system identifier (pg_control_system): another"
+              + " server, or a copy, in its place will not be noticed.");
     }
     if (server.timeline() == 0) {
       LOG.warn(
-          "The server does not say its timeline (pg_walfile_name): neither a standby that is"
-              + " promoted will be noticed, nor an old primary that comes back.");
+          "The server does not report its timeline (pg_walfile_name): neither a promoted"
+              + " standby nor a returning old primary will be noticed.");
     }
   }
 
@@ -61,7 +61,7 @@ final class ServerIdentityGuard {
    */
   synchronized void recall(Map<String, Long> seen) {
     long last = seen.getOrDefault(TIMELINE, 0L);
-    if (!anew && last > timeline && isExpected(seen.getOrDefault(SYSTEM_ID, 0L))) {
+    if (!explicitlyAccepted && last > timeline && isExpected(seen.getOrDefault(SYSTEM_ID, 0L))) {
       timeline = Math.toIntExact(last);
     }
   }
@@ -106,17 +106,17 @@ final class ServerIdentityGuard {
               + registry
               + " was seen on timeline "
               + timeline
-              + ": this is the old primary of a failover, or an old copy, and the new primary is"
-              + " waited for. If that is gone for good, and the registry is to go on from here, give"
-              + " --jdbc_accept_system="
+              + ": this is the old primary of a failover, or an old copy; waiting for the new"
+              + " primary. If that is permanently lost, and the registry should continue from"
+              + " here, give --jdbc_accept_system="
               + server.systemId());
     }
     if (timeline != 0 && server.timeline() > timeline) {
       LOG.warn(
           "The registry {} is now on timeline {} of the system {}; it was on {}: a standby was"
-              + " promoted. No sign of loss was found; what the old primary had acknowledged to a"
-              + " master that is gone, and had not sent to this standby, cannot be ruled out to be"
-              + " lost unless it was a synchronous one.",
+              + " promoted. No sign of loss was found. Unless the standby was synchronous,"
+              + " commits that the old primary acknowledged to an earlier master but did not"
+              + " replicate may be lost.",
           registry,
           server.timeline(),
           systemId,

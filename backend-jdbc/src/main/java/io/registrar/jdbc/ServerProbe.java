@@ -8,9 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a server what it is. Managed services withhold some of it, each something else: by taking
- * away the right to ask, or by an error of their own. Those questions are asked one by one, and go
- * unanswered.
+ * Queries a server's identity and settings. Managed services each deny different queries, by
+ * revoking permissions or with custom errors. Those queries run separately and may go unanswered.
  */
 final class ServerProbe {
   private static final Logger LOG = LoggerFactory.getLogger(ServerProbe.class);
@@ -29,7 +28,7 @@ final class ServerProbe {
 
   private static final String SYSTEM = "select system_identifier from pg_control_system()";
 
-  /** Whatever position is asked for, the file's name begins with the timeline that is written. */
+  /** For any position, the WAL file name begins with the current timeline. */
   private static final String TIMELINE =
       "select ('x' || substr(pg_walfile_name('0/1'), 1, 8))::bit(32)::int";
 
@@ -53,7 +52,7 @@ final class ServerProbe {
     }
   }
 
-  /** 0 if the server does not say. */
+  /** Returns 0 if the server denies the query. */
   private static long number(Connection connection, String question) throws SQLException {
     try (Statement statement = PoolerProbe.statement(connection);
         ResultSet row = statement.executeQuery(question)) {
@@ -61,7 +60,7 @@ final class ServerProbe {
       return row.getLong(1);
     } catch (SQLException e) {
       if (SqlFailures.isWithheld(e)) {
-        LOG.debug("unanswered: {}: {}", question, SqlFailures.reason(e));
+        LOG.debug("query denied: {}: {}", question, SqlFailures.reason(e));
         return 0;
       }
       throw e;

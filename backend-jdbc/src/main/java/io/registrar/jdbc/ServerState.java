@@ -1,18 +1,18 @@
 package io.registrar.jdbc;
 
 /**
- * What a server says of itself at a login.
+ * What a server reports at login.
  *
  * @param version its version number, such as 180006
  * @param encoding the database's encoding
  * @param fsync its setting of {@code fsync}
  * @param standby whether it only follows another server
  * @param readOnly whether it refuses to write for another reason
- * @param systemId what identifies the server and its physical copies; 0 if it does not say
+ * @param systemId what identifies the server and its physical copies; 0 if not reported
  * @param timeline which history of that system it is in, one more with every promotion; 0 on a
- *     standby, and if it does not say
+ *     standby, and if not reported
  * @param schema where our tables are or will be; empty if there is no such schema
- * @param user who we are to it
+ * @param user the current database user
  */
 record ServerState(
     int version,
@@ -24,7 +24,7 @@ record ServerState(
     int timeline,
     String schema,
     String user) {
-  static final int LEAST_VERSION = 120000;
+  static final int MIN_VERSION = 120000;
 
   /**
    * Refuses a server that cannot be written to.
@@ -41,7 +41,7 @@ record ServerState(
     if (readOnly) {
       throw new UnfitServerException(
           UnfitServerException.Reason.NOT_PRIMARY,
-          "it is read-only (transaction_read_only is on, also where we ask for off)");
+          "it is read-only (transaction_read_only is on, even though off was requested)");
     }
     return this;
   }
@@ -53,8 +53,8 @@ record ServerState(
    */
   ServerState requireFit() throws UnfitServerException {
     requirePrimary();
-    if (version < LEAST_VERSION) {
-      throw unfit("its version is " + version + "; the least is " + LEAST_VERSION + " (12)");
+    if (version < MIN_VERSION) {
+      throw unfit("its version is " + version + "; the minimum is " + MIN_VERSION + " (12)");
     }
     if (!encoding.equals("UTF8")) {
       throw unfit(

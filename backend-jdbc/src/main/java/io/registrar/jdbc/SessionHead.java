@@ -65,8 +65,8 @@ final class SessionHead {
         "a commit to "
             + database.address()
             + (lost == null
-                ? " was not sent, for an earlier call took its time"
-                : " failed, and was made impossible before it could arrive: "
+                ? " was not sent, because an earlier call used up its timeout"
+                : " failed, and was invalidated before it could take effect: "
                     + SqlFailures.reason(lost)),
         lost);
   }
@@ -83,15 +83,20 @@ final class SessionHead {
     try {
       moved = to.commit(batch, known, next, request);
     } catch (SQLException e) {
-      if (SqlFailures.certainlyUndone(e)) {
-        throw SqlFailures.of("a commit, which the server undid,", database.address(), request, e);
+      if (SqlFailures.isRolledBack(e)) {
+        throw SqlFailures.of(
+            "a commit, which the server rolled back,", database.address(), request, e);
       }
-      return settle(next, deadline, e) ? null : e;
+      return resolve(next, deadline, e) ? null : e;
     }
     if (!moved) {
-      look("a commit without effect", deadline);
+      verify("a commit without effect", deadline);
       throw new DamagedException(
-          "the head at " + database.address() + " is at " + known + ", and yet did not move");
+          "the head at "
+              + database.address()
+              + " is at "
+              + known
+              + ", yet the commit did not update it");
     }
     advance(
         new HeadRow(
@@ -100,23 +105,24 @@ final class SessionHead {
   }
 
   /** Whether it took effect; if not, it never will. */
-  private boolean settle(long next, Deadline deadline, SQLException lost) throws StorageException {
+  private boolean resolve(long next, Deadline deadline, SQLException lost) throws StorageException {
     writer.drop();
-    JdbcCommitResolver.Settled settled =
-        new JdbcCommitResolver(database, known, next, lost).settle(deadline);
-    writer.replace(settled.writer());
-    if (settled.writer().isEmpty()) {
+    JdbcCommitResolver.Resolution resolution =
+        new JdbcCommitResolver(database, known, next, lost).resolve(deadline);
+    writer.replace(resolution.writer());
+    if (resolution.writer().isEmpty()) {
       // It took effect just before a later acquire: this call succeeds, and the next is fenced.
       successor =
-          new FencedException("epoch " + epoch + " was fenced by epoch " + settled.head().epoch());
+          new FencedException(
+              "epoch " + epoch + " was fenced by epoch " + resolution.head().epoch());
       return true;
     }
     LOG.info(
-        "A commit's answer was lost ({}), and settled: the head is at {}.",
+        "A commit's answer was lost ({}), and its outcome resolved: the head is at {}.",
         SqlFailures.reason(lost),
-        settled.head());
-    boolean took = settled.head().version() == next;
-    advance(settled.head());
+        resolution.head());
+    boolean took = resolution.head().version() == next;
+    advance(resolution.head());
     return took;
   }
 
@@ -131,7 +137,7 @@ final class SessionHead {
   }
 
   /** Reads the head, which must be as this session left it. */
-  void look(String tried, Deadline deadline) throws StorageException {
+  void verify(String tried, Deadline deadline) throws StorageException {
     HeadRow head = read(tried, deadline);
     if (head.epoch() > epoch) {
       throw new FencedException(

@@ -9,14 +9,15 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 
 /**
- * Sets up a database session so that the contract rests on no default of server, database or role.
+ * Sets up a database session so that the contract depends on no default of server, database or
+ * role.
  */
 final class SessionSetup {
   /**
-   * One round trip. A server that waits longer for its standbys (remote_apply) keeps that. Every
-   * limit of time is our own: a session that is quiet, or reads for long, is no mistake. The
-   * planner's switches: every statement of ours goes by the primary key, and a plan that was made
-   * while a table was small must not outlive its growth as a scan.
+   * One round trip. The stricter remote_apply is kept if configured. Timeouts are set by this
+   * backend alone, because idle sessions and long reads are normal. The planner settings force
+   * index access: every statement uses the primary key, and a sequential scan planned for a small
+   * table must not stay cached as the table grows.
    */
   private static final String SETUP =
       """
@@ -54,8 +55,8 @@ final class SessionSetup {
   }
 
   /**
-   * The driver has asked for it at the login, which a pooler may have been told to ignore: then the
-   * registry would seem to be empty.
+   * The driver sends the schema at login, but a pooler may be configured to ignore it. The registry
+   * would then appear empty.
    */
   private static void setSchema(Connection connection) throws SQLException {
     Properties url = Driver.parseURL(connection.getMetaData().getURL(), null);

@@ -8,14 +8,14 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.util.Optional;
 
-/** The snapshot of a session: the session looks whether it has been read. */
+/** A session's snapshot, which reports whether it has been read. */
 interface SessionSnapshot extends Snapshot {
   /** Whether nothing is left to read. May be called by any thread. */
   boolean isOver();
 
   /**
-   * That of a session which was overtaken before its state at the fence could be read: it knows the
-   * fence, and has no records to give.
+   * The snapshot of a session that was fenced before its state could be read. It has the head at
+   * the takeover, but no records.
    */
   final class Overtaken implements SessionSnapshot {
     private final HeadRow atFence;
@@ -48,7 +48,7 @@ interface SessionSnapshot extends Snapshot {
         throw new ClosedException("the snapshot of version " + version() + " was closed");
       }
       throw new FencedException(
-          "epoch " + epoch() + " was overtaken by epoch " + nowEpoch + " before it was read");
+          "epoch " + epoch() + " was fenced by epoch " + nowEpoch + " before it was read");
     }
 
     @Override

@@ -42,7 +42,7 @@ final class SqlFailures {
   private SqlFailures() {}
 
   /** Whether the server reported that it rolled the statement back. */
-  static boolean certainlyUndone(SQLException e) {
+  static boolean isRolledBack(SQLException e) {
     String state = e.getSQLState();
     return e instanceof PSQLException failure
         && failure.getServerErrorMessage() != null
@@ -55,14 +55,14 @@ final class SqlFailures {
   /** Whether the failure means that no usable server is available, so a retry may succeed. */
   static boolean isOutage(SQLException e) {
     if (e instanceof UnfitServerException unfit) {
-      return unfit.mayPass();
+      return unfit.isTransient();
     }
     String state = String.valueOf(e.getSQLState());
     return DOWN.contains(state) || state.startsWith("08") && !LOGIN_REFUSED.contains(state);
   }
 
   /** Whether a login ended because the server's certificate is not trusted here. */
-  static boolean isDistrust(SQLException e) {
+  static boolean isUntrustedCertificate(SQLException e) {
     return find(e, GeneralSecurityException.class) != null;
   }
 
@@ -85,7 +85,7 @@ final class SqlFailures {
     String message =
         tried + " at " + against + " failed within " + within.length() + ": " + reason(e);
     SQLException sql = find(e, SQLException.class);
-    if (sql instanceof UnfitServerException unfit && !unfit.mayPass()) {
+    if (sql instanceof UnfitServerException unfit && !unfit.isTransient()) {
       return new IncompatibleException(message, e);
     }
     if (sql != null && isNotPermitted(sql)) {
@@ -119,8 +119,8 @@ final class SqlFailures {
   /** The innermost message; Jdbi's own would quote the statement and everything bound to it. */
   static String reason(Exception e) {
     SQLException sql = find(e, SQLException.class);
-    Throwable said = sql == null ? e : sql;
-    String message = String.valueOf(said.getMessage()).strip();
+    Throwable innermost = sql == null ? e : sql;
+    String message = String.valueOf(innermost.getMessage()).strip();
     return sql == null || sql.getSQLState() == null
         ? message
         : message + " (SQLState " + sql.getSQLState() + ")";

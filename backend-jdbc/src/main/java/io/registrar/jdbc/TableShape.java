@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What our tables look like, so that another's table of the same name is not taken for ours.
+ * The expected table definitions, used to detect an unrelated table with the same name.
  *
  * @param tables the columns of each
  */
 record TableShape(Map<String, List<String>> tables) {
-  /** That of version 1. */
+  /** The definitions of version 1. */
   static final TableShape FIRST =
       new TableShape(
           Map.of(
@@ -83,7 +83,7 @@ record TableShape(Map<String, List<String>> tables) {
                 + address
                 + " is not the registrar's: it has the columns "
                 + columns
-                + ", and is to have "
+                + ", but should have "
                 + expected
                 + "; give another schema with currentSchema=NAME in --jdbc_url, or rename that table");
       }

@@ -17,8 +17,8 @@ final class UnfitServerException extends SQLException {
     return reason;
   }
 
-  /** Whether one that may be used can answer in its place before long. */
-  boolean mayPass() {
+  /** Whether a usable server may soon take its place. */
+  boolean isTransient() {
     return reason == Reason.NOT_PRIMARY || reason == Reason.REPLACED;
   }
 

@@ -42,7 +42,7 @@ final class Watchdog implements AutoCloseable {
    */
   Guard guard(Connection connection, Deadline deadline) throws SQLException {
     AtomicBoolean decided = new AtomicBoolean();
-    Guard planned = after(deadline, () -> endBeside(connection, decided));
+    Guard planned = after(deadline, () -> abortAsync(connection, decided));
     return () -> {
       planned.close();
       // A late abort thread must not hit the connection's next user.
@@ -65,7 +65,7 @@ final class Watchdog implements AutoCloseable {
   }
 
   /** Aborts on a separate thread, so that a slow abort does not delay other timeouts. */
-  private static void endBeside(Connection connection, AtomicBoolean decided) {
+  private static void abortAsync(Connection connection, AtomicBoolean decided) {
     Runnable end =
         () -> {
           if (decided.compareAndSet(false, true)) {

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connection that a session writes on, with its statement prepared. One thread drives it. */
+/** The connection that a session writes on, with its statement prepared. Used by one thread. */
 final class WriteConnection {
   private static final Logger LOG = LoggerFactory.getLogger(WriteConnection.class);
 
@@ -17,9 +17,9 @@ final class WriteConnection {
   private final CommitStatement commit;
   private final HeadLock headLock;
 
-  WriteConnection(HostConnector.LoggedIn loggedIn, Database database) throws SQLException {
-    Connection raw = loggedIn.connection();
-    server = loggedIn.server();
+  WriteConnection(HostConnector.Login login, Database database) throws SQLException {
+    Connection raw = login.connection();
+    server = login.server();
     system = database.system();
     connection = new BoundedConnection(raw, database.watchdog());
     commit = new CommitStatement(raw, database.registry(), server.timeline());
@@ -55,9 +55,9 @@ final class WriteConnection {
   void close() {
     try (BoundedConnection ended = connection;
         CommitStatement statement = commit) {
-      LOG.debug("a writing connection is closed");
+      LOG.debug("closing a write connection");
     } catch (SQLException e) {
-      LOG.debug("a writing connection ended: {}", e.getMessage());
+      LOG.debug("closing a write connection failed: {}", e.getMessage());
     }
   }
 }

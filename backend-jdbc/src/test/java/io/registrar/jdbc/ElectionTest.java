@@ -139,7 +139,7 @@ class ElectionTest {
     for (int millis = 0; millis <= 1000; millis++) {
       Duration left = Duration.ofMillis(millis);
       Duration forAnswer = left.minus(LeaseElection.pauseOf(left));
-      assertThat(forAnswer.isZero() || forAnswer.compareTo(LeaseElection.ASK_AGAIN) >= 0)
+      assertThat(forAnswer.isZero() || forAnswer.compareTo(LeaseElection.POLL_INTERVAL) >= 0)
           .as("with %s left, the next question has %s", left, forAnswer)
           .isTrue();
     }

@@ -303,7 +303,7 @@ class RefusalsTest {
 
     assertThatThrownBy(database::open)
         .isInstanceOf(DamagedException.class)
-        .hasMessageContaining("nothing is begun over them");
+        .hasMessageContaining("refusing to create a registry over them");
     assertThat(database.sql("select id from registrar_record")).hasSize(1);
   }
 }

@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A main class that runs in a JVM of its own, with this one's class path, locale and charset, and
- * with the properties and modules that this one was started with. It is spoken to by lines on its
- * standard input and output, and can be killed and stopped by real signals.
+ * with the properties and modules that this one was started with. It communicates through lines on
+ * its standard input and output, and can be killed and stopped by real signals.
  *
  * <pre>{@code
  * try (ChildJvm child = ChildJvm.start(Master.class, Duration.ofSeconds(30), "--port=0")) {
@@ -32,15 +32,15 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>The deadline bounds the child's whole life: every wait fails when it has passed. {@link
  * #close} kills and reaps the child in any case, and so does the end of this JVM. A main class
- * should also end when its standard input does, for then this JVM is gone.
+ * should also end when its standard input does, because then this JVM is gone.
  *
  * <p>Driven by one thread at a time; the signals may be sent by any.
  */
 public final class ChildJvm implements AutoCloseable {
-  private static final Duration REAPED = Duration.ofSeconds(20);
+  private static final Duration REAP_TIMEOUT = Duration.ofSeconds(20);
   private static final int KEPT_ERROR_LINES = 200;
 
-  /** What a child has in common with this JVM: how patient it is, and how it writes text. */
+  /** Properties that a child inherits: the time factor, charset and locale. */
   private static final List<String> INHERITED =
       List.of(
           "registrar.tck.timeFactor",
@@ -94,11 +94,11 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /**
-   * Starts a main class by way of another command, such as {@code ip netns exec NAME}; otherwise as
+   * Starts a main class through another command, such as {@code ip netns exec NAME}; otherwise as
    * {@link #start(Class, Duration, List, List)}.
    *
-   * @param launcher a command that becomes the one that is appended to it, as {@code exec} does, so
-   *     that signals reach the JVM
+   * @param launcher a command that replaces itself with the appended command, as {@code exec} does,
+   *     so that signals reach the JVM
    */
   public static ChildJvm startBy(
       List<String> launcher,
@@ -109,7 +109,7 @@ public final class ChildJvm implements AutoCloseable {
       throws IOException {
     List<String> command = new ArrayList<>(launcher);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // The whole machine is shared with the tests: a child that starts fast counts, not a fast one.
+    // The child shares the machine with the tests: favour startup time over peak speed.
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"));
     command.addAll(
         List.of("-XX:+IgnoreUnrecognizedVMOptions", "--enable-native-access=ALL-UNNAMED"));
@@ -130,8 +130,8 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /**
-   * Whether a storage may need this option of a JVM: a property ({@code -Dname=value}), or what
-   * modules open ({@code --add-opens=...}). Memory, agents and ports are each JVM's own.
+   * Whether a storage may need this option of a JVM: a property ({@code -Dname=value}), or a module
+   * option ({@code --add-opens=...}). Memory, agents and ports are not inherited.
    */
   private static boolean isForStorages(String option) {
     return option.startsWith("--")
@@ -146,7 +146,7 @@ public final class ChildJvm implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Writes a line to the child's standard input; one that has died does not read it. */
+  /** Writes a line to the child's standard input; a dead child does not read it. */
   public void send(String line) throws IOException {
     input.write(line + "\n");
     input.flush();
@@ -166,14 +166,18 @@ public final class ChildJvm implements AutoCloseable {
       }
       if (!process.isAlive() && hasReadAll() && output.isEmpty()) {
         throw new AssertionError(
-            this + " ended with status " + process.exitValue() + " before its next line" + said());
+            this
+                + " ended with status "
+                + process.exitValue()
+                + " before its next line"
+                + errorSuffix());
       }
     }
-    throw new AssertionError(this + " wrote no line before its deadline" + said());
+    throw new AssertionError(this + " wrote no line before its deadline" + errorSuffix());
   }
 
   /**
-   * Reads lines until one begins so, and answers it.
+   * Reads lines until one has this prefix, and returns it.
    *
    * @throws AssertionError as {@link #readLine}
    */
@@ -185,27 +189,27 @@ public final class ChildJvm implements AutoCloseable {
     return line;
   }
 
-  /** The lines that the child has written and nobody has read, up to now; all if it has ended. */
+  /** Returns the unread lines so far; all remaining lines if the child has exited. */
   public List<String> drain() {
     if (!process.isAlive()) {
-      Deadline.after(REAPED).await("the output of " + this + " is read", this::hasReadAll);
+      Deadline.after(REAP_TIMEOUT).await("the output of " + this + " is read", this::hasReadAll);
     }
     List<String> lines = new ArrayList<>();
     output.drainTo(lines);
     return lines;
   }
 
-  /** SIGKILL: the child ends at whatever instruction it is. Returns when it has been reaped. */
+  /** Sends SIGKILL, and returns when the child has been reaped. */
   public void kill() {
-    // Through its handle: Process itself would close the pipe, and lose what the child had said.
+    // Through its handle: Process itself would close the pipe, and lose unread output.
     boolean sent = process.toHandle().destroyForcibly() || !process.isAlive();
     // Its own deadline may have passed, and it must be reaped all the same.
-    Deadline reaped = Deadline.after(REAPED);
+    Deadline reaped = Deadline.after(REAP_TIMEOUT);
     while (process.isAlive()) {
       if (reaped.hasPassed()) {
         throw new AssertionError(
             this
-                + " lives on after SIGKILL, in state "
+                + " is still alive after SIGKILL, in state "
                 + state()
                 + (sent ? "" : "; it was not sent"));
       }
@@ -213,29 +217,29 @@ public final class ChildJvm implements AutoCloseable {
     }
   }
 
-  /** SIGSTOP: every thread of the child stands still. Returns when they do. */
+  /** Sends SIGSTOP, and returns when the child's threads have stopped. */
   public void stop() throws IOException {
     signal("STOP");
     deadline.await(this + " has stopped", () -> state() == 'T');
   }
 
-  /** SIGCONT: the child goes on where it was stopped. Returns when it does. */
+  /** Sends SIGCONT, and returns when the child has resumed. */
   public void resume() throws IOException {
     signal("CONT");
-    deadline.await(this + " goes on", () -> state() != 'T');
+    deadline.await(this + " has resumed", () -> state() != 'T');
   }
 
-  /** Waits until the child has ended, and answers its status; 137 after SIGKILL. */
+  /** Waits until the child has ended, and returns its exit status; 137 after SIGKILL. */
   public int awaitExit() {
     deadline.await(this + " ends", () -> !process.isAlive());
     return process.exitValue();
   }
 
-  /** Kills the child if it lives, and reaps it. Idempotent. */
+  /** Kills the child if it is alive, and reaps it. Idempotent. */
   @Override
   public void close() {
     kill();
-    Deadline.after(REAPED).await("the output of " + this + " is read", this::hasReadAll);
+    Deadline.after(REAP_TIMEOUT).await("the output of " + this + " is read", this::hasReadAll);
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException alreadyExiting) {
@@ -255,8 +259,8 @@ public final class ChildJvm implements AutoCloseable {
     return name + " (process " + process.pid() + ")";
   }
 
-  private String said() {
-    return ", and said:\n" + errorText();
+  private String errorSuffix() {
+    return "; standard error:\n" + errorText();
   }
 
   private void signal(String signal) throws IOException {

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 public final class Deadline {
   private static final double FACTOR =
       Double.parseDouble(System.getProperty("registrar.tck.timeFactor", "1"));
-  private static final long LOOK_AGAIN_NANOS = 2_000_000;
+  private static final long POLL_NANOS = 2_000_000;
 
   private final io.registrar.spi.support.Deadline end;
 
@@ -61,7 +61,7 @@ public final class Deadline {
   }
 
   /**
-   * The same for a thread that may be interrupted, and leaves that be.
+   * Like {@link #await}, but ignores interrupts and leaves the flag unchanged.
    *
    * @param what names the condition in the failure
    * @throws AssertionError if it does not hold in time
@@ -71,7 +71,7 @@ public final class Deadline {
       if (hasPassed()) {
         throw new AssertionError("did not happen within " + end.length() + ": " + what);
       }
-      LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 

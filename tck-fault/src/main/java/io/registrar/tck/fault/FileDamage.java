@@ -14,7 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What happens to files that nobody has open: changed bytes, lost tails, older copies. */
+/** Damages closed files: changed bytes, lost tails, older copies. */
 public final class FileDamage {
   private FileDamage() {}
 
@@ -26,14 +26,14 @@ public final class FileDamage {
   }
 
   /**
-   * Turns over some bits of one byte.
+   * Flips some bits of one byte.
    *
    * @param offset which byte, from 0
-   * @param bits which bits, 1 to 255
+   * @param bits the bit mask, 1 to 255
    */
   public static void flip(Path file, long offset, int bits) throws IOException {
     if (bits < 1 || bits > 255) {
-      throw new IllegalArgumentException("between 1 and 255 bits to turn over; got " + bits);
+      throw new IllegalArgumentException("the bit mask must be between 1 and 255; got " + bits);
     }
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -46,14 +46,14 @@ public final class FileDamage {
     }
   }
 
-  /** Cuts a file off after this many bytes. */
+  /** Truncates a file to this many bytes. */
   public static void truncate(Path file, long bytes) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(bytes);
     }
   }
 
-  /** Makes the second directory an exact copy of the first; what it held besides is deleted. */
+  /** Makes the second directory an exact copy of the first; its other contents are deleted. */
   public static void copyTree(Path from, Path to) throws IOException {
     deleteTree(to);
     try (Stream<Path> paths = Files.walk(from)) {

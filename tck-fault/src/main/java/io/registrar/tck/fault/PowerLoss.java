@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a power loss would leave of a directory. A library that is preloaded into a process keeps a
- * shadow of what that process has synced there; afterwards, images are made in which synced bytes
- * are there, and others as they were synced before, all of them or by chance. Names and lengths of
- * files are never lost: file systems with a journal keep these in order.
+ * Simulates a power loss for a directory. A library preloaded into a process keeps a shadow copy of
+ * what the process has synced there. Images made afterwards contain all synced bytes, while all or
+ * a random part of the unsynced bytes revert to their last synced value. File names and lengths are
+ * never lost, because journaling file systems keep them consistent.
  *
  * <p>Needs gcc on Linux. Where it is missing, {@link #of} fails with {@link FaultNotAvailable}, and
  * so the test is aborted with the reason. Not thread-safe.
@@ -44,7 +44,7 @@ public final class PowerLoss {
    *
    * @param directory exists
    * @param shadow where the shadow is kept, outside of the directory; what was there is deleted
-   * @throws FaultNotAvailable if this machine has no compiler for C
+   * @throws FaultNotAvailable if this machine has no C compiler
    */
   public static PowerLoss of(Path directory, Path shadow) throws IOException {
     Path preloaded = library();
@@ -56,7 +56,7 @@ public final class PowerLoss {
     return new PowerLoss(directory.toRealPath(), shadow.toRealPath(), preloaded);
   }
 
-  /** What the environment of the process needs. */
+  /** The environment variables that the process needs. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD", preloaded.toString(),
@@ -64,7 +64,7 @@ public final class PowerLoss {
         "POWERLOSS_SHADOW", shadow.toString());
   }
 
-  /** A command that gives another one that environment, for {@link ChildJvm#startBy}. */
+  /** A command prefix that sets that environment, for {@link ChildJvm#startBy}. */
   public List<String> launcher() {
     return Stream.concat(
             Stream.of("/usr/bin/env"),
@@ -73,10 +73,10 @@ public final class PowerLoss {
   }
 
   /**
-   * Writes what is left of the directory, now that the process has been killed, and before anybody
-   * else has changed anything.
+   * Writes an image of the directory after the power loss. Call it after the process has been
+   * killed, and before anything else changes the directory.
    *
-   * @param image becomes such a directory; what was there is deleted
+   * @param image the target directory; what was there is deleted
    * @param kind 0 loses all that was not synced; others a part of it, odd ones by sectors, even
    *     ones by pages
    * @param random which part
@@ -104,7 +104,7 @@ public final class PowerLoss {
     return mixed;
   }
 
-  /** What was synced of a file is kept under the number of its inode. */
+  /** A file's shadow copy is named after its inode number. */
   private static String inode(Path file) throws IOException {
     return Files.getAttribute(file, "unix:ino").toString();
   }
@@ -146,17 +146,17 @@ public final class PowerLoss {
               .redirectErrorStream(true)
               .start();
     } catch (IOException e) {
-      throw new FaultNotAvailable("what a power loss leaves is known by way of gcc alone", e);
+      throw new FaultNotAvailable("simulating a power loss requires gcc", e);
     }
-    String said = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (!compiler.waitFor(1, TimeUnit.MINUTES) || compiler.exitValue() != 0) {
         throw new FaultNotAvailable(
-            "what a power loss leaves is known on Linux alone; gcc said: " + said);
+            "simulating a power loss requires Linux; gcc output: " + output);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted beside the compiler", e);
+      throw new AssertionError("interrupted while waiting for the compiler", e);
     } finally {
       compiler.destroyForcibly();
     }

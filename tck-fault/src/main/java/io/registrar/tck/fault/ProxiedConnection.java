@@ -61,7 +61,7 @@ final class ProxiedConnection {
 
   private void pump(Direction direction) {
     try {
-      if (passOn(direction)) {
+      if (forward(direction)) {
         to(direction).shutdownOutput();
       }
     } catch (IOException gone) {
@@ -77,8 +77,8 @@ final class ProxiedConnection {
     }
   }
 
-  /** Passes on bytes; true at the end of the stream, false if the connection was cut. */
-  private boolean passOn(Direction direction) throws IOException, InterruptedException {
+  /** Forwards bytes; true at the end of the stream, false if the connection was cut. */
+  private boolean forward(Direction direction) throws IOException, InterruptedException {
     byte[] buffer = new byte[16 << 10];
     while (true) {
       int count = read(from(direction), buffer);
@@ -88,13 +88,13 @@ final class ProxiedConnection {
       OptionalInt allowed = valves.apply(direction).admit(count, () -> cut);
       to(direction).getOutputStream().write(buffer, 0, allowed.orElse(count));
       if (allowed.isPresent()) {
-        cutGently(direction);
+        cutAfterDelivery(direction);
         return false;
       }
     }
   }
 
-  /** Reads on; one that was closed for reading before this thread came to read has ended, too. */
+  /** Reads, treating input that was shut down before the read as the end of the stream. */
   private static int read(Socket from, byte[] buffer) throws IOException {
     try {
       return from.getInputStream().read(buffer);
@@ -106,8 +106,8 @@ final class ProxiedConnection {
     }
   }
 
-  /** Cuts, but lets arrive what was passed on before: a reset would take it away. */
-  private void cutGently(Direction direction) throws IOException {
+  /** Cuts the connection but still delivers forwarded bytes, which a reset would discard. */
+  private void cutAfterDelivery(Direction direction) throws IOException {
     to(direction).shutdownOutput();
     cut = true;
     from(direction).setSoLinger(true, 0);

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A disk that is easily full: a tmpfs of a given size, mounted on a directory.
+ * A disk that is easy to fill: a tmpfs of a given size, mounted on a directory.
  *
- * <p>Needs the right to mount. Where it is missing, {@link #mount} fails with {@link
+ * <p>Needs permission to mount. Where it is missing, {@link #mount} fails with {@link
  * FaultNotAvailable}, and so the test is aborted with the reason. Not thread-safe.
  */
 public final class SmallDisk implements AutoCloseable {
   private static final int PAGE = 4096;
-  private static final int MOST_OVERTAKEN = 1_000;
+  private static final int MAX_FAILED_WRITES = 1_000;
   private static final String BALLAST = "ballast";
 
   private final Path directory;
@@ -40,7 +40,7 @@ public final class SmallDisk implements AutoCloseable {
         run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", directory.toString());
     if (!outcome.succeeded()) {
       throw new FaultNotAvailable(
-          "a small disk cannot be mounted here, so that it runs full: " + outcome.output());
+          "cannot mount a small disk to simulate a full one: " + outcome.output());
     }
     return new SmallDisk(directory);
   }
@@ -64,14 +64,14 @@ public final class SmallDisk implements AutoCloseable {
             directory.resolve(BALLAST),
             java.nio.file.StandardOpenOption.CREATE,
             java.nio.file.StandardOpenOption.APPEND)) {
-      int overtaken = 0;
+      int failedWrites = 0;
       for (long excess; (excess = store.getUsableSpace() - bytes) >= PAGE; ) {
         try {
           ballast.write(pages, 0, (int) Math.min(pages.length, excess / PAGE * PAGE));
         } catch (IOException e) {
-          // Whoever else writes here may have taken the room since it was measured.
-          overtaken++;
-          if (overtaken > MOST_OVERTAKEN) {
+          // Another writer may have used the space since it was measured.
+          failedWrites++;
+          if (failedWrites > MAX_FAILED_WRITES) {
             throw e;
           }
         }
@@ -79,12 +79,12 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Takes away what {@link #fillUntilFree} wrote. */
+  /** Deletes what {@link #fillUntilFree} wrote. */
   public void makeRoom() throws IOException {
     Files.deleteIfExists(directory.resolve(BALLAST));
   }
 
-  /** Unmounts the disk, and what is on it is gone. Idempotent. */
+  /** Unmounts the disk, discarding its contents. Idempotent. */
   @Override
   public void close() throws IOException {
     if (!mounted) {

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * }
  * }</pre>
  *
- * <p>What is ordered for a direction holds for all connections together, those that come later
- * included. Loopback only. All methods may be called by any thread.
+ * <p>A fault set for a direction applies to all connections together, including later ones.
+ * Loopback only. All methods may be called by any thread.
  */
 public final class TcpProxy implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
@@ -35,7 +35,7 @@ public final class TcpProxy implements AutoCloseable {
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
   private final Thread acceptor;
 
-  /** Held while a connection is made, so that whoever sees it at the server sees it here too. */
+  /** Held while connecting, so that a connection visible at the server is also counted here. */
   private final Object connecting = new Object();
 
   private volatile boolean refusing;
@@ -52,7 +52,7 @@ public final class TcpProxy implements AutoCloseable {
     acceptor.start();
   }
 
-  /** Opens a way to this server on a free port of the loopback address. */
+  /** Starts a proxy to this server on a free port of the loopback address. */
   public static TcpProxy to(InetSocketAddress server) throws IOException {
     return new TcpProxy(server, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
   }
@@ -62,12 +62,12 @@ public final class TcpProxy implements AutoCloseable {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 
-  /** How many bytes have been passed on in this direction so far. */
+  /** How many bytes have been forwarded in this direction so far. */
   public long passed(Direction direction) {
     return valve(direction).passed();
   }
 
-  /** How many connections stand now. */
+  /** The number of open connections. */
   public int connections() {
     synchronized (connecting) {
       return connections.size();
@@ -75,33 +75,33 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Passes on this many more bytes in this direction, and then cuts the connection, both ways, that
-   * brings the next one; that byte is lost. The other direction passes on all that it had until
-   * then. Happens once.
+   * Forwards this many more bytes in this direction, then cuts, in both directions, the connection
+   * that carries the next byte; that byte is lost. The other direction forwards everything received
+   * until then. Fires once.
    */
   public void cutAfter(Direction direction, long bytes) {
     valve(direction).cutAfter(bytes);
   }
 
-  /** Holds back all bytes of this direction; connections stay, and nobody is told. */
+  /** Silently holds back all bytes in this direction; connections stay open. */
   public void hold(Direction direction) {
     valve(direction).hold();
   }
 
   /**
-   * Passes on this many more bytes in this direction, at most, and holds back all others: the whole
-   * piece that brings the next one, and what comes after it. Nobody is told.
+   * Forwards at most this many more bytes in this direction, then silently holds back the rest,
+   * starting with the whole chunk that contains the next byte.
    */
   public void holdAfter(Direction direction, long bytes) {
     valve(direction).holdAfter(bytes);
   }
 
-  /** Lets go what was held back. */
+  /** Forwards what was held back. */
   public void release(Direction direction) {
     valve(direction).release();
   }
 
-  /** From now on, bytes of this direction are passed on no sooner than this after they came. */
+  /** From now on, delays bytes in this direction by at least this long. */
   public void delay(Direction direction, Duration by) {
     valve(direction).delay(by);
   }
@@ -113,7 +113,7 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  /** Cuts every connection that stands now; new ones may be made. */
+  /** Cuts every open connection; new ones may be made. */
   public void cut() {
     synchronized (connecting) {
       connections.forEach(ProxiedConnection::cut);
@@ -126,13 +126,13 @@ public final class TcpProxy implements AutoCloseable {
     cut();
   }
 
-  /** Takes back every fault that was ordered. */
+  /** Clears all faults. */
   public void heal() {
     refusing = false;
     valves.values().forEach(Valve::heal);
   }
 
-  /** Cuts everything and ends. Idempotent. */
+  /** Cuts all connections and stops the proxy. Idempotent. */
   @Override
   public void close() throws IOException {
     closed = true;

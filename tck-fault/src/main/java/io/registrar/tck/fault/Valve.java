@@ -35,7 +35,7 @@ final class Valve {
     change(() -> held = true);
   }
 
-  /** Holds from the piece on that brings the byte after this many more. */
+  /** Holds back data from the first chunk that exceeds this many more bytes. */
   void holdAfter(long bytes) {
     change(() -> holdAt = passed + bytes);
   }
@@ -62,26 +62,27 @@ final class Valve {
         });
   }
 
-  /** Has every pump that waits look again. */
+  /** Wakes all waiting pumps to recheck their condition. */
   void wake() {
     change(() -> {});
   }
 
   /**
-   * Waits until bytes that have just come may go on.
+   * Waits until newly received bytes may be forwarded.
    *
    * @param count how many there are
    * @param gone whether their connection has gone meanwhile, so that there is nothing to wait for
-   * @return how many may be passed on; empty if all of them. After a number, the connection is cut
+   * @return how many may be forwarded; empty if all of them. If present, the connection is cut
+   *     after that many
    */
   OptionalInt admit(int count, java.util.function.BooleanSupplier gone)
       throws InterruptedException {
     lock.lock();
     try {
-      long came = System.nanoTime();
+      long received = System.nanoTime();
       held |= holdAt - passed < count;
       while (!gone.getAsBoolean()) {
-        long wait = came + delayNanos - System.nanoTime();
+        long wait = received + delayNanos - System.nanoTime();
         if (held) {
           changed.await();
         } else if (delayNanos > 0 && wait > 0) {

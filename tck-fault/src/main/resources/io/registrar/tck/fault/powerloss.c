@@ -1,8 +1,7 @@
 /*
- * Preloaded into a process, keeps beside a directory a shadow of what a power loss would leave of
- * it: bytes are copied there when they are synced, by msync, fsync or fdatasync, and only then.
- * What was synced of a file is kept under the number of its inode, and not under its name: so a
- * rename needs no second step here, between which and the first the process could be killed.
+ * Preloaded into a process, keeps a shadow copy of what a power loss would leave of a directory.
+ * Bytes are copied there only when they are synced, by msync, fsync or fdatasync. Shadow files are
+ * named by inode number, so a rename needs no second step that a kill could interrupt.
  *
  *   POWERLOSS_DIRECTORY  the directory to watch; real path
  *   POWERLOSS_SHADOW     the directory that the shadow is kept in
@@ -23,7 +22,7 @@
 
 static pthread_mutex_t shadowing = PTHREAD_MUTEX_INITIALIZER;
 
-/* Answers whether the path is watched. */
+/* Returns whether the path is watched. */
 static int watched(const char *path) {
   const char *directory = getenv("POWERLOSS_DIRECTORY");
   return directory && getenv("POWERLOSS_SHADOW") &&
@@ -147,8 +146,8 @@ int ftruncate64(int fd, off64_t length) {
 }
 
 /*
- * The number of an inode that is gone may be given to a new file at once: what was kept under it is
- * forgotten before anything is kept of that one.
+ * The inode number of a deleted file may be reused immediately, so its shadow is removed before
+ * anything is stored for the new file.
  */
 #define FORGETTING(path, step)                                                      \
   struct stat gone;                                                                 \

@@ -45,6 +45,6 @@ class SmallDiskTest {
   void saysThatItIsNotAvailableWhereItCannotBeMounted(@TempDir Path directory) {
     assertThatThrownBy(() -> SmallDisk.mount(directory.resolve("absent"), 1 << 20))
         .isInstanceOf(FaultNotAvailable.class)
-        .hasMessageContaining("cannot be mounted");
+        .hasMessageContaining("cannot mount a small disk");
   }
 }

@@ -83,7 +83,7 @@ class ServerDeathTest {
       assertThat(metrics.get("registrar/storage/timeline_changes").asInt()).isEqualTo(1);
       assertThat(master.process().errorText())
           .contains("timeline 2")
-          .contains("cannot be ruled out");
+          .contains("did not replicate may be lost");
       assertThat(master.terminate()).isZero();
     }
   }

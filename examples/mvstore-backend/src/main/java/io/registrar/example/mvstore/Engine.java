@@ -19,7 +19,7 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 
-/** The store's file, open: the records, the head, and what MVStore's failures mean. */
+/** The open store file: holds the records and the head, and translates MVStore's failures. */
 final class Engine {
   private static final String HEAD = "head";
   private static final String FORMAT = "H:2,";
@@ -40,8 +40,8 @@ final class Engine {
     boolean opened = false;
     try {
       requireOwnFormat(file);
-      // Nothing may be committed but by commit(): neither by a thread nor by a full buffer, which
-      // would cut a large batch in two.
+      // Only commit() may commit. An automatic commit, by a background thread or on a full buffer,
+      // could split a large batch.
       store =
           new MVStore.Builder()
               .fileName(file.toString())
@@ -64,7 +64,7 @@ final class Engine {
     }
   }
 
-  /** MVStore calls every other file a damaged one; its own header is there twice. */
+  /** MVStore reports any foreign file as corrupt, so check for either copy of its header first. */
   private static void requireOwnFormat(Path file) throws IOException, IncompatibleException {
     if (Files.notExists(file) || Files.size(file) == 0) {
       return;
@@ -72,7 +72,7 @@ final class Engine {
     try (InputStream in = Files.newInputStream(file)) {
       String start = new String(in.readNBytes(2 * BLOCK), StandardCharsets.ISO_8859_1);
       if (!start.startsWith(FORMAT) && !start.startsWith(FORMAT, BLOCK)) {
-        throw new IncompatibleException(file + " is not a file of MVStore");
+        throw new IncompatibleException(file + " is not an MVStore file");
       }
     }
   }
@@ -115,7 +115,7 @@ final class Engine {
             .array());
   }
 
-  /** Everything since the last time, durable on return. */
+  /** Commits all pending changes; they are durable on return. */
   void commit() {
     store.commit();
     store.sync();
@@ -127,7 +127,8 @@ final class Engine {
           new InUseException(file + " is held by another program", e);
       case DataUtils.ERROR_FILE_CORRUPT -> new DamagedException(file + " is damaged", e);
       case DataUtils.ERROR_UNSUPPORTED_FORMAT ->
-          new IncompatibleException(file + " is of another format than this MVStore's", e);
+          new IncompatibleException(
+              file + " has a format that this MVStore version does not support", e);
       default -> new UnavailableException(file + " cannot be opened", e);
     };
   }

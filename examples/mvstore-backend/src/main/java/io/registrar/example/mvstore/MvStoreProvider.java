@@ -43,12 +43,14 @@ public final class MvStoreProvider implements StorageProvider {
     try {
       Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new UnavailableException(directory + " cannot be made", e);
+      throw new UnavailableException(directory + " cannot be created", e);
     }
     return new MvStoreStorage(directory.resolve(fileName(settings.registry().text())));
   }
 
-  /** File systems that ignore case must not make one registry of two (rule 6.5). */
+  /**
+   * Names that differ only in case must not collide on case-insensitive file systems (rule 6.5).
+   */
   private static String fileName(String registry) {
     return registry.replaceAll("([A-Z])", "=$1") + ".mv";
   }

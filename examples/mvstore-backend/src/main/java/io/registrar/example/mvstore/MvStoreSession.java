@@ -41,7 +41,7 @@ final class MvStoreSession implements StorageSession {
   public long commit(Batch batch, Duration timeout) throws StorageException {
     return state.commit(
         () ->
-            storage.take(
+            storage.run(
                 () -> {
                   state.requireOpen(); // It may have been closed while this step was queued.
                   return storage.commit(this, batch);
@@ -50,7 +50,7 @@ final class MvStoreSession implements StorageSession {
 
   @Override
   public void confirm(Duration timeout) throws StorageException {
-    state.confirm(() -> storage.take(() -> storage.requireLatest(this)));
+    state.confirm(() -> storage.run(() -> storage.requireLatest(this)));
   }
 
   @Override

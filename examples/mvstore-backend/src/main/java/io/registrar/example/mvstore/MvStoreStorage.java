@@ -33,8 +33,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One registry in one MVStore. Every step is taken by one thread of the storage's own: so each is
- * one step, and no interrupt of a caller closes the file under the engine.
+ * One registry in one MVStore. All steps run on one dedicated thread, so each is atomic, and
+ * interrupting a caller cannot close the engine's file.
  */
 final class MvStoreStorage implements Storage {
   private static final Limits LIMITS = new Limits(1 << 20, 4 << 20, 10_000);
@@ -51,20 +51,20 @@ final class MvStoreStorage implements Storage {
     engine = new Engine(file);
   }
 
-  /** One step, with the engine to itself. */
+  /** A task with exclusive access to the engine. */
   @FunctionalInterface
   interface Step<T> {
-    T take() throws StorageException;
+    T run() throws StorageException;
   }
 
-  /** Takes a step on the storage's thread; an interrupt waits, with its flag set. */
-  <T> T take(Step<T> step) throws StorageException {
+  /** Runs a step on the storage's thread. Waits uninterruptibly, preserving the interrupt flag. */
+  <T> T run(Step<T> step) throws StorageException {
     CompletableFuture<T> end = new CompletableFuture<>();
     try {
       thread.execute(
           () -> {
             try {
-              end.complete(step.take());
+              end.complete(step.run());
             } catch (StorageException | RuntimeException | Error e) {
               end.completeExceptionally(e);
             }
@@ -105,7 +105,7 @@ final class MvStoreStorage implements Storage {
   @Override
   public MvStoreSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
-    return take(() -> acquire(floor));
+    return run(() -> acquire(floor));
   }
 
   private MvStoreSession acquire(Floor floor) throws StorageException {
@@ -124,7 +124,7 @@ final class MvStoreStorage implements Storage {
 
   @Override
   public CopiedSnapshot read(Duration timeout) throws StorageException {
-    return take(this::snapshot);
+    return run(this::snapshot);
   }
 
   private CopiedSnapshot snapshot() throws StorageException {
@@ -141,10 +141,10 @@ final class MvStoreStorage implements Storage {
   }
 
   /** Rules 2.1 and 2.2: the records and the head are one synced commit of the engine. */
-  long commit(MvStoreSession by, Batch batch) throws StorageException {
-    Engine.Head head = requireLatest(by);
+  long commit(MvStoreSession session, Batch batch) throws StorageException {
+    Engine.Head head = requireLatest(session);
     LIMITS.check(batch);
-    long version = Math.max(head.version(), by.floor()) + 1;
+    long version = Math.max(head.version(), session.floor()) + 1;
     try {
       for (RecordKey key : batch.deletes()) {
         engine.records.remove(name(key));
@@ -156,7 +156,7 @@ final class MvStoreStorage implements Storage {
       engine.commit();
       return version;
     } catch (RuntimeException e) {
-      // What is in memory may not be in the file: only a reopening tells.
+      // Memory and file may now differ; only reopening shows what was stored.
       failure = e;
       throw new CommitUnknownException("version " + version + " could not be written", e);
     }
@@ -194,18 +194,18 @@ final class MvStoreStorage implements Storage {
 
   @Override
   public Election election() throws StorageException {
-    throw new NotSupportedException("mvstore has no election: one process alone has the file");
+    throw new NotSupportedException("mvstore has no election: only one process opens the file");
   }
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    throw new NotSupportedException("mvstore has no feed of changes");
+    throw new NotSupportedException("mvstore has no change feed");
   }
 
   @Override
   public void close() {
     try {
-      take(
+      run(
           () -> {
             if (!closed) {
               closed = true;
@@ -218,7 +218,7 @@ final class MvStoreStorage implements Storage {
     } catch (ClosedException again) {
       return;
     } catch (StorageException e) {
-      throw new IllegalStateException("closing does nothing that is refused", e);
+      throw new IllegalStateException("unexpected failure while closing the storage", e);
     }
   }
 }
