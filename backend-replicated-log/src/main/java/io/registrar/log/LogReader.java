@@ -53,13 +53,13 @@ public final class LogReader {
       throw new LogUnavailableException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LogUnavailableException("interrupted while asking how far the log goes", e);
+      throw new LogUnavailableException("interrupted while determining the end of the log", e);
     }
     if (loop.status().hasEnded()) {
       throw ReplicatedLog.ended(loop.status());
     }
     throw new LogUnavailableException(
-        "how far the log goes was not found out within " + deadline, null);
+        "the end of the log could not be determined within " + deadline, null);
   }
 
   /**
@@ -110,7 +110,7 @@ public final class LogReader {
     } while (found.isEmpty() && (at > before || !over && !deadline.hasPassed()));
     if (found.isEmpty() && over) {
       throw new LogUnavailableException(
-          "this member takes no part any more, and knew of nothing after " + at, null);
+          "this member has stopped, and has no entries after " + at, null);
     }
     return found;
   }

@@ -106,7 +106,7 @@ public final class LogWriter {
     if (before instanceof WriterLostException) {
       throw new WriterLostException(String.valueOf(before.getMessage()));
     } else if (before != null) {
-      throw new LogUnavailableException("this writer is over; begin a new one", before);
+      throw new LogUnavailableException("this writer has failed; start a new one", before);
     }
     try {
       Delivery end =

@@ -71,7 +71,8 @@ public final class ReplicatedLog implements AutoCloseable {
     if (end instanceof Delivery.Acquired acquired) {
       return new LogWriter(node.loop(), watch, acquired.epoch());
     }
-    throw new LogUnavailableException("no writer began within " + deadline + ": " + end, null);
+    throw new LogUnavailableException(
+        "no writer could be started within " + deadline + ": " + end, null);
   }
 
   /** A reader for the entries of all writers. */
@@ -93,8 +94,7 @@ public final class ReplicatedLog implements AutoCloseable {
       }
       if (!status.votes()) {
         throw new LogUnavailableException(
-            "this member does not vote (" + status.phase() + ") and did not within " + deadline,
-            null);
+            "this member does not vote (" + status.phase() + ") after waiting " + deadline, null);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -109,7 +109,7 @@ public final class ReplicatedLog implements AutoCloseable {
         failure == null
             ? status.stopped().map(StopReason::name).orElse("")
             : String.valueOf(failure.getMessage());
-    return new LogUnavailableException("this member takes no part any more: " + why, failure);
+    return new LogUnavailableException("this member has stopped: " + why, failure);
   }
 
   /** Maps an unsuccessful result to the writer's exception. */
@@ -121,7 +121,8 @@ public final class ReplicatedLog implements AutoCloseable {
         default -> new LogUnavailableException(what + " was refused: " + refused.reason(), null);
       };
     }
-    return new AppendUnknownException(what + " was proposed, and not answered in time", null);
+    return new AppendUnknownException(
+        what + " was proposed, but its outcome was not determined in time", null);
   }
 
   /** Stops this member; the others continue. Idempotent. */

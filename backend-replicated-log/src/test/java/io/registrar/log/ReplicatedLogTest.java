@@ -82,7 +82,7 @@ class ReplicatedLogTest {
     assertThat(texts(known)).containsExactly("one");
     assertThatThrownBy(() -> reader.tail(known.get(0).position(), CALL))
         .isInstanceOf(LogUnavailableException.class)
-        .hasMessageContaining("takes no part any more");
+        .hasMessageContaining("this member has stopped");
   }
 
   @Test
@@ -92,7 +92,7 @@ class ReplicatedLogTest {
     }
     Files.move(root.resolve("log"), root.resolve("lost"));
     try (ReplicatedLog log = open()) {
-      String stopped = "this member takes no part any more";
+      String stopped = "this member has stopped";
       assertThatThrownBy(() -> log.writer("test", CALL))
           .isInstanceOf(LogUnavailableException.class)
           .hasMessage(stopped + ": LOST_ALONE");

@@ -18,10 +18,10 @@ public final class Logs {
   private Logs() {}
 
   /**
-   * Opens a member. Its state machine is given all that the log holds and learns.
+   * Opens a member, and applies all stored and newly learned entries to the state machine.
    *
-   * @throws IOException the directory cannot be written or is in use, the address is taken, or a
-   *     file is of another format; the message says which. Nothing is left open
+   * @throws IOException if the directory is unwritable or in use, the address is taken, or a file
+   *     has another format; the message says which. Nothing is left open
    */
   public static LogMember openMember(
       LogOptions options, StateMachine stateMachine, ClientHandler clients) throws IOException {
@@ -29,9 +29,9 @@ public final class Logs {
   }
 
   /**
-   * Makes a client, which connects to nobody yet.
+   * Creates a client without connecting.
    *
-   * @throws IOException the certificate, key or authority cannot be used; says why
+   * @throws IOException if the certificate, key or authority is unusable; the message says why
    */
   public static LogClient openClient(Security security) throws IOException {
     return SocketLogClient.open(security);

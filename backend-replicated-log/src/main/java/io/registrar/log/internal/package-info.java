@@ -1,6 +1,6 @@
 /**
- * The inside of the log, which knows nothing of registries. The registry backend and the command
- * use only {@link Logs} and the interfaces in {@code port}.
+ * The log's implementation, which is independent of registries. The registry backend and the
+ * command use only {@link Logs} and the interfaces in {@code port}.
  *
  * <p>Internal: any release may change it.
  */

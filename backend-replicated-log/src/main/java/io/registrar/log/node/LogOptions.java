@@ -43,10 +43,10 @@ public record LogOptions(
     members = Map.copyOf(members);
     if (!members.isEmpty() && !members.containsKey(self)) {
       throw new IllegalArgumentException(
-          "member " + self.value() + " is not among the members that are given");
+          "member " + self.value() + " is not among the configured members");
     }
     if (members.size() > 1 && listen.isEmpty()) {
-      throw new IllegalArgumentException("a member among others needs an address to listen on");
+      throw new IllegalArgumentException("a member with peers needs an address to listen on");
     }
   }
 

@@ -20,7 +20,8 @@ public record Pace(Duration election, Duration heartbeat) {
   public Pace {
     if (heartbeat.toMillis() < 20 || heartbeat.multipliedBy(4).compareTo(election) > 0) {
       throw new IllegalArgumentException(
-          "a heartbeat takes 20 ms at least, and a quarter of the election timeout at most; got "
+          "the heartbeat interval must be at least 20 ms and at most a quarter of the"
+              + " election timeout; got "
               + heartbeat
               + " and "
               + election);

@@ -19,19 +19,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Tells the other members, again and again, where each one is by the latest word, and where the
- * master is that this one belongs to. So a member that was away when another moved learns it when
- * it is back. No fact of the log rests on it. Thread-safe.
+ * Periodically sends the other members the latest known address of every member, and the address of
+ * this member's master. A member that was down while another moved thus learns the new address when
+ * it returns. The log's safety does not depend on this. Thread-safe.
  */
 final class AddressGossip {
 
-  /** More than an ensemble has. */
+  /** Larger than any ensemble. */
   private static final int MOST = 64;
 
-  /** Notes about other matters begin with lower numbers. */
+  /** The first byte of the note. Other kinds of note use lower values. */
   private static final int KIND = 4;
 
-  /** Whoever takes this note for one of those finds a text in it that is longer than the note. */
+  /** Decoders of other kinds of note read this as an impossible string length, and reject it. */
   private static final int NO_TEXT = 0xFFFF;
 
   private final AddressBook book;
@@ -47,13 +47,13 @@ final class AddressGossip {
     this.send = send;
   }
 
-  /** The master that this member belongs to is here. */
+  /** Sets the address of this member's master. */
   void masterIs(MemberId self, String address) {
     own = address;
     masters.put(self, address);
   }
 
-  /** Where the master of a member is, if it has said so. */
+  /** The address of a member's master, if the member has announced it. */
   Optional<String> masterOf(MemberId member) {
     return Optional.ofNullable(masters.get(member)).filter(address -> !address.isEmpty());
   }
@@ -64,7 +64,7 @@ final class AddressGossip {
     others.get().forEach(member -> send.accept(member, gossip));
   }
 
-  /** A note has come from another member of this log. */
+  /** Handles a note from another member of this log. */
   void noted(MemberId from, Bytes note) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(note.toArray()))) {
       if (in.readUnsignedByte() != KIND || in.readUnsignedShort() != NO_TEXT) {
@@ -77,13 +77,13 @@ final class AddressGossip {
         long since = in.readLong();
         words.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
-      // A restarting member names no master yet; its last address is where to ask why.
+      // A restarting member announces no master yet; keep its last address for diagnosis.
       if (!master.isEmpty() && (masters.size() < MOST || masters.containsKey(from))) {
         masters.put(from, master);
       }
       words.forEach(book::hear);
     } catch (IOException | IllegalArgumentException e) {
-      return; // from outside, and no note of ours
+      return; // malformed, or another kind of note
     }
   }
 
@@ -101,7 +101,7 @@ final class AddressGossip {
         out.writeUTF(MemberAddress.write(word.getValue().address()));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes every byte", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * A registry as of one position of the log. Immutable.
+ * A registry as of one log position. Immutable.
  *
- * @param epoch in force
- * @param version in force
- * @param header written with that version
- * @param records each key once, in no order; the arrays are never changed
+ * @param epoch the current epoch
+ * @param version the current version
+ * @param header the header written with that version
+ * @param records one per key, unordered; the arrays are never modified
  */
 record AppliedState(long epoch, long version, Header header, Iterable<StoredRecord> records) {
   /** Small, because a commit may have to wait for one. */
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /** The records as payloads, each encoded when it is asked for; at least one, for the header. */
+  /** The records as lazily encoded payloads. There is at least one, to carry the header. */
   Iterator<Bytes> chunks() {
     Iterator<StoredRecord> rows = records.iterator();
     return new Iterator<>() {

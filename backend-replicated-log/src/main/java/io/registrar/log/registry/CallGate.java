@@ -4,7 +4,7 @@ import io.registrar.spi.ClosedException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** Lets calls in until the storage is closed, and lets a close wait for those that are in. */
+/** Admits calls until the storage is closed, and lets the closer wait for calls in progress. */
 final class CallGate {
   private final ReentrantReadWriteLock calls = new ReentrantReadWriteLock();
   private final String what;
@@ -14,13 +14,13 @@ final class CallGate {
     this.what = what;
   }
 
-  /** One call, until it is closed. */
+  /** A call in progress; closing it ends the call. */
   interface Call extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** Begins a call that a close has to wait for; it is closed by the thread that began it. */
+  /** Begins a call that {@link #awaitEmpty} waits for. The same thread must close it. */
   Call enter() throws ClosedException {
     requireOpen();
     calls.readLock().lock();
@@ -41,12 +41,12 @@ final class CallGate {
     return closed;
   }
 
-  /** Lets nobody in any more. */
+  /** Rejects all further calls. */
   void close() {
     closed = true;
   }
 
-  /** Waits for the calls that are in; for at most so long. */
+  /** Waits at most {@code nanos} for the calls in progress. */
   void awaitEmpty(long nanos) {
     boolean interrupted = false;
     long end = System.nanoTime() + nanos;

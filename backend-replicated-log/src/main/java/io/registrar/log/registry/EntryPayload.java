@@ -6,10 +6,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.List;
 
-/**
- * What an entry of the log says about records: a batch, or a chunk of a snapshot, which may be
- * empty.
- */
+/** The record changes in a log entry: a batch, or a snapshot chunk, which may be empty. */
 record EntryPayload(Header header, List<StoredRecord> puts, List<RecordKey> deletes) {
   EntryPayload {
     puts = List.copyOf(puts);
@@ -20,7 +17,7 @@ record EntryPayload(Header header, List<StoredRecord> puts, List<RecordKey> dele
     return new EntryPayload(batch.header(), batch.puts(), batch.deletes());
   }
 
-  /** As the batch that it was made of. */
+  /** Rebuilds the original batch. */
   Batch toBatch() {
     Batch.Builder batch = Batch.of(header);
     puts.forEach(put -> batch.put(put.key(), put.value()));

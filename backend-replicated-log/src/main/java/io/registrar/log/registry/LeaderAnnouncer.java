@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the other members who leads, again and again while it lasts, and hears it from them. What
- * it says is for finding the leader; no fact rests on it. Thread-safe.
+ * Periodically announces this member's leadership, and receives the announcements of others. These
+ * serve only to discover the leader; safety does not depend on them. Thread-safe.
  */
 final class LeaderAnnouncer implements AutoCloseable {
-  /** What one member was told by another, and when. */
+  /** A received announcement and its arrival time. */
   private record Heard(Candidate candidate, long at) {}
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -49,7 +49,7 @@ final class LeaderAnnouncer implements AutoCloseable {
     this.send = send;
   }
 
-  /** From now on this member's candidate leads. */
+  /** Starts announcing this member's candidate as the leader. */
   void leads(Candidate candidate) {
     lock.lock();
     try {
@@ -101,13 +101,13 @@ final class LeaderAnnouncer implements AutoCloseable {
     others.get().forEach(member -> send.accept(member, note));
   }
 
-  /** A note has come from another member of this log. */
+  /** Handles a note from another member of this log. */
   void noted(MemberId from, Bytes note) {
     Optional<Candidate> said;
     try {
       said = decode(note);
     } catch (IOException | IllegalArgumentException e) {
-      return; // from outside, and no note of ours
+      return; // malformed, or another kind of note
     }
     lock.lock();
     try {
@@ -118,7 +118,7 @@ final class LeaderAnnouncer implements AutoCloseable {
     }
   }
 
-  /** Whether a note is such a one, of a member that leads. */
+  /** Whether the note announces a leader. */
   static boolean tellsOfLeader(Bytes note) {
     try {
       return decode(note).isPresent();
@@ -127,7 +127,7 @@ final class LeaderAnnouncer implements AutoCloseable {
     }
   }
 
-  /** Who leads; waits for a few rounds until somebody says so. */
+  /** The current leader. Waits a few announcement intervals if none is known. */
   Optional<Candidate> leader(Deadline deadline) throws InterruptedException {
     long left = Math.min(deadline.leftNanos(), 3 * every.toNanos());
     lock.lockInterruptibly();
@@ -160,7 +160,7 @@ final class LeaderAnnouncer implements AutoCloseable {
         out.writeUTF(leader.get().address());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("bytes in memory cannot be written", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }

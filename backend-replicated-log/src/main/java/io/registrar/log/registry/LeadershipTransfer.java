@@ -8,17 +8,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * A leader's word about who is to be elected next: the candidates of all other members stand back
- * for a moment. It may be lost, and then whoever comes first is elected. Thread-safe.
+ * Lets a leader designate its successor: all other members briefly stop campaigning. The note may
+ * be lost, in which case the first candidate wins. Thread-safe.
  */
 final class LeadershipTransfer {
-  /** What a leader that hands over may take to commit what is queued, and an election after it. */
+  /** Long enough for the outgoing leader to commit its queue, and for the next election. */
   private static final long STANDS_BACK_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Notes about other matters begin with other numbers. */
+  /** The first byte of the note. Other kinds of note use other values. */
   private static final byte KIND = 3;
 
-  /** The kind, what no other note takes for the length of a text, and the member's number. */
+  /** The kind, two bytes that other decoders reject as a string length, and the member id. */
   private static final int LENGTH = 5;
 
   private final MemberId self;
@@ -34,13 +34,13 @@ final class LeadershipTransfer {
     this.send = send;
   }
 
-  /** Tells all others that this member is next. */
+  /** Announces the successor to all other members. */
   void name(MemberId next) {
     byte[] note = {KIND, (byte) 0xFF, (byte) 0xFF, (byte) (next.value() >> 8), (byte) next.value()};
     others.get().forEach(member -> send.accept(member, note));
   }
 
-  /** A note has come; whether another member is to be elected from now on. */
+  /** Handles a note, and returns whether it designates another member as successor. */
   boolean noted(Bytes note) {
     boolean ours = note.size() == LENGTH && note.at(0) == KIND;
     if (ours) {
@@ -51,7 +51,7 @@ final class LeadershipTransfer {
     return ours && standsBack;
   }
 
-  /** Whether the lead is another one's to take, for now. */
+  /** Whether this member should currently leave the election to a designated successor. */
   boolean isForAnother() {
     return standsBack && System.nanoTime() - since < STANDS_BACK_NANOS;
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The commits after a version, out of the backlog that every replica keeps. */
+/** The commits after a version, read from the replica's {@link RecentCommits}. */
 final class LogChangeFeed implements SharedArrays.SharingFeed {
   private final LogStorage storage;
   private final RecentCommits recentCommits;
@@ -45,7 +45,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
           recentCommits.next(version, deadline.leftNanos(), () -> closed || gate.isClosed());
       requireOpen();
       if (next.isEmpty()) {
-        // Of a replica that takes no part any more nothing will ever come.
+        // A replica that has ended will never deliver another commit.
         ReplicaReadiness.requireActive(storage.log().status());
         return new ChangeEvent.Quiet();
       }
@@ -61,7 +61,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
     }
   }
 
-  /** This replica may be behind: a version unknown here is not yet one that was never made. */
+  /** This replica may lag, so a version that is unknown here may still exist. */
   private void catchUp(Deadline deadline) throws StorageException {
     try {
       storage.barrier("following the changes", deadline, this::asked);
@@ -73,7 +73,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
     }
   }
 
-  /** Either this sees that the feed is closed, or {@link #close} sees what was asked. */
+  /** Either this sees that the feed is closed, or {@link #close} sees the pending call. */
   private void asked(PendingCall answer) {
     asked = answer;
     if (closed) {

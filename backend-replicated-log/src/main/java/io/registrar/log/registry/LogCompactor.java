@@ -15,20 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cuts the log when its tail has outgrown the state: writes the state as chunks, one entry at a
- * time, so that commits go on in between, and then the cut. Done by whoever has the session; in a
- * thread of its own, from a state that does not change.
+ * Truncates the log once its tail is larger than the state. It writes the state as chunks, one
+ * entry at a time so that commits can interleave, and then the cut. Runs at the member that holds
+ * the session, on its own thread, from an immutable view of the state.
  */
 final class LogCompactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
 
-  /** A tail that is never worth a snapshot. */
+  /** A shorter tail never justifies a snapshot. */
   private static final long LEAST_TAIL = 2L << 20;
 
   private static final long LOOK_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** The state, and what it stands on, at one moment. */
+  /** The state and its log base, captured atomically. */
   private record Moment(LogBase base, AppliedState state) {}
 
   private final LogMember log;
@@ -45,7 +45,7 @@ final class LogCompactor implements AutoCloseable {
     thread.start();
   }
 
-  /** This member has a session of this epoch, and is to cut the log while it is the latest. */
+  /** Enables compaction for as long as this member's session epoch is the latest. */
   void leads(long newEpoch) {
     epoch = newEpoch;
   }
@@ -58,7 +58,7 @@ final class LogCompactor implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      LOG.debug("the storage was closed while the log was being cut");
+      LOG.debug("the storage was closed during log compaction");
     } catch (ReplicaEndedException e) {
       LOG.debug("the log has ended", e);
     }
@@ -84,13 +84,13 @@ final class LogCompactor implements AutoCloseable {
     while (chunks.hasNext()) {
 
       if (session != epoch || !succeeds(log.appendChunk(base, written, chunks.next()))) {
-        LOG.info("the snapshot at position {} is given up", base.begin().value());
+        LOG.info("abandoned the snapshot at position {}", base.begin().value());
         return;
       }
       written++;
     }
     if (succeeds(log.truncate(base, written))) {
-      LOG.info("the log is cut below position {}", base.begin().value());
+      LOG.info("truncated the log below position {}", base.begin().value());
     }
   }
 

@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elections by the log's lease: the coordinator is the elected master. One candidate of a process
- * stands at a time; others of it wait for their turn.
+ * Leader election through the log's lease: the coordinator is the elected master. Only one
+ * candidate per process campaigns at a time; the others queue.
  */
 final class LogElection implements Election, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogElection.class);
   private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Members of another log that name this place dial it every two seconds at least. */
+  /** Members of another log that includes this member dial it at least every two seconds. */
   private static final Duration FOUND_WITHIN = Duration.ofSeconds(4);
 
   private final LogMember log;
@@ -98,11 +98,11 @@ final class LogElection implements Election, AutoCloseable {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while standing for election", e);
+      throw new UnavailableException("interrupted while campaigning for leadership", e);
     } catch (ReplicaEndedException e) {
       throw closed
           ? new ClosedException("the storage was closed during a campaign", e)
-          : new UnavailableException("the election cannot be reached: " + e.getMessage(), e);
+          : new UnavailableException("the election is unavailable: " + e.getMessage(), e);
     } finally {
       if (mine && !won) {
         turn.release();
@@ -123,7 +123,8 @@ final class LogElection implements Election, AutoCloseable {
 
   private LogLeadership lead(Candidate candidate, long lease) {
     LogLeadership won = new LogLeadership(lease, log, announcer, candidate, this::over);
-    // It may be over before it is known here: whoever ends it either finds it, begun, or is found.
+    // The lease may end concurrently. Either the ending thread sees the started leadership, or the
+    // checks below see that it has ended.
     won.begin();
     leadership = won;
     if (ended.equals(OptionalLong.of(lease)) || log.status().hasEnded()) {
@@ -139,7 +140,7 @@ final class LogElection implements Election, AutoCloseable {
     turn.release();
   }
 
-  /** On the replica's thread. */
+  /** Runs on the replica's thread. */
   private void leaseEnded(long lease) {
     ended = OptionalLong.of(lease);
     LogLeadership holder = leadership;
@@ -167,7 +168,7 @@ final class LogElection implements Election, AutoCloseable {
       return announcer.leader(Deadline.after(timeout));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while asking who leads", e);
+      throw new UnavailableException("interrupted while looking up the leader", e);
     }
   }
 
@@ -180,7 +181,7 @@ final class LogElection implements Election, AutoCloseable {
     return next.master().orElse("");
   }
 
-  /** On the replica's thread. One that stands already gives its candidacy up, and waits. */
+  /** Withdraws a running campaign if another successor is named. Runs on the replica's thread. */
   private void standBackIfTold(Bytes note) {
     if (transfer.noted(note) && leadership == null) {
       log.resign();
@@ -194,8 +195,9 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   /**
-   * A log that was begun here alone is not led before other members had the time to say that they
-   * name this place: then all was lost here, and the registry would be empty.
+   * Delays leading a newly created single-member log until members of an existing log have had time
+   * to connect. If their membership includes this member, it has lost all its data and would lead
+   * an empty registry.
    */
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
     long nanos = Math.min(listensUntil.leftNanos(), deadline.leftNanos());
@@ -205,7 +207,7 @@ final class LogElection implements Election, AutoCloseable {
     }
   }
 
-  /** A candidate whose replica has failed would wait for ever: somebody must open it again. */
+  /** A candidate on a failed replica would wait forever; the storage must be reopened. */
   private void requireRunning() throws ClosedException {
     Throwable failure = log.status().failure();
     if (failure != null) {
@@ -213,7 +215,7 @@ final class LogElection implements Election, AutoCloseable {
     }
   }
 
-  /** Gives the lease back, and ends what waits for the replica to be ready. */
+  /** Releases the lease, and aborts calls that wait for the replica to become ready. */
   @Override
   public void close() {
     closed = true;

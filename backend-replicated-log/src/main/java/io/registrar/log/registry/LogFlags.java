@@ -15,9 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The flags of {@code --registry=replicated_log}, and what they come to. */
+/** The flags of {@code --registry=replicated_log}, and their conversion to {@link LogOptions}. */
 final class LogFlags {
-  /** Whether something is done. */
+  /** The value of a boolean flag. */
   enum Choice {
     TRUE,
     FALSE
@@ -102,7 +102,7 @@ final class LogFlags {
   private LogFlags() {}
 
   /**
-   * What the flags come to.
+   * Converts the flags to options.
    *
    * @throws IllegalArgumentException if they contradict one another
    */
@@ -128,7 +128,7 @@ final class LogFlags {
             : LogOptions.Beginning.REFUSED);
   }
 
-  /** Capitals are marked: no two registries share a file where the system ignores case. */
+  /** Escapes capitals, so that no two registries share a file on a case-insensitive system. */
   private static String fileName(StorageSettings settings) {
     StringBuilder name = new StringBuilder();
     for (char c : settings.registry().text().toCharArray()) {
@@ -149,7 +149,7 @@ final class LogFlags {
     boolean insecure = settings.get(INSECURE) == Choice.TRUE;
     if (!all && !none) {
       throw new IllegalArgumentException(
-          "--log_tls_cert, --log_tls_key and --log_tls_ca are given together, or not at all");
+          "--log_tls_cert, --log_tls_key and --log_tls_ca must be given together");
     }
     if (all && insecure) {
       throw new IllegalArgumentException(

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A lease that this member holds, until it is lost or given back. */
+/** A lease that this member holds until it is lost or released. */
 final class LogLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LogLeadership.class);
   private static final long RESIGN_SECONDS = 5;
@@ -40,7 +40,7 @@ final class LogLeadership implements Leadership {
     return lease;
   }
 
-  /** The lease has ended: by its time, or because it was given back. */
+  /** Called when the lease has expired or was released. */
   void lost() {
     if (leading.getAndSet(false)) {
       announcer.leadsNoMore();
@@ -59,14 +59,14 @@ final class LogLeadership implements Leadership {
     if (!leading.get()) {
       return;
     }
-    LOG.info("member {} gives its lease back", log.status().member().id().value());
+    LOG.info("member {} releases its lease", log.status().member().id().value());
     log.resign();
     if (log.status().hasEnded()) {
       lost();
     }
     boolean interrupted = Thread.interrupted();
     try {
-      // The replica's thread says that it is over; if that hangs, the lease runs out by itself.
+      // The replica's thread confirms the release; if it hangs, the lease expires anyway.
       if (!ended.await(RESIGN_SECONDS, TimeUnit.SECONDS)) {
         lost();
       }

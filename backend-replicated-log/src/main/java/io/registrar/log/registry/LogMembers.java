@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Changes who votes, one at a time, while the log goes on. */
+/** Changes the voters, one at a time, while the log keeps running. */
 final class LogMembers {
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -46,11 +46,11 @@ final class LogMembers {
     Membership now = membership();
     if (now.at(member).isPresent()) {
       throw new UnavailableException(
-          "member " + id + " votes already; remove it first, or choose another id");
+          "member " + id + " is already a voter; remove it first, or choose another id");
     }
     if (log.peers().listening().isEmpty()) {
       throw new UnavailableException(
-          "this member listens nowhere, so that no other can join it; start it again with"
+          "this member has no listening address, so no other can join it; restart it with"
               + " --log_listen=HOST:PORT, then add member "
               + id);
     }
@@ -59,7 +59,7 @@ final class LogMembers {
     return addresses.flags(member, place, now.voters().keySet());
   }
 
-  /** Also before the log has begun, which it may not because an address is wrong. */
+  /** Also works before bootstrap, which a wrong address may be blocking. */
   String move(int id, String address) throws StorageException {
     MemberId member = new MemberId(id);
     InetSocketAddress place = MemberAddresses.requireUsable(member, address);
@@ -71,7 +71,7 @@ final class LogMembers {
     if (status.base().isPresent()
         && memberReports.list().stream().noneMatch(known -> known.id() == id)) {
       throw new UnavailableException(
-          "there is no member " + id + " that could have moved; 'member add' takes a new one in");
+          "there is no member " + id + " to move; use 'member add' for a new member");
     }
     book.say(member, place);
     return addresses.flags(member, place, voters);
@@ -90,8 +90,7 @@ final class LogMembers {
   void remove(int id, Deadline deadline, Consumer<String> progress) throws StorageException {
     MemberId member = new MemberId(id);
     if (membership().voters().size() == 1 && membership().at(member).isPresent()) {
-      throw new UnavailableException(
-          "member " + id + " is the only one that votes; add another first");
+      throw new UnavailableException("member " + id + " is the only voter; add another first");
     }
     change(
         () -> log.removeVoter(member),
@@ -117,7 +116,7 @@ final class LogMembers {
             default -> false;
           };
       if (end.isDone()) {
-        // The answer comes a moment before the status that shows it.
+        // The result arrives just before the new status is published.
         await(
             status -> status.base().filter(it -> condition.test(it.membership())).isPresent(),
             deadline);
@@ -126,7 +125,7 @@ final class LogMembers {
       String now = waiting.get();
       if (!again || deadline.hasPassed()) {
         throw new UnavailableException(
-            "the change of member was not decided within "
+            "the membership change was not decided within "
                 + deadline
                 + " ("
                 + end.code()
@@ -161,7 +160,7 @@ final class LogMembers {
       log.awaitStatus(condition, deadline.leftNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while a change of member was waited for", e);
+      throw new UnavailableException("interrupted while waiting for a membership change", e);
     }
   }
 

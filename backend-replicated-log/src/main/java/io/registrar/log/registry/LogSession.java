@@ -52,7 +52,7 @@ final class LogSession implements SharedArrays.SharingSession {
     return epoch;
   }
 
-  /** The files are written by the replica's thread alone, which nobody interrupts. */
+  /** Only the replica's thread writes the files, and it is never interrupted. */
   @Override
   public boolean ignoresInterrupts() {
     return true;
@@ -88,7 +88,7 @@ final class LogSession implements SharedArrays.SharingSession {
       throw new CommitUnknownException(
           "the commit of version "
               + next
-              + " was proposed, and whether it was chosen could not be found out within "
+              + " was proposed, but its outcome could not be determined within "
               + deadline
               + "; acquire a new session to find out");
     }

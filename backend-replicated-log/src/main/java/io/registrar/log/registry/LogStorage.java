@@ -40,10 +40,10 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogStorage.class);
 
-  /** After which a read asks again that found no room. */
+  /** Delay before retrying a read that was refused as busy. */
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** What a close may take as a whole, and what of that is left to the replica. */
+  /** The total time allowed for closing, which includes the replica's share below. */
   private static final Duration CLOSE = Duration.ofSeconds(10);
 
   private static final long REPLICA_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -136,7 +136,7 @@ final class LogStorage implements Storage, MembershipAdmin {
     }
   }
 
-  /** What {@link #read} shows, as a value. */
+  /** The state that {@link #read} returns, as an immutable value. */
   AppliedState currentState(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (CallGate.Call call = gate.enter()) {
@@ -152,13 +152,13 @@ final class LogStorage implements Storage, MembershipAdmin {
   /**
    * Returns when this replica has learned everything chosen before the call.
    *
-   * @param asked is given what is waited for, which another thread may {@link PendingCall#cancel}
+   * @param asked receives the pending call, which another thread may {@link PendingCall#cancel}
    */
   void barrier(String what, Deadline deadline, Consumer<PendingCall> asked)
       throws StorageException {
     CallResult end = askToRead(what, deadline, asked);
     while (end.code() == CallResult.Code.BUSY && !deadline.hasPassed()) {
-      // So many ask that there is no room for more. Those before go together, so it is soon there.
+      // Too many reads are pending. They complete together, so there will soon be room.
       pause(what, deadline);
       end = askToRead(what, deadline, asked);
     }
@@ -187,7 +187,7 @@ final class LogStorage implements Storage, MembershipAdmin {
     }
   }
 
-  /** Either this sees that the storage is closed, or {@link #close} sees what is waited for. */
+  /** Either this sees that the storage is closed, or {@link #close} sees the pending call. */
   private CallResult await(String what, PendingCall answer, Deadline deadline)
       throws UnavailableException {
     awaited.add(answer);
@@ -219,8 +219,8 @@ final class LogStorage implements Storage, MembershipAdmin {
     gate.requireOpen();
     if (!capabilities.contains(Capability.ELECTION)) {
       throw new NotSupportedException(
-          "this log has one member, which listens nowhere, so there is nobody to elect; start it"
-              + " with --log_listen=HOST:PORT");
+          "this log has one member and no listening address, so it holds no elections;"
+              + " start it with --log_listen=HOST:PORT");
     }
     return election;
   }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a member is told of where everybody is: addresses that it can reach, or that it is asked
- * for.
+ * Validates member addresses, and builds the flags for a new or moved member, with placeholders
+ * where no reachable address is known.
  */
 final class MemberAddresses {
   private final LogMember log;
@@ -26,16 +26,16 @@ final class MemberAddresses {
   }
 
   /**
-   * Reads an address that others are to be told.
+   * Parses an address to be advertised to other members.
    *
-   * @throws IllegalArgumentException if it is none, or leads nobody there
+   * @throws IllegalArgumentException if it is malformed, a wildcard, or has no port
    */
   static InetSocketAddress requireUsable(MemberId member, String address) {
     InetSocketAddress place = MemberAddress.read(address);
     if (AddressBook.isEverywhere(place)) {
       throw new IllegalArgumentException(
           address
-              + " is every address of a machine; give the one at which the others reach member "
+              + " is a wildcard address; give the address at which the others reach member "
               + member.value());
     }
     if (place.getPort() == 0) {
@@ -46,9 +46,9 @@ final class MemberAddresses {
   }
 
   /**
-   * Refuses a place from which a new member could not reach those that are there.
+   * Rejects an address from which a new member could not reach the existing voters.
    *
-   * @throws UnavailableException saying which, and what to do
+   * @throws UnavailableException naming the unreachable voter and the remedy
    */
   void requireReachableFrom(MemberId member, InetSocketAddress place, Membership membership)
       throws UnavailableException {
@@ -60,16 +60,16 @@ final class MemberAddresses {
                 + voter.value()
                 + " listens at "
                 + MemberAddress.write(known.get())
-                + ", which only its own machine reaches, and member "
+                + ", a loopback address, but member "
                 + member.value()
-                + " is to be on another; start member "
+                + " would be on another machine; start member "
                 + voter.value()
                 + " again with --log_listen=ADDRESS:PORT first");
       }
     }
   }
 
-  /** The flags of a member that is, or will be, at this place. */
+  /** The flags for a member at this address. */
   String flags(MemberId member, InetSocketAddress place, Collection<MemberId> voters) {
     Map<MemberId, String> members = new TreeMap<>();
     for (MemberId voter : voters) {
@@ -87,7 +87,7 @@ final class MemberAddresses {
             .collect(joining(","));
   }
 
-  /** Where a member listens at every address, its own is asked for. */
+  /** The voter's address, or a placeholder if it is unknown or a wildcard. */
   private String told(MemberId voter, Optional<InetSocketAddress> known) {
     Optional<InetSocketAddress> usable = known.filter(it -> !AddressBook.isEverywhere(it));
     if (usable.isPresent()) {
@@ -100,7 +100,7 @@ final class MemberAddresses {
         .orElse("HOST:PORT");
   }
 
-  /** Surely: a name may stand for this machine. */
+  /** True only if certain: a host name may resolve to this machine. */
   private static boolean isElsewhere(InetSocketAddress address) {
     String host = address.getHostString();
     return (host.matches("[0-9.]+") || host.contains(":")) && !isLoopback(address);

@@ -28,11 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Who votes and who learns, and how each is. What was seen of a member outlives it, and so its
- * position says nothing about whether it is there: when it was last heard does.
+ * Reports the voters and learners and their health. A member's last known position outlives its
+ * process, so liveness is judged by the time of its last message instead.
  */
 final class MemberReports {
-  /** So many positions are chosen between two signs of life of a member that keeps pace. */
+  /** How many positions may be chosen between two status messages of a healthy member. */
   private static final long KEEPS_PACE = 5_000;
 
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -47,7 +47,7 @@ final class MemberReports {
   private volatile Position overdue = Position.ZERO;
 
   /**
-   * @param masters knows where the master of a member is
+   * @param masters looks up the address of a member's master
    */
   MemberReports(LogMember log, Function<MemberId, Optional<String>> masters) {
     this.log = log;
@@ -62,7 +62,7 @@ final class MemberReports {
     }
   }
 
-  /** How far each incarnation has come, as last seen here; those that are gone, too. */
+  /** The last observed position of each incarnation, including those that no longer exist. */
   Map<Member, Position> peers() {
     try {
       return log.peers().positions(LOOK_NANOS);
@@ -73,10 +73,10 @@ final class MemberReports {
   }
 
   /**
-   * Who is to lead after this member.
+   * Finds the member that is to lead next.
    *
-   * @param candidate a member's number, or the address of its master
-   * @throws UnavailableException if nobody of that name could lead now; says who could
+   * @param candidate a member id, or the address of its master
+   * @throws UnavailableException if no such member can lead now; the message lists those that can
    */
   MemberReport successor(String candidate) throws UnavailableException {
     List<MemberReport> all = list();
@@ -114,7 +114,7 @@ final class MemberReports {
         || asked.equals(address.replaceFirst("^[a-z]+://", ""));
   }
 
-  /** The members and learners; whoever was removed is none. */
+  /** The voters and learners, without removed members. */
   List<MemberReport> list() {
     return list(peers());
   }
@@ -155,8 +155,8 @@ final class MemberReports {
   }
 
   /**
-   * Of the incarnation that votes: another process under its number, with a new disk, learns yet,
-   * and until it votes a vote is missing.
+   * The health of the voting incarnation. Another process with the same id and a new disk is still
+   * a learner, so the vote is missing until that process becomes a voter.
    */
   private Health health(
       MemberId id, LogBase base, ReplicaStatus status, Map<Member, Position> peers) {
@@ -169,7 +169,7 @@ final class MemberReports {
       return new Health(State.SILENT, heard, lag);
     }
     boolean votes = voter.isPresent() && isThere(voter.get(), base, status);
-    // A small lag is not enough: a member with a full disk is heard, and stores nothing.
+    // A small lag is not enough: a member with a full disk responds but stores nothing.
     boolean keepsPace = lag <= KEEPS_PACE && !overdue.isAfter(end) && (votes || voter.isEmpty());
     return new Health(keepsPace ? State.HEALTHY : State.BEHIND, heard, lag);
   }
@@ -181,7 +181,7 @@ final class MemberReports {
         .reduce(Position.ZERO, (a, b) -> a.isAfter(b) ? a : b);
   }
 
-  /** Since any process under this number was heard. */
+  /** The time since the last message from any process with this id. */
   private Optional<Duration> sinceHeard(
       MemberId id, LogBase base, ReplicaStatus status, Map<Member, Position> peers) {
     if (id.equals(status.member().id())) {

@@ -3,10 +3,10 @@ package io.registrar.log.registry;
 import java.util.Map;
 
 /**
- * How a member stands.
+ * The status of a member.
  *
- * @param sentence for a person
- * @param figures by the names of {@code docs/replicated-log.md}
+ * @param sentence a human-readable summary
+ * @param figures metrics, named as in {@code docs/replicated-log.md}
  */
 public record MemberStatus(String sentence, Map<String, Long> figures) {
   public MemberStatus {

@@ -23,7 +23,7 @@ final class PayloadCodec {
 
   static Bytes encode(EntryPayload contents) {
     byte[] header = contents.header().bytes();
-    // A change is shorter than what rule 2.4 counts for it.
+    // An encoded change is smaller than its counted size under rule 2.4.
     long most = FIXED_BYTES + header.length;
     for (StoredRecord put : contents.puts()) {
       most += put.countedBytes();

@@ -13,19 +13,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /**
- * What time it is at the other members: each says so to whoever tells it that it leads ({@link
- * LeaderAnnouncer}), by a note of its own. Thread-safe.
+ * Tracks the wall clocks of the other members. Each replies to a leader announcement ({@link
+ * LeaderAnnouncer}) with a note that carries its time. Thread-safe.
  */
 final class PeerClocks {
-  /**
-   * A release that does not know these notes takes them for a malformed leader announcement, and
-   * ignores them.
-   */
+  /** Older releases treat these notes as malformed leader announcements and ignore them. */
   private static final int MARK = 0x02ffff00;
 
   private static final int BYTES = Integer.BYTES + Long.BYTES;
 
-  /** A member that has said nothing for so long may have been removed. */
+  /** A member that has been silent this long may have been removed. */
   private static final Duration VALID = Duration.ofMinutes(5);
 
   private final Clock own;
@@ -43,7 +40,7 @@ final class PeerClocks {
     this.send = send;
   }
 
-  /** A note has come from another member of this log. Never blocks. */
+  /** Handles a note from another member of this log. Never blocks. */
   void noted(MemberId from, Bytes note) {
     ByteBuffer bytes = ByteBuffer.wrap(note.toArray());
     if (bytes.remaining() == BYTES && bytes.getInt() == MARK) {
@@ -53,7 +50,7 @@ final class PeerClocks {
     }
   }
 
-  /** The earliest of them. */
+  /** The earliest current time among the other members. */
   Optional<Instant> earliest() {
     return said.values().stream()
         .filter(one -> one.age().compareTo(VALID) < 0)

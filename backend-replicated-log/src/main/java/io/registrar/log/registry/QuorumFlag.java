@@ -10,17 +10,17 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * What becomes of {@code --log_quorum}. The log itself knows who votes, and so how many must agree:
- * a number that was right before it grew, and is still in a unit file, is no reason not to start.
+ * Checks {@code --log_quorum}. The log derives the quorum from its voters, so a stale value, left
+ * in a unit file after the log grew, must not prevent startup.
  */
 final class QuorumFlag {
   private QuorumFlag() {}
 
   /**
-   * Refuses to begin a log alone where the flag speaks of several masters: each of them would begin
-   * one of its own, and lead it.
+   * Refuses to create a single-member log if the flag implies several masters: each would create
+   * and lead its own log.
    *
-   * @throws IllegalArgumentException if that is so
+   * @throws IllegalArgumentException in that case
    */
   static void requirePeers(StorageSettings settings, LogOptions options) {
     Optional<Integer> several = settings.find(LogFlags.QUORUM).filter(given -> given > 1);
@@ -29,13 +29,13 @@ final class QuorumFlag {
       throw new IllegalArgumentException(
           "--log_quorum="
               + several.get()
-              + " does not fit a new log of one member, of which 1 must agree; name all of them with"
-              + " --log_members, or leave --log_quorum out and let it grow with 'registrar member"
-              + " add'");
+              + " does not fit a new log of one member, whose quorum is 1; list all members"
+              + " with --log_members, or omit --log_quorum and grow the log with 'registrar"
+              + " member add'");
     }
   }
 
-  /** What is to be said of it, if it is not just more than half of those who vote. */
+  /** A warning if the flag differs from the smallest majority of the voters. */
   static Optional<String> warning(StorageSettings settings, Collection<MemberId> voters) {
     int majority = voters.size() / 2 + 1;
     return settings
@@ -45,11 +45,11 @@ final class QuorumFlag {
             given ->
                 "--log_quorum="
                     + given
-                    + " counts for nothing: the log has the members "
+                    + " is ignored: the log has the members "
                     + voters.stream().map(id -> String.valueOf(id.value())).collect(joining(", "))
                     + ", and "
                     + majority
-                    + " of them must agree. Leave the flag out; 'registrar member add' lets the log"
-                    + " grow");
+                    + " of them must agree. Omit the flag; use 'registrar member add' to grow"
+                    + " the log");
   }
 }

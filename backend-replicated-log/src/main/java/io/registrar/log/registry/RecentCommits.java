@@ -9,9 +9,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/**
- * The latest commits one by one, bounded in number and bytes: what change feeds read. Thread-safe.
- */
+/** The latest commits, bounded in number and bytes, for change feeds. Thread-safe. */
 final class RecentCommits {
   private static final int MOST = 10_000;
   private static final long MOST_BYTES = 8L << 20;
@@ -25,7 +23,7 @@ final class RecentCommits {
 
   record Commit(long version, long epoch, EntryPayload changes, int encodedBytes) {}
 
-  /** Forgets all: nothing at or before this version is kept one by one. */
+  /** Discards all commits; none at or before this version is available afterwards. */
   void reset(long version) {
     lock.lock();
     try {
@@ -56,7 +54,7 @@ final class RecentCommits {
     }
   }
 
-  /** Lets everybody who waits look again whether to go on waiting. */
+  /** Wakes all waiting threads so that they recheck their condition. */
   void wake() {
     lock.lock();
     try {
@@ -67,9 +65,9 @@ final class RecentCommits {
   }
 
   /**
-   * What follows a version, waiting for it for so long; empty if nothing came.
+   * Waits at most {@code nanos} for the event after a version; empty if there is none.
    *
-   * @param ended whether to wait no longer; whoever makes it true calls {@link #wake} then
+   * @param ended whether to stop waiting; call {@link #wake} after making it true
    */
   Optional<ChangeEvent> next(long version, long nanos, BooleanSupplier ended)
       throws InterruptedException, DamagedException {
@@ -90,7 +88,7 @@ final class RecentCommits {
     return next == null ? Optional.empty() : Optional.of(toEvent(next.getValue()));
   }
 
-  /** On the reader's thread: the replica's has the next entry to accept. */
+  /** Runs on the reader's thread, to keep the replica's thread free for the next entry. */
   private static ChangeEvent toEvent(Commit commit) throws DamagedException {
     try {
       return new ChangeEvent.Committed(

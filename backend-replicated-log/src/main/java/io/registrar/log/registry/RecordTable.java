@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records by key that change in place, and of which a {@link #view} can be taken at any moment: a
- * part that is changed after a view was taken of it is copied first. So a change costs what it does
- * in a {@link HashMap}, and a view no more than the copies of the parts that change after it.
+ * A mutable map of records with copy-on-write views. A partition is copied when it is first
+ * modified after a {@link #view}. An update thus costs the same as in a {@link HashMap}, and a view
+ * costs only the copies of the partitions modified later.
  *
- * <p>Not thread-safe; but a view that was handed over safely is immutable.
+ * <p>Not thread-safe, but a safely published view is immutable.
  */
 final class RecordTable {
   private static final int PART_BITS = 10;
@@ -30,12 +30,12 @@ final class RecordTable {
     Arrays.fill(inView, true);
   }
 
-  /** What the records count for in a batch (rule 2.4). */
+  /** The size of the records as counted in a batch (rule 2.4). */
   long bytes() {
     return bytes;
   }
 
-  /** Makes the changes of a batch, or adds a chunk's records. The arrays are kept. */
+  /** Applies a batch or adds a chunk's records. The arrays are retained, not copied. */
   void apply(EntryPayload changes) {
     for (RecordKey key : changes.deletes()) {
       byte[] old = part(key).remove(key);
@@ -47,7 +47,7 @@ final class RecordTable {
     }
   }
 
-  /** All records as they are now; never changes. */
+  /** An immutable view of the current records. */
   Iterable<StoredRecord> view() {
     Arrays.fill(inView, true);
     List<Map<RecordKey, byte[]>> seen = List.copyOf(parts);

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks one running member for its registry, from a process that is no member: reads, follows
- * changes, and changes who votes. It cannot write. Each request has a connection of its own;
- * nothing is connected until something is asked. Thread-safe.
+ * A client of one running member, for processes outside the ensemble. It reads the registry,
+ * follows changes and changes the membership, but cannot write records. Each request opens its own
+ * connection. Thread-safe.
  *
  * <pre>{@code
  * try (RegistryClient client = RegistryClient.open(address, new Security.LoopbackOnly());
@@ -44,11 +44,11 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   }
 
   /**
-   * Makes a client of one member.
+   * Creates a client without connecting.
    *
-   * @param member where it listens
-   * @param security with TLS: any certificate of the members' authority
-   * @throws IOException the certificate, key or authority cannot be used; says why
+   * @param member the member's listening address
+   * @param security with TLS, any certificate issued by the members' authority
+   * @throws IOException if the certificate, key or authority is unusable; the message says why
    */
   public static RegistryClient open(InetSocketAddress member, Security security)
       throws IOException {
@@ -56,19 +56,19 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   }
 
   /**
-   * How the member stands.
+   * Returns the member's status.
    *
-   * @throws UnavailableException it was not reached in time
+   * @throws UnavailableException if the member was not reached in time
    */
   public MemberStatus status(Duration timeout) throws UnavailableException {
     return only(new ClientRequest.Status(), ResponseCodec::readStatus, timeout);
   }
 
   /**
-   * The state of one version, with every commit that was acknowledged before the call.
+   * Reads the state at one version, which includes every commit acknowledged before the call.
    *
-   * @param timeout within which the call ends, and the longest time without progress
-   * @throws UnavailableException the member was not reached, or reaches no majority
+   * @param timeout limits this call, and each later wait for more records
+   * @throws UnavailableException if the member was not reached, or cannot reach a majority
    */
   public Snapshot read(Duration timeout) throws UnavailableException {
     return RemoteSnapshot.of(ask(new ClientRequest.ReadState()), timeout);
@@ -76,8 +76,8 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
 
   /**
    * The commits after a version, as the member learns them; see {@link
-   * io.registrar.spi.Storage#changes}. When it loses the member it says so, and asks again with the
-   * next call.
+   * io.registrar.spi.Storage#changes}. If the connection is lost, the feed throws, and reconnects
+   * on the next call.
    */
   public ChangeFeed changes(long afterVersion) {
     return new RemoteFeed(version -> ask(new ClientRequest.ReadChanges(version)), afterVersion);
@@ -126,7 +126,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
     follow(new ClientRequest.RemoveMember(new MemberId(id)), timeout, progress);
   }
 
-  /** How a part is read. */
+  /** Decodes one part of a response. */
   private interface Reading<T> {
     T read(Bytes part) throws IOException;
   }
@@ -135,7 +135,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
       throws UnavailableException {
     try (LogClient.Response answer = ask(request)) {
       Optional<Bytes> part = answer.next(timeout);
-      return reading.read(part.orElseThrow(() -> new IOException("the answer is empty")));
+      return reading.read(part.orElseThrow(() -> new IOException("the response is empty")));
     } catch (IOException e) {
       throw unavailable(e);
     }
@@ -167,7 +167,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
     return new UnavailableException(String.valueOf(e.getMessage()), e);
   }
 
-  /** Ends every answer. Idempotent. */
+  /** Aborts all open responses. Idempotent. */
   @Override
   public void close() {
     client.close();

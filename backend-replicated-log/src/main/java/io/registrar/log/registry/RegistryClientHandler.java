@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers clients at this member: {@link RegistryClient} asks. A read and the first change wait for
- * a majority, as {@link LogStorage#read} does; a client that leaves ends what it waits for.
+ * Serves {@link RegistryClient} requests. A read and the first change wait for a majority, as
+ * {@link LogStorage#read} does. A request is aborted when its client disconnects.
  */
 final class RegistryClientHandler implements ClientHandler {
-  /** A client waits as long as it likes, and leaves; this is only for one that never does. */
+  /** Clients enforce their own timeouts by disconnecting; this limits those that never do. */
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
   private static final Duration READ = Duration.ofSeconds(20);
@@ -28,7 +28,7 @@ final class RegistryClientHandler implements ClientHandler {
 
   private volatile @Nullable LogStorage storage;
 
-  /** From now on clients are answered. */
+  /** Starts serving clients. */
   void open(LogStorage opened) {
     storage = opened;
   }
@@ -38,13 +38,13 @@ final class RegistryClientHandler implements ClientHandler {
       throws IOException, InterruptedException {
     LogStorage here = storage;
     if (here == null) {
-      throw new RequestRefusedException("this member has just been started; ask again");
+      throw new RequestRefusedException("this member is still starting; try again");
     }
     try {
       answer(here, request, answer);
     } catch (StorageException | IllegalArgumentException e) {
       if (Thread.interrupted()) {
-        throw new InterruptedException("the client has left");
+        throw new InterruptedException("the client has disconnected");
       }
       throw new RequestRefusedException(String.valueOf(e.getMessage()));
     }
@@ -96,7 +96,7 @@ final class RegistryClientHandler implements ClientHandler {
     }
   }
 
-  /** A member that reaches no majority for a while has nothing to tell meanwhile. */
+  /** Reports no change while the member cannot reach a majority. */
   private static ChangeEvent next(ChangeFeed feed) throws StorageException {
     try {
       return feed.next(LOOK_AGAIN);
@@ -108,7 +108,7 @@ final class RegistryClientHandler implements ClientHandler {
     }
   }
 
-  /** Tells a client what is waited for; one that cannot be told has left, and is interrupted. */
+  /** Sends progress to a client. A failed send means it is gone, and interrupts the request. */
   private record Progress(Answer answer) implements Consumer<String> {
     @Override
     public void accept(String sentence) {

@@ -18,8 +18,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the registry's state warm at every replica, by following the log: whoever takes over has it
- * already. Fed by the replica's thread; what is read is immutable.
+ * Applies the log to an in-memory registry at every replica, so that a new leader already has the
+ * state. Updated by the replica's thread; readers get immutable views.
  */
 final class RegistryStateMachine implements StateMachine {
   private final RecentCommits recentCommits = new RecentCommits();
@@ -66,17 +66,17 @@ final class RegistryStateMachine implements StateMachine {
     return new AppliedState(epoch, version, header, records.view());
   }
 
-  /** The epoch in force. */
+  /** The current epoch. */
   long epoch() {
     return epoch;
   }
 
-  /** The version in force. */
+  /** The current version. */
   long version() {
     return version;
   }
 
-  /** What the records count for in a batch. */
+  /** The size of the records as counted in a batch (rule 2.4). */
   long bytes() {
     return bytes;
   }
@@ -94,7 +94,7 @@ final class RegistryStateMachine implements StateMachine {
 
   static DamagedException damaged(IllegalArgumentException cause) {
     return new DamagedException(
-        "the log does not read as a registry: " + cause.getMessage(), cause);
+        "the log cannot be read as a registry: " + cause.getMessage(), cause);
   }
 
   /** How many bytes of entries a new snapshot would make superfluous. */
@@ -110,7 +110,7 @@ final class RegistryStateMachine implements StateMachine {
     leaseListeners.add(listener);
   }
 
-  /** Run when the replica takes no part any more. */
+  /** Registers an action to run when the replica ends. */
   void atEnd(Runnable action) {
     endings.add(action);
   }
@@ -119,7 +119,7 @@ final class RegistryStateMachine implements StateMachine {
     readers.add(reader);
   }
 
-  /** From now on states at the begin of epochs are kept for {@link #takeFence}. */
+  /** Starts retaining the state at the start of each epoch, for {@link #takeFence}. */
   void beginAcquire() {
     acquiring.incrementAndGet();
   }
@@ -130,11 +130,11 @@ final class RegistryStateMachine implements StateMachine {
     }
   }
 
-  /** The state at which an epoch began that was acquired here. */
+  /** Removes and returns the state at the start of an epoch that this member acquired. */
   AppliedState takeFence(long epoch) {
     AppliedState fence = fences.remove(epoch);
     if (fence == null) {
-      throw new IllegalStateException("epoch " + epoch + " was not seen to begin");
+      throw new IllegalStateException("epoch " + epoch + " has no recorded initial state");
     }
     return fence;
   }

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that a member sends; asked for again from where it was, when the member was lost. */
+/** A change feed from a remote member. After a lost connection it resumes at the last version. */
 final class RemoteFeed implements ChangeFeed {
-  /** Asks for what follows a version. */
+  /** Requests the changes after a version. */
   interface Asking {
     LogClient.Response after(long version) throws UnavailableException;
   }
@@ -42,7 +42,7 @@ final class RemoteFeed implements ChangeFeed {
       current = asking.after(version);
       answer = current;
       if (closed) {
-        // Closed meanwhile, by somebody who did not see it yet.
+        // A concurrent close may have missed this response.
         current.close();
       }
     }
@@ -66,7 +66,7 @@ final class RemoteFeed implements ChangeFeed {
 
   private static ChangeEvent read(Optional<Bytes> part) throws IOException {
     return ResponseCodec.readChange(
-        part.orElseThrow(() -> new IOException("the member has ended its answer")));
+        part.orElseThrow(() -> new IOException("the member has ended the change feed")));
   }
 
   private void requireOpen() throws ClosedException {

@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/** A state that a member sends, part by part, as it is read. */
+/** A snapshot that is streamed from a remote member as it is read. */
 final class RemoteSnapshot implements Snapshot {
   private final LogClient.Response answer;
   private final Duration timeout;
@@ -28,11 +28,12 @@ final class RemoteSnapshot implements Snapshot {
     this.head = head;
   }
 
-  /** Waits for the head; the answer is closed with the snapshot, or if this fails. */
+  /** Waits for the first part. The response is closed with the snapshot, or if this fails. */
   static RemoteSnapshot of(LogClient.Response answer, Duration timeout)
       throws UnavailableException {
     try {
-      Bytes first = answer.next(timeout).orElseThrow(() -> new IOException("the answer is empty"));
+      Bytes first =
+          answer.next(timeout).orElseThrow(() -> new IOException("the response is empty"));
       return new RemoteSnapshot(answer, timeout, ResponseCodec.readHead(first));
     } catch (IOException e) {
       answer.close();

@@ -13,15 +13,15 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.util.function.BooleanSupplier;
 
-/** Says how a replica stands, and waits until it can do what is asked. */
+/** Describes a replica's status, and waits until it is ready to serve. */
 final class ReplicaReadiness {
   private ReplicaReadiness() {}
 
   /**
-   * Waits until the replica votes: only then can it take the coordinator's place.
+   * Waits until the replica is a voter; only a voter can become coordinator.
    *
-   * @param closed whether to wait no longer; whoever makes it true calls {@link LogMember#wake}
-   * @throws ClosedException it is so
+   * @param closed whether to stop waiting; call {@link LogMember#wake} after making it true
+   * @throws ClosedException if {@code closed} is true
    */
   static void awaitVote(LogMember log, BooleanSupplier closed, Deadline deadline)
       throws StorageException {
@@ -40,7 +40,7 @@ final class ReplicaReadiness {
     requireActive(status);
     if (!status.votes()) {
       throw new UnavailableException(
-          "this member of the log does not vote yet, and did not within "
+          "this member of the log does not vote yet after waiting "
               + deadline
               + "; "
               + describe(status));
@@ -48,12 +48,12 @@ final class ReplicaReadiness {
   }
 
   /**
-   * Throws if the replica takes no part any more.
+   * Throws if the replica has ended.
    *
-   * @throws DamagedException its log is gone, and nobody else has it
-   * @throws IncompatibleException its place is not its own; opening it again changes nothing
-   * @throws ClosedException it was closed
-   * @throws UnavailableException its disk has failed; opening it again may help
+   * @throws DamagedException if its log is lost and no other member has it
+   * @throws IncompatibleException if it may not use its member id; reopening does not help
+   * @throws ClosedException if it was closed
+   * @throws UnavailableException if its disk has failed; reopening may help
    */
   static void requireActive(ReplicaStatus status) throws StorageException {
     if (status.stopped().isPresent()) {
@@ -71,7 +71,7 @@ final class ReplicaReadiness {
     }
   }
 
-  /** One sentence for a person. */
+  /** A one-sentence, human-readable status. */
   static String describe(ReplicaStatus status) {
     String who = "member " + status.member().id().value();
     if (status.isClosed()) {
@@ -84,7 +84,7 @@ final class ReplicaReadiness {
           + "); close the storage and open it again";
     }
     if (status.stopped().isPresent()) {
-      return who + " takes no part any more: " + explain(status.stopped().get());
+      return who + " has stopped permanently: " + explain(status.stopped().get());
     }
     Position chosen = status.chosen();
     return switch (status.phase()) {
@@ -106,41 +106,42 @@ final class ReplicaReadiness {
     };
   }
 
-  /** Why it only learns. */
+  /** Explains why the replica is not a voter. */
   private static String learns(ReplicaStatus status) {
     MemberId self = status.member().id();
     boolean known = status.base().isPresent();
     boolean filled = status.base().flatMap(base -> base.membership().at(self)).isPresent();
     if (known && !filled) {
-      return "it is no member of this log and does not vote: 'registrar member promote "
+      return "it is not a member of this log and does not vote: run 'registrar member promote "
           + self.value()
-          + "' makes it one, or stop it";
+          + "' to make it one, or stop it";
     }
-    return "its disk is new, or was lost: it fetches the log from the other members, and votes once"
-        + " they have let it";
+    return "its disk is new, or was lost: it fetches the log from the other members, and"
+        + " votes once they have admitted it";
   }
 
   /**
-   * A replica that has stopped has written that down: whoever starts it on the same directory is
-   * told the same again, whatever else has changed.
+   * The stop reason is durable: a restart on the same directory reports it again, regardless of any
+   * other change.
    */
   private static String explain(StopReason reason) {
     return switch (reason) {
-      case REPLACED -> "another disk fills its place; start it on an empty directory to rejoin";
+      case REPLACED ->
+          "a replica with another disk has replaced it; start it on an empty directory to"
+              + " rejoin";
       case REMOVED ->
-          "it was removed from the membership; to let it take part again, move away its directory,"
-              + " start it, and promote it";
+          "it was removed from the membership; to rejoin, move away its directory, start"
+              + " it, and promote it";
       case NOT_ADMITTED ->
-          "its place is filled by another process that answers; stop that first, then move away the"
-              + " directory of this one and start it again";
+          "its member id is in use by another running process; stop that first, then move"
+              + " away the directory of this one and start it again";
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
-          "it has founded a log of its own, and another one names it; move away its directory, and"
-              + " the file .ensemble that remembers that log, and start it again";
+          "it has created its own log, but is a member of another; move away its directory"
+              + " and its .ensemble file, and start it again";
       case LOST_ALONE ->
-          "it is the only member, and its log is gone; put a backup in the place of its directory,"
-              + " or, to begin anew and empty, move away that directory and the file .ensemble that"
-              + " remembers the log";
+          "it is the only member, and its log is gone; restore its directory from a backup,"
+              + " or, to start with an empty log, move away that directory and its .ensemble file";
     };
   }
 }

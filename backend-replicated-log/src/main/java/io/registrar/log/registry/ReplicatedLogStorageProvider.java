@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code --registry=replicated_log}: a log that the masters keep among themselves, each on its own
- * disk; no other system is needed. It begins with one member, and grows while it runs.
+ * {@code --registry=replicated_log}: a log replicated across the masters' own disks, with no
+ * external system. It can start with one member and grow while running.
  */
 public final class ReplicatedLogStorageProvider implements StorageProvider {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLogStorageProvider.class);
@@ -56,7 +56,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     return LogFlags.ALL;
   }
 
-  /** It has a log here, or is told of members that may have one. */
+  /** True if a local log exists, or other members are configured that may have one. */
   @Override
   public boolean mayHoldRegistry(StorageSettings settings) {
     LogOptions options = LogFlags.read(settings);
@@ -73,7 +73,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     return storage;
   }
 
-  /** Those whom the log names, or, before it has begun, those who are to begin it. */
+  /** The log's voters or, before bootstrap, the configured members. */
   private static Collection<MemberId> voters(LogOptions options, LogStorage storage) {
     Set<MemberId> told = new TreeSet<>(options.members().keySet());
     told.add(options.self());
@@ -141,7 +141,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     log.peers().eachSecond(memberReports::tick);
     Set<Capability> capabilities = EnumSet.of(Capability.DURABLE, Capability.CHANGES);
     if (options.listen().isPresent()) {
-      // Alone and without a port, it is one process's: nobody is there to share or to elect.
+      // Without a listening address, no other process can share the log or be elected.
       capabilities.add(Capability.SHARED);
       capabilities.add(Capability.ELECTION);
     }

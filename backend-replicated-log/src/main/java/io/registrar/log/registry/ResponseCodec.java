@@ -24,23 +24,23 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The parts of answers to clients, as bytes. What is read here comes from a member that was asked:
- * anything malformed is an {@link IOException}.
+ * Encodes and decodes the parts of client responses. Input comes from the network, so anything
+ * malformed causes an {@link IOException}.
  */
 final class ResponseCodec {
   private static final int COMMITTED = 1;
   private static final int START_FROM_SNAPSHOT = 2;
   private static final long NOT_KNOWN = -1;
 
-  /** What a state begins with. */
+  /** The first part of a snapshot. */
   record Head(long version, long epoch, Header header) {}
 
-  /** Writes one part. */
+  /** Encodes one part of a response. */
   private interface Writing {
     void to(DataOutputStream out) throws IOException;
   }
 
-  /** Reads one part. */
+  /** Decodes one part of a response. */
   private interface Reading<T> {
     T from(DataInputStream in) throws IOException;
   }
@@ -98,7 +98,7 @@ final class ResponseCodec {
         });
   }
 
-  /** After all members: an earlier release reads no further than these. */
+  /** Written after the member list, where older releases stop reading. */
   private static void writeHealth(DataOutputStream out, MemberReport member) throws IOException {
     Optional<Health> health = member.health();
     out.writeUTF(health.map(it -> it.state().name()).orElse(""));
@@ -210,7 +210,7 @@ final class ResponseCodec {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       writing.to(out);
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes every byte", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return Bytes.of(bytes.toByteArray());
   }
@@ -219,7 +219,7 @@ final class ResponseCodec {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(part.toArray()))) {
       return reading.from(in);
     } catch (IllegalArgumentException e) {
-      throw new IOException("the member's answer cannot be read: " + e.getMessage(), e);
+      throw new IOException("the member's response cannot be decoded: " + e.getMessage(), e);
     }
   }
 }

@@ -10,9 +10,9 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * A state, handed out record by record; it is in memory, and holds nothing of the log. The records
- * are let go when all were handed out, or at the close: a session keeps its snapshot for as long as
- * it lasts, and every record may have another value by then.
+ * Iterates over an in-memory state, and holds no log resources. It releases the records when
+ * exhausted or closed, because a session keeps its snapshot for life and would otherwise retain
+ * values that have long been replaced.
  */
 final class StateSnapshot implements SharedArrays.SharingSnapshot {
   private final long version;
@@ -48,8 +48,8 @@ final class StateSnapshot implements SharedArrays.SharingSnapshot {
   @Override
   public Optional<StoredRecord> nextShared() throws StorageException {
     gate.requireOpen();
-    // Before it is looked whether this is closed: what a close leaves is not the end of the
-    // records.
+    // Read before checking closed, so that the empty iterator left by close() is not mistaken for
+    // the end of the records.
     Iterator<StoredRecord> left = records;
     if (closed) {
       throw new ClosedException("the snapshot of version " + version() + " was closed");

@@ -2,7 +2,7 @@
  * {@code --registry=replicated_log}: a registry kept in the replicated log. {@link
  * ReplicatedLogStorageProvider} opens one.
  *
- * <p>Internal, but for the provider, {@link RegistryClient} and {@link MemberStatus}.
+ * <p>Internal, except for the provider, {@link RegistryClient} and {@link MemberStatus}.
  */
 @NullMarked
 package io.registrar.log.registry;

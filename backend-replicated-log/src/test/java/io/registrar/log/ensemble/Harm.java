@@ -133,7 +133,7 @@ enum Harm {
   private static void awaitItsEnd(WorkingMember victim, Surroundings around) throws IOException {
     Deadline longest = Deadline.after(LONGEST);
     while (!longest.hasPassed()) {
-      if (victim.process().errorText().contains("takes no part until it is opened again")) {
+      if (victim.process().errorText().contains("is stopped until it is reopened")) {
         around.count("a replica ended, its process lived: " + victim.process().isAlive());
         return;
       }

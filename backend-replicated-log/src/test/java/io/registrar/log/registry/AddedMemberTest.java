@@ -27,11 +27,11 @@ class AddedMemberTest {
       for (String everywhere : new String[] {"0.0.0.0:5051", "[::]:5051"}) {
         assertThatThrownBy(() -> one.addMember(2, everywhere, CALL))
             .isInstanceOf(IllegalArgumentException.class)
-            .hasMessageContaining("the one at which the others reach member 2");
+            .hasMessageContaining("the address at which the others reach member 2");
       }
       assertThatThrownBy(() -> one.addMember(2, "192.0.2.2:5051", CALL))
           .isInstanceOf(UnavailableException.class)
-          .hasMessageContaining("which only its own machine reaches")
+          .hasMessageContaining("a loopback address")
           .hasMessageContaining("start member 1 again with --log_listen");
       one.log().peers().addresses().put(new MemberId(1), MemberAddress.read("0.0.0.0:5051"));
       assertThat(one.addMember(2, "127.0.0.1:1", CALL))

@@ -29,7 +29,7 @@ class LogFlagsTest {
     assertThat(QuorumFlag.warning(settings(Map.of()), three)).isEmpty();
     assertThat(QuorumFlag.warning(settings(Map.of("log_quorum", "2")), three)).isEmpty();
     assertThat(QuorumFlag.warning(settings(Map.of("log_quorum", "1")), three).orElseThrow())
-        .contains("--log_quorum=1 counts for nothing", "1, 2, 3, and 2 of them must agree")
+        .contains("--log_quorum=1 is ignored", "1, 2, 3, and 2 of them must agree")
         .contains("registrar member add");
   }
 

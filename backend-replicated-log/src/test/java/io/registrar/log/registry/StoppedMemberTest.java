@@ -39,7 +39,7 @@ class StoppedMemberTest {
       ensemble.member(1).removeMember(3, CALL, sentence -> {});
       assertThat(lastWords(ensemble.member(3)))
           .endsWith(
-              "it was removed from the membership; to let it take part again, move away its"
+              "it was removed from the membership; to rejoin, move away its"
                   + " directory, start it, and promote it");
       ensemble.close(3);
       moveAway(ensemble.directory(3));
@@ -71,7 +71,7 @@ class StoppedMemberTest {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
       assertThat(lastWords(second(elsewhere, ensemble)))
           .endsWith(
-              "its place is filled by another process that answers; stop that first, then move away"
+              "its member id is in use by another running process; stop that first, then move away"
                   + " the directory of this one and start it again");
       ensemble.close(1);
       elsewhere.close(1);
@@ -94,9 +94,8 @@ class StoppedMemberTest {
       assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, CALL))
           .isInstanceOf(DamagedException.class)
           .hasMessageEndingWith(
-              "its log is gone; put a backup in the place of its directory, or, to begin anew and"
-                  + " empty, move away that directory and the file .ensemble that remembers the"
-                  + " log");
+              "its log is gone; restore its directory from a backup, or, to start with an"
+                  + " empty log, move away that directory and its .ensemble file");
     }
     moveAway(alone.directory());
     Files.move(backup, alone.directory());

@@ -47,7 +47,7 @@ public final class AddressBook {
     return address.getHostString().matches("[0:.]+");
   }
 
-  /** Notes an address for this process, unresolved or not. */
+  /** Sets an address, resolved or not, for this process only. */
   public void put(MemberId member, InetSocketAddress address) {
     boolean news;
     synchronized (this) {

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
  */
 public interface OfflineLog {
   /**
-   * What a log holds, as far as it can be read.
+   * A summary of the readable contents of a log.
    *
-   * @param fields names and values for a person, in the order to show them
-   * @param damage each place where something is lost; empty for a sound log
+   * @param fields human-readable names and values, in display order
+   * @param damage a description of each damaged region; empty for an intact log
    */
   record Summary(Map<String, String> fields, long records, int files, List<String> damage) {}
 
@@ -40,7 +40,7 @@ public interface OfflineLog {
   /** Reads every byte, and writes nothing. */
   Summary summary() throws IOException;
 
-  /** Describes each record from number {@code from} on, and each damaged place, in file order. */
+  /** Describes each record from number {@code from} on, and each damaged region, in file order. */
   void dump(long from, Consumer<String> records, Consumer<String> damage) throws IOException;
 
   /** Reads the log into memory, and writes nothing; refuses one that is damaged. */

@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What one member knows of the others, outside the protocol. No safety rests on it. Thread-safe.
- */
+/** A member's view of its peers, outside the protocol. Safety never depends on it. Thread-safe. */
 public interface Peers {
   /** The address of each member. */
   AddressBook addresses();
@@ -30,7 +28,7 @@ public interface Peers {
   /** The last position seen of each incarnation, this one included; empty if the time ran out. */
   Map<Member, Position> positions(long nanos) throws InterruptedException;
 
-  /** How long ago this incarnation was heard; empty if not since the start. */
+  /** The time since this incarnation's last message; empty if there was none since startup. */
   Optional<Duration> sinceHeard(EnsembleId ensemble, Member member);
 
   /** The time after which a silent member may be gone. */
@@ -38,7 +36,7 @@ public interface Peers {
 
   /**
    * Whether this member knew of no log and no peer when it was opened: it is new, or it has lost
-   * everything and others may still name it.
+   * all its data and may still be in another log's membership.
    */
   boolean noneKnownAtStart();
 

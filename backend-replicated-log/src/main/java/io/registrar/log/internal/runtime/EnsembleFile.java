@@ -25,20 +25,20 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * A small file beside the log's directory, which keeps the ensemble and its members' addresses: if
- * the log vanishes, it says from whom to recover it. Replaced as one, synced.
+ * A small file outside the log's directory that records the ensemble id and the members' addresses,
+ * so that a lost log can be recovered from them. Replaced atomically and synced.
  */
 final class EnsembleFile implements EnsembleMemory {
   private static final String NOT_KNOWN = "-";
   private static final String MEMBER = "member.";
 
-  /** When its address was said; an earlier release does not know it, and leaves it out. */
+  /** The timestamp of a member's address. Older releases omit it. */
   private static final String SINCE = "since.";
 
-  /** What the flags said of it at the last start. */
+  /** A member's address according to the flags at the last start. */
   private static final String GIVEN = "given.";
 
-  /** Where it listened itself. */
+  /** This member's listening address. */
   private static final String LISTENED = "listened";
 
   private final Path file;
@@ -67,10 +67,9 @@ final class EnsembleFile implements EnsembleMemory {
     } catch (IllegalArgumentException e) {
       throw new IOException(
           file
-              + " does not say which log was here ("
+              + " is not a valid ensemble file ("
               + e.getMessage()
-              + "); restore it, or remove"
-              + " it if the log beside it is whole",
+              + "); restore it, or remove it if the log beside it is intact",
           e);
     }
   }
@@ -128,31 +127,31 @@ final class EnsembleFile implements EnsembleMemory {
     return ensemble;
   }
 
-  /** The members that were there when it was last written, with the addresses that were known. */
+  /** The members recorded in the file, with their addresses where known. */
   Map<MemberId, Optional<AddressBook.DatedAddress>> members() {
     return members;
   }
 
   /**
-   * Whether the flags said the same at the last start. Then they are no news: they stay in a unit
-   * file, and a member may have moved since.
+   * Whether the flags gave the same address at the last start. If so it may be stale: flags stay in
+   * a unit file, and the member may have moved since.
    */
   boolean wasGiven(MemberId member, InetSocketAddress address) {
     InetSocketAddress before = givenBefore.get(member);
     return before != null && MemberAddress.write(before).equals(MemberAddress.write(address));
   }
 
-  /** Where this member listened after the last start; empty if that is not known. */
+  /** This member's listening address in its previous run, if known. */
   Optional<InetSocketAddress> listenedBefore() {
     return listenedBefore;
   }
 
-  /** What the flags say now, for the next start. */
+  /** Records the addresses in the flags, for comparison at the next start. */
   void give(Map<MemberId, InetSocketAddress> now) {
     given = Map.copyOf(now);
   }
 
-  /** The same of this member itself, which listens. */
+  /** Records this member's own configured and listening addresses. */
   void give(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
     Map<MemberId, InetSocketAddress> now = new TreeMap<>(given);
     now.put(self, address);

@@ -8,19 +8,19 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What is known of a log beside its store, so that an empty store is told from a lost one. Driven
- * by one thread at a time.
+ * Metadata kept outside the store, to distinguish a new log from a lost one. Used by one thread at
+ * a time.
  */
 public interface EnsembleMemory {
-  /** The ensemble that this place has belonged to, if it ever did. */
+  /** The ensemble that this member has belonged to, if any. */
   Optional<EnsembleId> ensemble();
 
-  /** What it means when the store is empty: that the log is new, or that it was lost. */
+  /** Whether an empty store means a new log or a lost one. */
   Damage meaningOfEmpty();
 
   /**
-   * Keeps, durably on return, what the replica belongs to and where the others are; quick if
-   * nothing has changed.
+   * Saves the ensemble, its members and their addresses. Durable on return; cheap if nothing has
+   * changed.
    */
   void keep(EnsembleId ensemble, Membership membership, AddressBook addresses) throws IOException;
 }

@@ -24,7 +24,7 @@ final class EntryApplier implements ReplicaListener {
     this.stateMachine = stateMachine;
   }
 
-  /** Whether the state machine holds exactly the entries that this base stands for. */
+  /** Whether the state machine has applied exactly the entries that this base covers. */
   boolean hasReached(LogBase base) {
     return !unreadable && assembly == null && base.begin().equals(next);
   }

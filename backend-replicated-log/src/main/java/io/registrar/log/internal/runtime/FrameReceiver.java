@@ -8,7 +8,7 @@ import io.registrar.log.paxos.MemberId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts what comes from the network before the replica's thread. Thread-safe. */
+/** Queues network input for the replica's thread. Thread-safe. */
 final class FrameReceiver implements PeerNetwork.Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(FrameReceiver.class);
 

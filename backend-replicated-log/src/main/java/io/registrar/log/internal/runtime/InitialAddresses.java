@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a member knows at its start of where everybody is. Its flags name addresses, and so does its
- * memory: flags that have changed since the last start are the operator's latest word, and those
- * that have not are older than what was learned since.
+ * Fills the address book at startup from the flags and the ensemble file. A flag that has changed
+ * since the last start takes precedence; an unchanged flag yields to addresses learned since.
  */
 final class InitialAddresses {
   private final LogOptions options;
@@ -25,7 +24,7 @@ final class InitialAddresses {
     this.book = book;
   }
 
-  /** Before it listens: what was known, and what the flags say of the others. */
+  /** Loads the saved addresses and the other members' configured ones. Call before listening. */
   void recall() {
     memory.members().forEach((id, word) -> word.ifPresent(it -> book.hear(id, it)));
     Map<MemberId, InetSocketAddress> given = new TreeMap<>(options.members());
@@ -42,9 +41,9 @@ final class InitialAddresses {
   }
 
   /**
-   * From now on it listens, and the others are told where: as its operator named it, with a port
-   * that is. Where that is every address of this machine, nobody is told; they know it by the
-   * address that they were given, or by {@code registrar member move}.
+   * Advertises this member's configured address once it is listening, with the bound port in place
+   * of port 0. A wildcard address is not advertised; the others then rely on their flags or on
+   * {@code registrar member move}.
    */
   void listensAt(InetSocketAddress bound) {
     MemberId self = options.self();
@@ -63,8 +62,9 @@ final class InitialAddresses {
   }
 
   /**
-   * Whether it was known where it listened, and listens elsewhere now, while the list in its flags
-   * has stayed as it was. One that is reached by another address than that is still where it was.
+   * Whether this member advertised its previous listening address and now listens elsewhere,
+   * although its configured member list is unchanged. A member that advertised a different address
+   * has not moved.
    */
   private boolean hasMoved(InetSocketAddress listen) {
     Optional<String> before = memory.listenedBefore().map(MemberAddress::write);

@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * When each member was last heard. For people alone: what a member has voted for stays true when
- * its process is gone, so the core remembers that, and nothing of this. Thread-safe.
+ * The time of each member's last message, for reporting only. Votes stay valid after a process
+ * exits, so the core tracks those and does not use this. Thread-safe.
  */
 public final class LastHeard {
-  /** More than an ensemble has, with disks that were lost; beyond, the longest silent goes. */
+  /** Larger than any ensemble with its past incarnations. Beyond it, the oldest is evicted. */
   private static final int MOST = 256;
 
   private final Map<Sender, Long> heard = new ConcurrentHashMap<>();
 
   LastHeard() {}
 
-  /** A frame has come over a connection with this member. */
+  /** Records a frame received from this member. */
   void received(MemberId from, Bytes frame) {
     Optional<Sender> sender =
         EnvelopeCodec.sender(frame).filter(shown -> shown.member().id().equals(from));
@@ -38,7 +38,7 @@ public final class LastHeard {
     }
   }
 
-  /** How long ago this very incarnation was heard; empty if it never was since the start. */
+  /** The time since this incarnation's last message; empty if there was none since startup. */
   public Optional<Duration> sinceHeard(EnsembleId ensemble, Member member) {
     return Optional.ofNullable(heard.get(new Sender(ensemble, member)))
         .map(at -> Duration.ofNanos(Math.max(0, System.nanoTime() - at)));

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** The metrics of one member, under the names of Apache Mesos where it has them. */
 final class LogGauges {
-  /** A storage has the same gauges while it is open, so there is one for each likely place. */
+  /** The set of gauges is fixed while a storage is open, so each likely member id has one. */
   private static final int PLACES = 9;
 
   private static final Long NOBODY = -1L;

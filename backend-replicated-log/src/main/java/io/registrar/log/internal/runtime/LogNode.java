@@ -61,10 +61,10 @@ public final class LogNode implements Peers, AutoCloseable {
   }
 
   /**
-   * Opens a member, and lets a follower know all that its log holds and learns.
+   * Opens a member, and delivers all stored and newly learned entries to the listener.
    *
-   * @throws IOException the directory cannot be written or is in use, the address is taken, or a
-   *     file is not as it was written; the message says which. Nothing is left open
+   * @throws IOException if the directory is unwritable or in use, the address is taken, or a file
+   *     is corrupt; the message says which. Nothing is left open
    */
   public static LogNode open(LogOptions options, ReplicaListener listener) throws IOException {
     return open(options, listener, LogNode::refuse);
@@ -72,11 +72,11 @@ public final class LogNode implements Peers, AutoCloseable {
 
   private static void refuse(ClientRequest request, ClientHandler.Answer answer)
       throws RequestRefusedException {
-    throw new RequestRefusedException("this member answers no clients");
+    throw new RequestRefusedException("this member does not serve clients");
   }
 
   /**
-   * The same, and has clients answered where it listens.
+   * Opens a member that also serves clients on its listening address.
    *
    * @throws IOException as {@link #open(LogOptions, ReplicaListener)}
    */
@@ -98,7 +98,7 @@ public final class LogNode implements Peers, AutoCloseable {
             options,
             clients,
             () ->
-                identity(Objects.requireNonNull(running.get(), "the network was started before")));
+                identity(Objects.requireNonNull(running.get(), "the replica is not restored yet")));
     boolean started = false;
     try {
       InitialAddresses initialAddresses =
@@ -170,12 +170,12 @@ public final class LogNode implements Peers, AutoCloseable {
     return loop;
   }
 
-  /** How it reaches the others. */
+  /** The transport to the other members. */
   public PeerNetwork network() {
     return network;
   }
 
-  /** A live member speaks twice a second. */
+  /** A live member sends a message twice a second. */
   @Override
   public Duration silence() {
     return Duration.ofSeconds(3).plus(pace.election());

@@ -9,13 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the replica's thread. Any thread puts in; one takes out.
+ * The work queue of the replica's thread: many producers, one consumer.
  *
- * <p>What comes from peers is bounded in bytes, and forgotten beyond: the protocol asks again. What
- * this process asks for is bounded by its callers, each of whom waits for an answer.
+ * <p>Frames from peers are bounded in bytes; the excess is dropped, and the protocol retries. Local
+ * requests are bounded by their callers, each of which waits for a result.
  */
 final class Mailbox {
-  /** One thing to do on the replica's thread. */
+  /** A task for the replica's thread. */
   @FunctionalInterface
   interface Step {
     void take() throws IOException;
@@ -25,10 +25,10 @@ final class Mailbox {
 
   private static final long MOST_BYTES = 64L << 20;
 
-  /** What an item weighs beside its bytes, so that empty frames are bounded as well. */
+  /** Overhead counted per item, so that empty frames are bounded too. */
   private static final int ITEM_BYTES = 256;
 
-  /** About what it costs to put a thread to sleep and to wake it: what comes next may be near. */
+  /** Roughly the cost of parking and waking a thread; the next item often arrives sooner. */
   private static final long SPIN_NANOS = 60_000;
 
   private final ConcurrentLinkedQueue<Item> items = new ConcurrentLinkedQueue<>();
@@ -36,13 +36,13 @@ final class Mailbox {
   private final AtomicLong forgotten = new AtomicLong();
   private volatile @Nullable Thread sleeper;
 
-  /** Something that this process wants done; it is always taken. */
+  /** Queues a local task, which is never dropped. */
   void put(Step step) {
     items.add(new Item(step, 0));
     wake();
   }
 
-  /** Something that a peer sent, of this size; forgotten when too much waits already. */
+  /** Queues the task for a peer's frame of this size, or drops it if the queue is full. */
   void offer(Step step, int size) {
     int weight = size + ITEM_BYTES;
     if (frameBytes.addAndGet(weight) > MOST_BYTES) {
@@ -54,7 +54,7 @@ final class Mailbox {
     wake();
   }
 
-  /** How many frames were forgotten so far. */
+  /** The number of peer frames dropped because the queue was full. */
   long forgotten() {
     return forgotten.get();
   }
@@ -68,7 +68,7 @@ final class Mailbox {
     return Optional.of(item.step());
   }
 
-  /** Waits until there is something, for at most so long; may return early. */
+  /** Waits at most {@code nanos} for an item; may return early. */
   void await(long nanos) {
     long spinUntil = System.nanoTime() + Math.min(nanos, SPIN_NANOS);
     while (items.isEmpty() && System.nanoTime() < spinUntil) {
@@ -76,7 +76,7 @@ final class Mailbox {
     }
     sleeper = Thread.currentThread();
     try {
-      // Checked again after the sleeper is named: whoever adds from now on wakes it.
+      // Recheck after publishing this thread: any later producer will unpark it.
       if (items.isEmpty() && nanos > SPIN_NANOS) {
         LockSupport.parkNanos(this, nanos - SPIN_NANOS);
       }

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * As long as a member reaches too few of the others, it says now and then whom it seeks where, and
- * who answers: nobody leads then, and nothing else tells why. Used by one thread.
+ * While too few members are reachable, periodically logs which are connected, which are missing,
+ * and their addresses. Nothing else would explain why there is no leader. Used by one thread.
  */
 final class MajorityWatch implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
 
-  /** Masters that are started one after another need not hear of it. */
+  /** A grace period, so that masters started one after another log no warning. */
   static final Duration FIRST = Duration.ofSeconds(10);
 
   private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
@@ -34,8 +34,8 @@ final class MajorityWatch implements Runnable {
   private boolean said;
 
   /**
-   * @param told the members that it knew of when it was opened; they count until it has a log
-   * @param first how long it waits before it says so
+   * @param told the members known on opening; used until the replica has a log
+   * @param first the delay before the first warning
    */
   MajorityWatch(
       ReplicaLoop loop, SocketPeerNetwork network, SortedSet<MemberId> told, Duration first) {
@@ -52,7 +52,7 @@ final class MajorityWatch implements Runnable {
     long now = System.nanoTime();
     if (search.isEnough()) {
       if (said) {
-        LOG.info("enough members of the log answer again: {}", names(search.answering()));
+        LOG.info("enough members of the log are reachable again: {}", names(search.answering()));
       }
       said = false;
       sayAt = now + first;
@@ -70,12 +70,12 @@ final class MajorityWatch implements Runnable {
         + search.needed()
         + " of "
         + search.all().size()
-        + " are needed, and of them answer: "
+        + " are needed; reachable: "
         + names(search.answering())
-        + ". It seeks "
+        + ". Unreachable: "
         + search.missing().stream().map(this::sought).collect(joining("; "))
-        + ". If one has moved, 'registrar member move ID@HOST:PORT' at this master says where it is,"
-        + " or --log_members at the next start";
+        + ". If one has moved, run 'registrar member move ID@HOST:PORT' at this master, or"
+        + " restart it with the new --log_members";
   }
 
   private static String names(SortedSet<MemberId> members) {
@@ -95,10 +95,10 @@ final class MajorityWatch implements Runnable {
   }
 
   /**
-   * Who is needed, and who is there.
+   * The required and the reachable members.
    *
-   * @param needed how many of them must answer: a majority, or all where the log has not begun
-   * @param answering those who are connected, with this member itself
+   * @param needed how many must be reachable: a majority, or all before bootstrap
+   * @param answering the connected members, including this one
    */
   record Search(SortedSet<MemberId> all, int needed, SortedSet<MemberId> answering) {
     static Search of(

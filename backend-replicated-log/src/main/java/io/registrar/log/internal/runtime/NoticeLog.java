@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a person what a replica has noticed of others: one line of a kind in a minute, for whoever
- * is not as it should be goes on speaking. Used by one thread.
+ * Logs anomalies that the replica detects in its peers. Each kind is logged at most once a minute,
+ * because a faulty peer keeps sending. Used by one thread.
  */
 final class NoticeLog {
   private static final Logger LOG = LoggerFactory.getLogger(NoticeLog.class);
@@ -29,17 +29,19 @@ final class NoticeLog {
 
   private static String sentence(Notice notice) {
     return switch (notice) {
-      case MALFORMED -> "sends what is no message of this log; it was ignored";
+      case MALFORMED -> "sent a malformed message, which was ignored";
       case FOREIGN ->
-          "is of another log, and is not heard; if it is to join this one, move its log's directory"
-              + " away and add it";
-      case IMPOSTOR -> "is spoken for by a connection of another one; that was ignored";
+          "belongs to another log and is ignored; to join it to this one, move its log's"
+              + " directory away and add it";
+      case IMPOSTOR ->
+          "was named as the sender of a message on another member's connection; the message"
+              + " was ignored";
       case SET_BACK ->
-          "shows less than was seen of it: its directory was set back or is used twice; it does not"
-              + " count until it has recovered";
+          "reports less progress than before: its directory was restored from an older copy"
+              + " or is used twice; it does not count until it has recovered";
       case TWIN ->
-          "is claimed by a second process with another directory, while the first one answers; the"
-              + " second is refused";
+          "is claimed by a second process with another directory, while the first is still"
+              + " running; the second is refused";
     };
   }
 }

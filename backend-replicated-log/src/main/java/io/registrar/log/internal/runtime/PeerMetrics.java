@@ -14,17 +14,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How the ensemble looks from one replica.
+ * One replica's view of the ensemble.
  *
- * @param promised the highest ballot that any member is known to have promised; its proposer leads,
- *     or was the last that tried to. None where nobody else is
- * @param lags by how many positions each other voter or learner is behind what is known here to be
- *     chosen, as last seen
- * @param behind which of these have not shown that they speak the newest version of the protocol
+ * @param promised the highest ballot that any member is known to have promised; its proposer is the
+ *     leader or the latest candidate. {@link Ballot#NONE} without peers
+ * @param lags how many positions each other voter or learner was last seen behind this replica's
+ *     chosen position
+ * @param behind those not known to support the newest protocol version
  */
 public record PeerMetrics(
     Ballot promised, SortedMap<MemberId, Long> lags, SortedSet<MemberId> behind) {
-  /** Of a replica that has seen nobody. */
+  /** The view of a replica that has observed no peers. */
   static final PeerMetrics NONE =
       new PeerMetrics(Ballot.NONE, Collections.emptySortedMap(), Collections.emptySortedSet());
 

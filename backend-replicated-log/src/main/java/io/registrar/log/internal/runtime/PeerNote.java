@@ -5,12 +5,12 @@ import io.registrar.log.paxos.EnsembleId;
 import java.nio.ByteBuffer;
 
 /**
- * What one member tells another outside of the protocol. It names its ensemble, as frames of the
- * protocol do: members of other logs are connected for a while, and who leads those concerns nobody
- * here.
+ * A message between members outside the consensus protocol. Like protocol frames, it carries the
+ * ensemble id: members of other logs may be connected briefly, and their leader announcements must
+ * be ignored.
  */
 record PeerNote(EnsembleId ensemble, Bytes content) {
-  /** No frame of the protocol begins so: its first byte is its version. */
+  /** No protocol frame starts with this byte, since its first byte is its version. */
   private static final byte MARK = (byte) 0xFF;
 
   private static final int HEADER = 1 + 2 * Long.BYTES;
@@ -19,7 +19,7 @@ record PeerNote(EnsembleId ensemble, Bytes content) {
     return frame.size() >= HEADER && frame.at(0) == MARK;
   }
 
-  /** Reads a frame that {@link #isOne}. */
+  /** Decodes a frame for which {@link #isOne} is true. */
   static PeerNote read(Bytes frame) {
     ByteBuffer in = ByteBuffer.wrap(frame.toArray()).position(1);
     EnsembleId ensemble = new EnsembleId(in.getLong(), in.getLong());

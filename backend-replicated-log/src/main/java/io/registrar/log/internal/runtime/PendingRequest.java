@@ -11,9 +11,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** The answer to one request: waited for by its caller, given by the replica's thread. */
+/** A request in progress: awaited by its caller, completed by the replica's thread. */
 public final class PendingRequest {
-  /** Whether the replica knows of the request. */
+  /** Whether the request has reached the replica. */
   private enum Stage {
     WAITING,
     GIVEN,
@@ -34,12 +34,12 @@ public final class PendingRequest {
     return request;
   }
 
-  /** The replica's thread takes it up; false if the caller was faster and has withdrawn it. */
+  /** Claims the request for the replica's thread; false if the caller withdrew it first. */
   boolean give() {
     return stage.compareAndSet(Stage.WAITING, Stage.GIVEN);
   }
 
-  /** Whether it is withdrawn before the replica knew of it: then it certainly has no effect. */
+  /** Withdraws the request unless it has reached the replica. True guarantees it has no effect. */
   boolean withdraw() {
     boolean certain = stage.compareAndSet(Stage.WAITING, Stage.WITHDRAWN);
     if (certain) {
@@ -56,7 +56,7 @@ public final class PendingRequest {
     end.complete(delivery);
   }
 
-  /** The replica has ended: certain if it never knew of this. */
+  /** Called when the replica ends. A request that never reached it is withdrawn instead. */
   void fail(ReplicaEndedException why) {
     if (!withdraw()) {
       end.completeExceptionally(why);
@@ -74,16 +74,16 @@ public final class PendingRequest {
       if (e.getCause() instanceof ReplicaEndedException ended) {
         throw new ReplicaEndedException(String.valueOf(ended.getMessage()), ended);
       }
-      throw new IllegalStateException("an answer failed in a way that is not one", e);
+      throw new IllegalStateException("a request failed with an unexpected exception", e);
     }
   }
 
   /**
-   * Waits for the answer. When the time has run out, or the thread is interrupted, the request is
-   * given up, and the answer says what that means: {@link RequestResult.Reason#WITHDRAWN} is
-   * certain, {@link RequestResult.Unknown} is not. The interrupt's flag stays set.
+   * Waits for the result. On timeout or interrupt the request is cancelled: {@link
+   * RequestResult.Reason#WITHDRAWN} then guarantees that it had no effect, while {@link
+   * RequestResult.Unknown} does not. Preserves the interrupt flag.
    *
-   * @throws ReplicaEndedException the replica has ended, and the request's outcome is unknown
+   * @throws ReplicaEndedException if the replica has ended; the outcome is unknown
    */
   public Delivery awaitOrCancel(long nanos) throws ReplicaEndedException {
     try {
@@ -99,14 +99,14 @@ public final class PendingRequest {
     }
   }
 
-  /** Gives the request up: whoever awaits it is told so soon. */
+  /** Cancels the request; a waiting thread gets a result soon. */
   void cancel() {
     canceller.accept(this);
   }
 
   Delivery giveUp() throws ReplicaEndedException {
     cancel();
-    // The replica's thread may hang in the disk: this wait is short, and bounds the caller's call.
+    // The replica's thread may be stuck in disk I/O, so wait only briefly.
     try {
       return await(TimeUnit.MILLISECONDS.toNanos(200));
     } catch (TimeoutException e) {

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that wait for an answer. Thread-safe. */
+/** The requests in progress. Thread-safe. */
 final class PendingRequests {
   private final AtomicLong numbered = new AtomicLong();
   private final Map<RequestId, PendingRequest> open = new ConcurrentHashMap<>();
   private volatile @Nullable ReplicaEndedException ended;
 
-  /** A new one; after the end it is failed at once. */
+  /** Registers a request, which fails immediately if the replica has ended. */
   PendingRequest begin(Consumer<PendingRequest> canceller) {
     PendingRequest answer =
         new PendingRequest(new RequestId(numbered.incrementAndGet()), canceller);
@@ -36,7 +36,7 @@ final class PendingRequests {
     open.remove(answer.request());
   }
 
-  /** Fails those that wait, and all that come. */
+  /** Fails all pending and future requests. */
   void end(ReplicaEndedException why) {
     ended = why;
     open.values().forEach(answer -> answer.fail(why));

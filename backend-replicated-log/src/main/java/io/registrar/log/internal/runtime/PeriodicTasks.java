@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a member does each second beside its log, on a thread that ends with the replica. */
+/** Runs a member's background tasks every second, on a thread that ends with the replica. */
 final class PeriodicTasks {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
   private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -35,16 +35,16 @@ final class PeriodicTasks {
         tasks.forEach(PeriodicTasks::runOrLog);
       }
     } catch (InterruptedException e) {
-      LOG.debug("the member's rounds were interrupted", e);
+      LOG.debug("the member's periodic tasks were interrupted", e);
     }
   }
 
-  /** One that fails must not be the last. */
+  /** A failing task must not end the thread. */
   private static void runOrLog(Runnable task) {
     try {
       task.run();
     } catch (RuntimeException e) {
-      LOG.error("a fault in the program, in what a member does each second", e);
+      LOG.error("internal error in a member's periodic task", e);
     }
   }
 }

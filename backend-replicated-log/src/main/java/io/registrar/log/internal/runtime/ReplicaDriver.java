@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica with its store: takes an input, and does what the output asks for, in the order that
- * {@link Output} lays down. Driven by one thread at a time, but for {@link #read}.
+ * Connects a replica to its store: steps it with an input, and carries out the output in the order
+ * that {@link Output} specifies. Used by one thread at a time, except for {@link #read}.
  */
 final class ReplicaDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
@@ -68,7 +68,7 @@ final class ReplicaDriver {
   /**
    * Restores the replica from its store.
    *
-   * @throws IOException the store cannot be read, or, if it is damaged, not be set aside
+   * @throws IOException if the store cannot be read, or is damaged and cannot be set aside
    */
   static ReplicaDriver open(ReplicaSetup setup, ReplicaListener listener, PendingRequests requests)
       throws IOException {
@@ -78,7 +78,7 @@ final class ReplicaDriver {
     if (damage.kind() == Damage.Kind.LOST) {
       metrics.damaged(Math.max(1, store.damagedPlaces().size()));
       metrics.recovered();
-      LOG.warn("the log here is damaged or lost; what is left of it is set aside");
+      LOG.warn("the local log is damaged or lost; its remaining files are set aside");
       store.setAside();
       damage = Damage.lost(damage.ensemble().or(() -> setup.memory().ensemble()));
     } else if (!store.survived().iterator().hasNext()) {
@@ -88,7 +88,7 @@ final class ReplicaDriver {
     try {
       replica = Replica.restore(setup.config(), store.survived(), damage, setup.entropy());
     } catch (UncheckedIOException e) {
-      throw e.getCause(); // the records are read from the disk one by one
+      throw e.getCause(); // the records are read lazily
     }
     return new ReplicaDriver(setup, listener, requests, metrics, replica);
   }
@@ -101,7 +101,7 @@ final class ReplicaDriver {
     return sequence > synced;
   }
 
-  /** Makes durable all that was written, and tells the replica, which may have more to write. */
+  /** Syncs all written records and notifies the replica, which may then write more. */
   void sync() throws IOException {
     long through = sequence;
     long began = System.nanoTime();
@@ -112,7 +112,7 @@ final class ReplicaDriver {
     deliverWaiting();
   }
 
-  /** Gives back a part of the disk space that the log does not need any more, if there is any. */
+  /** Deletes at most one obsolete segment. */
   void tidy() throws IOException {
     store.tidy();
   }
@@ -121,7 +121,7 @@ final class ReplicaDriver {
     return metrics;
   }
 
-  /** Looks how the others stand. */
+  /** Refreshes the peer metrics. */
   void look() {
     metrics.seen(PeerMetrics.of(replica));
   }
@@ -138,12 +138,12 @@ final class ReplicaDriver {
         null);
   }
 
-  /** The ensemble that its log is of, once it has one. */
+  /** The ensemble id, once the replica has a log. */
   Optional<EnsembleId> ensemble() {
     return replica.base().map(LogBase::ensemble);
   }
 
-  /** How far each member and learner has come, as last seen here. */
+  /** The last observed position of each voter and learner. */
   Map<Member, Position> peers() {
     Map<Member, Position> peers = new TreeMap<>(replica.learners());
     replica.observations().forEach(seen -> peers.put(seen.of(), seen.progress().end()));
@@ -151,7 +151,7 @@ final class ReplicaDriver {
     return peers;
   }
 
-  /** Chosen entries, as {@link RecordStore#read}; any thread may ask. */
+  /** Reads chosen entries, as {@link RecordStore#read}. Any thread may call this. */
   List<Entry> read(Position from, Position through, int most) throws IOException {
     return store.read(from, through, most);
   }
@@ -175,9 +175,7 @@ final class ReplicaDriver {
     }
   }
 
-  /**
-   * At once, on this thread: it is bounded to one message's worth, which the cache mostly holds.
-   */
+  /** Reads synchronously: a load is limited to one message, and usually hits the page cache. */
   private void load(Output.Load load) throws IOException {
     List<Entry> entries;
     try {
@@ -193,7 +191,7 @@ final class ReplicaDriver {
     step(new Input.Loaded(load, entries));
   }
 
-  /** The peer gets no answer, and asks again, or another one. Said once while it lasts. */
+  /** The peer gets no reply, and retries here or elsewhere. Logs once per run of failures. */
   private void unread(Output.Load load, IOException why) {
     if (!readsFail) {
       LOG.warn(
@@ -206,14 +204,14 @@ final class ReplicaDriver {
   }
 
   private void damaged(DamagedEntryException found) throws IOException {
-    LOG.warn("the log's store has lost or altered an entry", found);
+    LOG.warn("an entry in the log's store is missing or corrupt", found);
     metrics.damaged(1);
     step(new Input.Damaged());
   }
 
   /**
-   * Whoever coordinates waits for this replica's vote, and the vote for the sync: what is chosen
-   * can be taken up after it.
+   * A follower defers applying chosen entries until after the sync, because the coordinator is
+   * waiting for its vote, and the vote requires the sync.
    */
   private boolean mayWait(Output output) {
     return hasToSync()
@@ -292,7 +290,7 @@ final class ReplicaDriver {
     metrics.recovered();
     Optional<EnsembleId> ensemble = anew.ensemble().or(() -> setup.memory().ensemble());
     store.setAside();
-    // It may have been the only member when this process began: now it is to ask the others.
+    // The log may have had one member at startup; recovery needs the members added since.
     Set<MemberId> others = new LinkedHashSet<>();
     replica.base().ifPresent(base -> others.addAll(base.membership().voters().keySet()));
     others.addAll(setup.network().addresses().all().keySet());

@@ -8,28 +8,28 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 
 /**
- * The application at a replica. Every method is called by the replica's thread, in the order of the
- * log: it must not block, and whoever asked is answered only after it has returned.
+ * The application's callbacks. The replica's thread calls them in log order, and they must not
+ * block. A request completes only after its callback has returned.
  */
 public interface ReplicaListener {
   /**
-   * What was known is to be forgotten: the log stands on this footing, and its entries follow from
-   * the footing's begin on. Called at a start and after a snapshot was fetched.
+   * Discards all state; the entries from the start of this footing follow. Called at startup and
+   * after a snapshot was fetched.
    */
   void reset(Footing footing);
 
-  /** The next entry of the log, and whether it counts. */
+  /** Delivers the next entry, and whether it took effect. */
   void chosen(Position position, Entry entry, Delivery.Effect effect);
 
   /**
-   * Everything but entries: what a caller is answered (called before the caller wakes), the end of
-   * a lease, what was noticed, the end of the replica.
+   * Delivers everything except entries: request results (before the caller wakes), the end of a
+   * lease, notices, and the replica's stop.
    */
   void told(Delivery delivery);
 
-  /** A member of this log has sent a note ({@link ReplicaLoop#note}). It comes from outside. */
+  /** Delivers a note from a member of this log ({@link ReplicaLoop#note}). It is not validated. */
   void noted(MemberId from, Bytes note);
 
-  /** The replica takes no part any more: the last call, also after a failure. */
+  /** The replica has ended. Always the last call, even after a failure. */
   void ended();
 }

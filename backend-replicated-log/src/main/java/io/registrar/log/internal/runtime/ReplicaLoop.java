@@ -30,17 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running replica: one thread that takes all that waits, steps the core with it, sends, writes,
- * syncs once, and says so to the core. It is the only thread that touches the core, and the only
- * clock.
+ * A replica's event loop. One thread drains the mailbox into the core, sends, writes, syncs once,
+ * and reports the sync to the core. No other thread touches the core or supplies its time.
  *
- * <p>A write or a sync that fails ends the replica, and never the process: callers that wait are
- * failed, as are all who come later. All methods are thread-safe.
+ * <p>A failed write or sync ends the replica, never the process; pending and later calls fail. All
+ * methods are thread-safe.
  */
 public final class ReplicaLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
 
-  /** So much is taken before what it has written is synced. */
+  /** The most mailbox items processed between two syncs. */
   private static final int MOST_STEPS = 1_000;
 
   private static final long CLOSE_SECONDS = 10;
@@ -73,8 +72,8 @@ public final class ReplicaLoop implements AutoCloseable {
   /**
    * Restores the replica from its store; it does nothing until {@link #start}.
    *
-   * @throws IOException the store cannot be read, or, if it is damaged, not be set aside
-   * @throws IllegalArgumentException the store belongs to another member
+   * @throws IOException if the store cannot be read, or is damaged and cannot be set aside
+   * @throws IllegalArgumentException if the store belongs to another member
    */
   public static ReplicaLoop restore(ReplicaSetup setup, ReplicaListener listener)
       throws IOException {
@@ -84,16 +83,16 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /**
-   * Listens, and begins.
+   * Starts the network and the replica's thread.
    *
-   * @throws IOException the address is taken; the replica is not begun
+   * @throws IOException if the address is in use; the replica is then not started
    */
   public void start() throws IOException {
     setup.network().start(new FrameReceiver(mailbox, listener, driver, lastHeard));
     thread.start();
   }
 
-  /** Asks the replica something; the input carries the request that it is given. */
+  /** Submits a request; the function builds the input from the assigned request id. */
   public PendingRequest ask(Function<RequestId, Input> asking) {
     PendingRequest answer = requests.begin(this::withdraw);
     mailbox.put(
@@ -106,12 +105,11 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /**
-   * Proposes an entry and waits for its end, whatever interrupts this thread meanwhile; the
-   * interrupt's flag stays set. Where answers come quickly, this thread stays awake for one. When
-   * the time has run out, the answer says what that means, as in {@link
+   * Proposes an entry and waits uninterruptibly for the result, preserving the interrupt flag.
+   * Spins first if recent results came quickly. A timeout is reported as in {@link
    * PendingRequest#awaitOrCancel}.
    *
-   * @throws ReplicaEndedException the replica has ended, and the entry's outcome is unknown
+   * @throws ReplicaEndedException if the replica has ended; the outcome is unknown
    */
   public Delivery propose(Content.Append entry, long nanos) throws ReplicaEndedException {
     long began = System.nanoTime();
@@ -153,13 +151,13 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /**
-   * Stands for election; one candidacy at a time. The lease is renewed until {@link #resign}, or
-   * until the follower is told {@link Delivery.LeaseEnded}.
+   * Campaigns for the lease; only one campaign may run at a time. The lease is renewed until {@link
+   * #resign}, or until the listener receives {@link Delivery.LeaseEnded}.
    *
-   * @return the request that the lease is held under; empty if the time has run out, or this
-   *     replica may not be elected now
-   * @throws InterruptedException the candidacy is given up
-   * @throws ReplicaEndedException the replica takes no part any more
+   * @return the request id that identifies the lease; empty on timeout, or if this replica is not
+   *     eligible now
+   * @throws InterruptedException if interrupted, which abandons the campaign
+   * @throws ReplicaEndedException if the replica has ended
    */
   public Optional<RequestId> campaign(long nanos)
       throws InterruptedException, ReplicaEndedException {
@@ -168,7 +166,7 @@ public final class ReplicaLoop implements AutoCloseable {
     try {
       elected = answer.await(nanos) instanceof Delivery.Elected;
     } catch (TimeoutException e) {
-      LOG.debug("nobody was elected here within the time");
+      LOG.debug("the campaign timed out");
     } finally {
       if (!elected) {
         resign();
@@ -183,7 +181,7 @@ public final class ReplicaLoop implements AutoCloseable {
     mailbox.put(() -> driver.step(new Input.Resign()));
   }
 
-  /** Runs something on the replica's thread, between two steps: what it reads belongs together. */
+  /** Runs a query on the replica's thread between two steps, so it sees a consistent state. */
   public <T> Optional<T> between(Supplier<T> reading, long nanos) throws InterruptedException {
     CompletableFuture<T> result = new CompletableFuture<>();
     mailbox.put(() -> result.complete(reading.get()));
@@ -192,24 +190,21 @@ public final class ReplicaLoop implements AutoCloseable {
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a reading failed", e);
+      throw new IllegalStateException("a query on the replica's thread failed", e);
     }
   }
 
-  /** What a snapshot taken now would stand on; only on the replica's thread. */
+  /** The base of a snapshot taken now. Call only on the replica's thread. */
   public Optional<LogBase> base() {
     return driver.status().base();
   }
 
-  /** How far the other members and the learners have come, as last seen here. */
+  /** The last observed position of each voter and learner. */
   public Optional<Map<Member, Position>> peers(long nanos) throws InterruptedException {
     return between(driver::peers, nanos);
   }
 
-  /**
-   * Sends a note to a member, outside of the protocol. It may be lost; one of another ensemble does
-   * not hear it.
-   */
+  /** Sends a best-effort note outside the protocol. Members of other ensembles ignore it. */
   public void note(MemberId to, byte[] note) {
     published
         .now()
@@ -218,20 +213,20 @@ public final class ReplicaLoop implements AutoCloseable {
         .ifPresent(said -> setup.network().send(to, said.frame()));
   }
 
-  /** How the replica stands. */
+  /** The last published status. */
   public ReplicaStatus status() {
     return published.now();
   }
 
-  /** Waits until the condition holds, or the time has run out; answers how it stands then. */
+  /** Waits until the condition holds or the timeout expires, and returns the latest status. */
   public ReplicaStatus await(Predicate<ReplicaStatus> condition, long nanos)
       throws InterruptedException {
     return published.await(condition, nanos);
   }
 
   /**
-   * Has everybody who is in {@link #await(Predicate, long)} test the condition again: for one that
-   * rests on more than the status.
+   * Makes threads in {@link #await(Predicate, long)} recheck their condition. Needed if it depends
+   * on more than the status.
    */
   public void wake() {
     published.wake();
@@ -242,17 +237,17 @@ public final class ReplicaLoop implements AutoCloseable {
     return driver.read(from, through, most);
   }
 
-  /** What it has counted so far. */
+  /** The replica's counters. */
   public ReplicaMetrics metrics() {
     return driver.metrics();
   }
 
-  /** Who was heard, and when. */
+  /** The time of each member's last message. */
   public LastHeard lastHeard() {
     return lastHeard;
   }
 
-  /** How many frames of peers were forgotten because too many waited. */
+  /** The number of peer frames dropped because the queue was full. */
   public long forgottenFrames() {
     return mailbox.forgotten();
   }
@@ -263,13 +258,13 @@ public final class ReplicaLoop implements AutoCloseable {
     close(TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
   }
 
-  /** The same, but waits for at most so long. */
+  /** Like {@link #close()}, but waits at most {@code nanos}. */
   public void close(long nanos) {
     closing = true;
     mailbox.put(() -> {});
     boolean interrupted = Thread.interrupted();
     try {
-      thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))); // 0 would be for ever
+      thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))); // 0 would wait forever
       if (thread.isAlive()) {
         LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
       }
@@ -288,14 +283,14 @@ public final class ReplicaLoop implements AutoCloseable {
     } catch (IOException e) {
       why = failed("the log's store has failed: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
-      why = failed("a fault in the program has ended the replica: " + e, e);
+      why = failed("an internal error has ended the replica: " + e, e);
     } finally {
       end(why);
     }
   }
 
   private ReplicaEndedException failed(String what, Throwable cause) {
-    LOG.error("{}; this replica takes no part until it is opened again", what, cause);
+    LOG.error("{}; this replica is stopped until it is reopened", what, cause);
     published.publishFailure(driver.status(), cause);
     return new ReplicaEndedException(what + "; close the storage and open it again", cause);
   }
@@ -369,7 +364,7 @@ public final class ReplicaLoop implements AutoCloseable {
     try {
       setup.network().close();
     } catch (RuntimeException e) {
-      LOG.error("a fault in the program: the network was not closed in order", e);
+      LOG.error("internal error while closing the network", e);
     }
     try {
       driver.close();

@@ -2,7 +2,7 @@ package io.registrar.log.internal.runtime;
 
 import java.time.Duration;
 
-/** What a replica counts from its start on. Written by its own thread, read by any. */
+/** A replica's counters since startup. Written by its own thread, read by any. */
 public final class ReplicaMetrics {
   private volatile Duration lastSync = Duration.ZERO;
   private volatile long recoveries;
@@ -17,14 +17,14 @@ public final class ReplicaMetrics {
     return lastSync;
   }
 
-  /** How often this replica has set its store aside since its start, or at it. */
+  /** How often this replica has set its store aside, including at startup. */
   public long recoveries() {
     return recoveries;
   }
 
   /**
-   * How many records of its store were found damaged, the first hundred at the start, and since; a
-   * log that is lost counts as one.
+   * The number of damaged records found, counting at most a hundred at startup. A lost log counts
+   * as one.
    */
   public long damages() {
     return damages;
@@ -35,7 +35,7 @@ public final class ReplicaMetrics {
     return elections;
   }
 
-  /** How the others stand, as of the last tick. */
+  /** The peer metrics as of the last tick. */
   public PeerMetrics peers() {
     return peers;
   }

@@ -7,14 +7,14 @@ import io.registrar.log.internal.transport.PeerNetwork;
 import java.time.Duration;
 
 /**
- * What a {@link ReplicaLoop} is made of.
+ * The dependencies of a {@link ReplicaLoop}.
  *
- * @param config the replica's place, members, bounds, and lengths of time in ticks
- * @param tick how long a tick is
- * @param store where its records are kept; closed by the loop
- * @param memory what is known of the log beside the store
- * @param network how it reaches the others; started and closed by the loop
- * @param entropy where randomness comes from
+ * @param config the replica's id, members, limits, and timeouts in ticks
+ * @param tick the duration of a tick
+ * @param store the record store; closed by the loop
+ * @param memory the metadata kept outside the store
+ * @param network the transport; started and closed by the loop
+ * @param entropy the source of randomness
  */
 public record ReplicaSetup(
     ReplicaConfig config,

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Loads the snapshot that a truncated log begins with. Its chunks lie between ordinary entries,
- * which are held back until the last chunk is there. It picks the same chunks as {@code EntryRules}
- * did when they were new.
+ * Loads the snapshot at the start of a truncated log. Its chunks are interleaved with ordinary
+ * entries, which are buffered until the snapshot is complete. It selects the same chunks as {@code
+ * EntryRules} did when they were chosen.
  */
 final class SnapshotAssembly {
   private final StateMachine stateMachine;
@@ -47,7 +47,7 @@ final class SnapshotAssembly {
     }
     if (!(content instanceof Content.Cut cut) || cut.chunks() != chunks) {
       throw new IllegalArgumentException(
-          "the snapshot before " + last + " has " + chunks + " chunks, and no cut that says so");
+          "the snapshot before " + last + " has " + chunks + " chunks, but no matching cut");
     }
     loader.install(base, heldBack);
     return true;

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
-/** Where the replica's thread publishes how it stands, and others wait for it. Thread-safe. */
+/** Publishes the replica's status, and lets other threads wait for changes. Thread-safe. */
 final class StatusPublisher {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -33,7 +33,7 @@ final class StatusPublisher {
     }
   }
 
-  /** Lets everybody who waits look again whether to go on waiting. */
+  /** Wakes all waiting threads so that they recheck their condition. */
   void wake() {
     lock.lock();
     try {
@@ -43,7 +43,7 @@ final class StatusPublisher {
     }
   }
 
-  /** Waits until the condition holds, or the time has run out, and answers the last one. */
+  /** Waits until the condition holds or the timeout expires, and returns the latest status. */
   ReplicaStatus await(Predicate<ReplicaStatus> condition, long nanos) throws InterruptedException {
     long left = nanos;
     lock.lockInterruptibly();
@@ -57,7 +57,7 @@ final class StatusPublisher {
     }
   }
 
-  /** Publishes that the replica has ended, having come as far as {@code last}. */
+  /** Publishes that the replica has ended, with the progress in {@code last}. */
   void publishFailure(ReplicaStatus last, Throwable cause) {
     publish(
         new ReplicaStatus(

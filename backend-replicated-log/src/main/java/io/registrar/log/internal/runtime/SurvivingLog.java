@@ -25,12 +25,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log of a member whose master does not run, for a person who has decided that the other
- * members are lost for good. Holds all of it in memory. Driven by one thread.
+ * The log of a stopped member, for forced recovery once an operator has decided that the other
+ * members are permanently lost. Holds the entire log in memory. Not thread-safe.
  */
 public final class SurvivingLog implements OfflineLog.RecoveryPlan {
 
-  /** Records that are written at once. */
+  /** The number of records per write. */
   private static final int BATCH = 256;
 
   private final Path home;
@@ -42,10 +42,10 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
   }
 
   /**
-   * Reads a log, and writes nothing.
+   * Reads a log without modifying it.
    *
    * @param directory the log's directory
-   * @throws IOException if a process has it open, it is damaged, or it cannot go on alone; the
+   * @throws IOException if it is in use, is damaged, or cannot become a single-member log; the
    *     message says which
    */
   public static SurvivingLog read(Path directory) throws IOException {
@@ -57,16 +57,18 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     }
     if (!damaged.isEmpty()) {
       throw new IOException(
-          home + " is damaged: " + damaged.get(0) + "; use the log of another member that is left");
+          home + " is damaged: " + damaged.get(0) + "; use the log of another surviving member");
     }
     try {
       return new SurvivingLog(home, ForcedRecovery.of(records));
     } catch (IllegalArgumentException e) {
-      throw new IOException("the log in " + home + " cannot go on alone: " + e.getMessage(), e);
+      throw new IOException(
+          "the log in " + home + " cannot be recovered as a single-member log: " + e.getMessage(),
+          e);
     }
   }
 
-  /** What it holds after its last entry. */
+  /** The log's state after its last entry. */
   public LogBase base() {
     return salvage.base();
   }
@@ -129,7 +131,7 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     }
   }
 
-  /** What is said again at the head of a new file: all of these records but the entries. */
+  /** The checkpoint for a new segment: all records before {@code end} except entries. */
   private static List<DurableRecord> standFor(List<DurableRecord> records, int end) {
     List<DurableRecord> checkpoint = new ArrayList<>();
     for (DurableRecord written : records.subList(0, end)) {

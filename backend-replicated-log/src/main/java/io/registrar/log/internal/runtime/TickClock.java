@@ -3,16 +3,16 @@ package io.registrar.log.internal.runtime;
 import java.time.Duration;
 
 /**
- * Says how many ticks have gone by. After a pause it gives every one that was missed, so that a
- * lease held meanwhile is seen to be over.
+ * Counts elapsed ticks. After a pause it reports all missed ticks, so that the replica notices an
+ * expired lease.
  */
 final class TickClock {
-  /** So many are a pause as good as endless: every length in Timing is far shorter. */
+  /** Caps the ticks after a pause; every timeout in Timing is far shorter. */
   private static final int MOST = 100_000;
 
   /** Who else might have acted during a pause. */
   enum Voters {
-    /** Nobody: a pause means nothing. */
+    /** No other voter, so a pause does not matter. */
     ALONE,
     /** Other members. */
     OTHERS

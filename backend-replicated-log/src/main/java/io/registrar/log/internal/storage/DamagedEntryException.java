@@ -3,8 +3,8 @@ package io.registrar.log.internal.storage;
 import java.io.IOException;
 
 /**
- * An entry that was written is proven to be lost or altered: reading it again changes nothing. A
- * read that fails in any other way proves nothing of what the disk holds.
+ * A written entry is definitely lost or corrupt, so a retry cannot help. Any other read failure
+ * proves nothing about the disk's contents.
  */
 public final class DamagedEntryException extends IOException {
   private static final long serialVersionUID = 1L;

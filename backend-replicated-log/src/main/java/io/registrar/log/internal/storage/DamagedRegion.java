@@ -3,11 +3,11 @@ package io.registrar.log.internal.storage;
 import java.nio.file.Path;
 
 /**
- * Where something that was synced is lost or has changed.
+ * A location where synced data is lost or corrupt.
  *
- * @param file in which
- * @param offset in bytes from its beginning
- * @param what is wrong there
+ * @param file the damaged file
+ * @param offset in bytes from the start of the file
+ * @param what a description of the damage
  */
 public record DamagedRegion(Path file, long offset, String what) {
   @Override

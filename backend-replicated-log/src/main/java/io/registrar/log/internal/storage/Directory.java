@@ -5,25 +5,25 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A flat directory of files. May be used by several threads; each file by one at a time.
+ * A flat directory of files. Thread-safe, but each file is used by one thread at a time.
  *
- * <p>Names that were created, renamed or deleted are durable when {@link #sync} returns, and may or
- * may not be before, each by itself.
+ * <p>Creations, renames and deletions are durable when {@link #sync} returns. Until then, each may
+ * or may not be durable, independently of the others.
  */
 interface Directory {
   /** The names of all files, in no order. */
   List<String> names() throws IOException;
 
-  /** Makes an empty file, in the place of one that has this name. */
+  /** Creates an empty file, replacing any file of that name. */
   SegmentFile create(String name) throws IOException;
 
   /** Opens a file to be read and written. */
   SegmentFile open(String name) throws IOException;
 
-  /** Opens a file to be read alone. It can be read on when it has been deleted. */
+  /** Opens a file read-only. It stays readable after deletion. */
   SegmentFile openToRead(String name) throws IOException;
 
-  /** Renames in one step, and never over a file that is there: that is an {@link IOException}. */
+  /** Renames atomically. Throws {@link IOException} if the target exists. */
   void rename(String from, String to) throws IOException;
 
   /** Deletes a file. */
@@ -32,11 +32,11 @@ interface Directory {
   /** Makes the names durable. */
   void sync() throws IOException;
 
-  /** The newest format of segments that may lie here. */
+  /** The newest segment format supported in this directory. */
   default int newestFormat() {
     return SegmentHeader.FORMAT;
   }
 
-  /** Where a file is, for messages. */
+  /** A file's path, for messages. */
   Path path(String name);
 }

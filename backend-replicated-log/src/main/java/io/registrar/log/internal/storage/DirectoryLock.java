@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The lock on a directory: one holder in all processes. The operating system frees it when the
+ * An exclusive lock on a directory, across all processes. The operating system releases it when the
  * process dies.
  */
 final class DirectoryLock implements AutoCloseable {
@@ -20,9 +20,9 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Takes a directory to write.
+   * Locks a directory for writing.
    *
-   * @throws StoreInUseException if it is held
+   * @throws StoreInUseException if it is already locked
    */
   static DirectoryLock take(Path directory) throws IOException {
     try {
@@ -34,7 +34,7 @@ final class DirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Keeps writers out while a directory is looked at; nothing is written.
+   * Locks out writers during an inspection, without writing anything.
    *
    * @throws StoreInUseException if a process has it open
    */

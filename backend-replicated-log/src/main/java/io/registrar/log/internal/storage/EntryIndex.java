@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Where the last entry written at each position stands: 8 bytes a position. Follows the records as
- * {@code Restored} in the core reads them: staged entries become the log when they are installed.
+ * Maps each position to the location of its latest entry, in 8 bytes per position. It interprets
+ * records as the core does on restore: staged entries replace the log when they are installed.
  *
  * <p>Thread-safe.
  */
@@ -68,8 +68,8 @@ final class EntryIndex {
   }
 
   /**
-   * A location for each position of a run without gaps; a position beyond the run's end begins a
-   * new run, since a log never has a gap. Segment numbers below 2^31 and offsets below 2^32.
+   * The locations of a contiguous range of positions. A position beyond the range starts a new one,
+   * since a log has no gaps. Segment numbers must be below 2^31, and offsets below 2^32.
    */
   private static final class Locations {
     private static final long OFFSET = 0xffff_ffffL;

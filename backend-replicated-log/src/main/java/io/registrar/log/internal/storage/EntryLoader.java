@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entries by their position, for one caller. Each is checked again. */
+/** Reads entries by position for one caller, and verifies each again. */
 final class EntryLoader implements AutoCloseable {
   private final Directory directory;
   private final EntryIndex index;
@@ -52,7 +52,7 @@ final class EntryLoader implements AutoCloseable {
       reading = readerOf(location.segment()).readAt(location.offset());
     } catch (NoSuchFileException e) {
       if (index.find(position).isEmpty()) {
-        throw new IOException("the entry at " + position + " has just been cut off", e);
+        throw new IOException("the entry at " + position + " has just been truncated", e);
       }
       throw new DamagedEntryException(
           "the entry at " + position + " is gone: " + e.getMessage() + " is missing");

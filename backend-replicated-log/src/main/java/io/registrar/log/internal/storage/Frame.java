@@ -5,28 +5,27 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * How a record lies in a segment, big-endian: length of the payload (4), sequence (8), the last
- * sequence that was synced when this was written (8), blocks of zeros (4), checksum of the header
- * (4), tag (4); the payload; its checksum (4), end mark (1).
+ * The layout of a record in a segment, big-endian: payload length (4), sequence (8), last synced
+ * sequence at the time of writing (8), number of zero blocks (4), header checksum (4), tag (4),
+ * payload, payload checksum (4), end mark (1).
  *
  * <ol>
- *   <li>A frame begins at a multiple of 8 bytes, and its header lies within one block, which the
- *       disk writes whole or not at all: a header is there, or zeros are.
- *   <li>Whatever of a frame was not written is zeros. So a frame without its end mark, or with more
- *       blocks of zeros than it was written with, is torn; one that is wrong in any other way was
- *       written and has changed since: damage.
- *   <li>A frame that says that a later or equal sequence was synced proves that whatever is missing
- *       before it has been lost, and not just never synced.
+ *   <li>A frame starts at a multiple of 8 bytes. Its header lies within one block, which the disk
+ *       writes atomically, so the header is either complete or zero.
+ *   <li>Unwritten parts of a frame are zero. A frame without its end mark, or with more zero blocks
+ *       than it declares, is therefore torn. Any other mismatch is damage.
+ *   <li>If a later frame records a synced sequence at or above that of a missing frame, the missing
+ *       frame was lost after its sync.
  * </ol>
  *
- * @param kind what it is
- * @param sequence its number; the end of a segment has that of the record that follows
- * @param synced the last sequence that was synced when it was written
- * @param length of the payload
- * @param zeroBlocks blocks of the frame, but for the header's, that hold zeros alone
+ * @param kind the frame type
+ * @param sequence the record number; an end frame has that of the next record
+ * @param synced the last synced sequence at the time of writing
+ * @param length the payload length
+ * @param zeroBlocks the number of all-zero blocks in the frame, excluding the header's block
  */
 record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) {
-  /** What the disk writes whole or not at all, in bytes. */
+  /** The disk's atomic write unit, in bytes. */
   static final int BLOCK = 512;
 
   static final int HEADER = 32;
@@ -36,11 +35,11 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
   private static final int CHECKED = 24;
   private static final byte END_MARK = 'e';
 
-  /** What a frame is. Both tags end in a byte that is not zero. */
+  /** The frame type. Both tags end in a nonzero byte. */
   enum Kind {
     /** A record of the replica. */
     RECORD(0x7265_636f), // "reco"
-    /** Nothing follows in this segment, and there is a next one. */
+    /** Closes a segment that has a successor. */
     END(0x656e_6473); // "ends"
 
     private final int tag;
@@ -50,14 +49,14 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
     }
   }
 
-  /** Where a frame begins whose predecessor ends here. */
+  /** The offset of the frame whose predecessor ends at {@code end}. */
   static long place(long end) {
     long aligned = (end + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     long room = BLOCK - aligned % BLOCK;
     return room < HEADER ? aligned + room : aligned;
   }
 
-  /** All bytes of the frame. */
+  /** The total size in bytes. */
   int size() {
     return HEADER + length + TRAILER;
   }
@@ -75,7 +74,7 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
     return out.array();
   }
 
-  /** Reads a header, if it is whole. */
+  /** Decodes a header; empty unless it is intact. */
   static Optional<Frame> header(byte[] bytes, long salt, long place) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int length = in.getInt();
@@ -101,14 +100,14 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
     return header[HEADER - 1] == 0;
   }
 
-  /** Whether the payload of the frame at this index is what was written. */
+  /** Whether the payload of the frame at this index is intact. */
   boolean isWhole(byte[] bytes, int at, long salt) {
     ByteBuffer trailer = ByteBuffer.wrap(bytes, at + HEADER + length, TRAILER);
     return trailer.getInt() == SegmentChecksum.of(salt, sequence, bytes, at + HEADER, length)
         && trailer.get() == END_MARK;
   }
 
-  /** Whether a payload that is not whole was never written in full. */
+  /** Whether a payload that is not intact results from an incomplete write. */
   boolean isTorn(byte[] bytes, long place) {
     return bytes[size() - 1] == 0 || zeroBlocks(bytes, place) > zeroBlocks;
   }

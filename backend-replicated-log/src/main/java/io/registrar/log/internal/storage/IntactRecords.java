@@ -14,8 +14,8 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that a scan found whole, read anew from the files by each iterator, one at a time. To
- * be read to the end: until then a file is open.
+ * The records that a scan found intact. Each iterator streams them from the files again, and must
+ * be exhausted to close its file.
  */
 final class IntactRecords implements Iterable<DurableRecord> {
   private final Directory directory;
@@ -24,7 +24,7 @@ final class IntactRecords implements Iterable<DurableRecord> {
 
   /**
    * @param segments in order
-   * @param nextSequence the first one that is not there
+   * @param nextSequence the sequence after the last intact record
    */
   IntactRecords(Directory directory, Collection<SegmentHeader> segments, long nextSequence) {
     this.directory = directory;
@@ -68,7 +68,7 @@ final class IntactRecords implements Iterable<DurableRecord> {
         throw new IOException(
             "record "
                 + sequence
-                + " has gone from "
+                + " has disappeared from "
                 + directory.path(SegmentName.of(from.header().number()))
                 + " since the log was opened");
       }

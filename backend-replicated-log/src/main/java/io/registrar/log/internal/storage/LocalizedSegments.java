@@ -17,12 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a log again that version 0.1 has hidden from itself. It named segments in the digits of the
- * machine's language; so when that had changed, it did not see them, or took them for damaged and
- * set them aside. If this was the only member, it then wrote a tombstone: a log that says nothing
- * but that the one before it is gone.
+ * Restores a log that version 0.1 failed to recognize. That version named segments in the locale's
+ * digits. After a locale change it overlooked them, or set them aside as damaged. A sole member
+ * then wrote a tombstone: a log that records only the loss of its predecessor.
  *
- * <p>Whatever step is the last before a crash, the next start goes on from there.
+ * <p>After a crash at any step, the next start resumes the repair.
  */
 final class LocalizedSegments {
   private static final Logger LOG = LoggerFactory.getLogger(LocalizedSegments.class);
@@ -36,10 +35,10 @@ final class LocalizedSegments {
   }
 
   /**
-   * Puts it back in its place, if there is one. The directory must be locked.
+   * Restores such a log, if there is one. The directory must be locked.
    *
-   * @param current where the segments in use are, or would be
-   * @param lastSetAside what was set aside last
+   * @param current the directory of the active segments, which may not exist
+   * @param lastSetAside the directory most recently set aside
    */
   static void putBack(Path current, Optional<Path> lastSetAside) throws IOException {
     LocalizedSegments log = new LocalizedSegments(current);
@@ -60,18 +59,18 @@ final class LocalizedSegments {
       current.delete(SegmentName.of(1));
     }
     if (!goesOnWith(header(hidden.firstEntry().getValue()).orElseThrow())) {
-      LOG.warn("{} are of an earlier log than the one in use, and not read", hidden.values());
+      LOG.warn("{} belong to an earlier log than the one in use, and are ignored", hidden.values());
       return;
     }
     for (long number : hidden.keySet()) {
       Path name = current.path(SegmentName.of(number));
       Files.move(hidden.get(number), name, StandardCopyOption.ATOMIC_MOVE);
-      LOG.info("{} has got its name, which was in other digits", name);
+      LOG.info("renamed a segment with localized digits to {}", name);
     }
     current.sync();
   }
 
-  /** By the number that they say to have. */
+  /** Keyed by the number in each header. */
   private TreeMap<Long, Path> segmentsInOtherDigits() throws IOException {
     TreeMap<Long, Path> segments = new TreeMap<>();
     for (Path file : files(path)) {
@@ -90,7 +89,7 @@ final class LocalizedSegments {
     return SegmentHeader.decode(head.array(), file, current.newestFormat());
   }
 
-  /** Whether a segment follows those that have their names: none yet, or a part of them. */
+  /** Whether a segment directly follows those with ASCII names, or there are none yet. */
   private boolean goesOnWith(SegmentHeader next) throws IOException {
     LogStatus before = status(current);
     List<LogStatus.Segment> named = before.segments();
@@ -99,7 +98,7 @@ final class LocalizedSegments {
             && next.firstSequence() == named.get(0).firstSequence() + before.records();
   }
 
-  /** Exchanges a tombstone for the log that it is about, if that is whole. */
+  /** Replaces a tombstone with the log that it refers to, if that log is intact. */
   private void bringBack(Path setAside) throws IOException {
     Path tombstone = setAside.resolveSibling("obituary");
     if (Files.isDirectory(path)) {
@@ -117,7 +116,7 @@ final class LocalizedSegments {
       Files.delete(file);
     }
     Files.delete(tombstone);
-    LOG.info("{} is whole, and in use again as {}", setAside, path);
+    LOG.info("{} is intact, and was restored as {}", setAside, path);
   }
 
   private static boolean isAbout(LogStatus tombstone, Directory setAside) throws IOException {
@@ -129,7 +128,7 @@ final class LocalizedSegments {
 
   private static Optional<LogStatus> tombstone(Directory directory) throws IOException {
     if (!SegmentName.in(directory).keySet().equals(Set.of(1L))) {
-      return Optional.empty(); // it is short, and a log need not be read to its end
+      return Optional.empty(); // a tombstone has one segment; avoid scanning a long log
     }
     return Optional.of(status(directory))
         .filter(log -> log.retired().equals(Optional.of(StopReason.LOST_ALONE)))

@@ -3,11 +3,11 @@ package io.registrar.log.internal.storage;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 
 /**
- * A record and where it stands.
+ * A record and its location.
  *
- * @param segment number of the file
- * @param offset in bytes from the file's beginning
- * @param sequence its number, counted over all records ever written here
- * @param record what was written
+ * @param segment the segment number
+ * @param offset in bytes from the start of the file
+ * @param sequence the record number, counted over the life of the store
+ * @param record the decoded record
  */
 public record LocatedRecord(long segment, long offset, long sequence, DurableRecord record) {}

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A home in the file system:
+ * A replica's directory in the file system:
  *
  * <pre>
  *   lock           held by the process that has it open
@@ -35,7 +35,7 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
     this.lock = lock;
   }
 
-  /** Takes a directory, which is made if need be. */
+  /** Locks a directory, creating it if necessary. */
   static LockedReplicaDirectory open(Path home) throws IOException {
     DurableNames.make(home);
     refuseForeign(home);
@@ -71,12 +71,12 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
             home
                 + " holds no log of this program, but other files, such as "
                 + foreign.get()
-                + ": name an empty directory");
+                + ": specify an empty directory");
       }
     }
   }
 
-  /** The segments in use in this directory, whoever has it open. */
+  /** The active segments in a replica's directory. Does not take the lock. */
   static Directory currentIn(Path home) {
     return new NioDirectory(currentPath(home));
   }
@@ -108,7 +108,7 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
   @Override
   public void setAside() throws IOException {
     if (SegmentName.in(current()).isEmpty()) {
-      return; // what was set aside last is still the last that there was
+      return; // the last set-aside directory is still the most recent log
     }
     int number = lastSetAside(home).orElse(0) + 1;
     Files.move(

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Looks at a store that no process has open, damaged or not, and writes nothing. Writers are kept
- * out while it is open. Driven by one thread.
+ * Read-only access to a possibly damaged store that no process has open. Locks out writers until
+ * closed. Not thread-safe.
  */
 public final class LogInspector implements AutoCloseable {
   private final Directory directory;
@@ -35,17 +35,17 @@ public final class LogInspector implements AutoCloseable {
       if (SegmentName.isInOtherDigits(name) && SegmentName.in(current).isEmpty()) {
         throw new IncompatibleStoreException(
             current.path(name)
-                + " is numbered in other digits than 0 to 9: start its master once, which names it"
-                + " anew");
+                + " is numbered in digits other than 0 to 9: start its master once to rename"
+                + " it");
       }
     }
     return new LogInspector(current, DirectoryLock.look(home));
   }
 
   /**
-   * Reads everything, and sums it up.
+   * Scans the store and summarizes it.
    *
-   * @throws IncompatibleStoreException if something is whole, but not known to this program
+   * @throws IncompatibleStoreException if intact data has an unknown format
    */
   public LogStatus status() throws IOException {
     StatusCollector fold = new StatusCollector(directory);
@@ -54,10 +54,10 @@ public final class LogInspector implements AutoCloseable {
   }
 
   /**
-   * Shows every record that can be read, in the order written.
+   * Visits every readable record in write order.
    *
-   * @param damaged is told of every place in between where something is lost
-   * @throws IncompatibleStoreException if something is whole, but not known to this program
+   * @param damaged receives each damaged region between the records
+   * @throws IncompatibleStoreException if intact data has an unknown format
    */
   public void read(Consumer<LocatedRecord> records, Consumer<DamagedRegion> damaged)
       throws IOException {
@@ -66,7 +66,7 @@ public final class LogInspector implements AutoCloseable {
         new LogScan.Visitor() {
           @Override
           public void segment(SegmentHeader header, long bytes) {
-            // What counts here is the records.
+            // Only records are reported.
           }
 
           @Override

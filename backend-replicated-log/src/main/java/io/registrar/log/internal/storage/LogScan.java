@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads all segments of a directory in order, and tells the end of the log from damage. Goes on
- * behind what is damaged, so that everything that can be read is shown. Writes nothing.
+ * Reads all segments of a directory in order, and distinguishes the end of the log from damage.
+ * Continues past damage to report every readable record. Writes nothing.
  */
 final class LogScan {
-  /** Is shown what is found, in order. */
+  /** Receives the findings in order. */
   interface Visitor {
     void segment(SegmentHeader header, long bytes) throws IOException;
 
@@ -25,15 +25,15 @@ final class LogScan {
   }
 
   /**
-   * Where the log ends.
+   * The end of the log.
    *
-   * @param end of the last frame in the last segment
-   * @param unproven where the first frame of the last segment begins that no later frame says was
+   * @param end the offset after the last frame of the last segment
+   * @param unproven the offset of the first frame in the last segment that no later frame proves
    *     synced; {@code end} if there is none
-   * @param nextSequence for the next record
-   * @param isBlankBeyond whether the last segment holds nothing but zeros after {@code end}
-   * @param unclosed where frames end in a segment before the last one that does not say that
-   *     another follows: the process ended when that one had just been begun
+   * @param nextSequence the sequence of the next record
+   * @param isBlankBeyond whether the last segment is all zeros after {@code end}
+   * @param unclosed an earlier segment that lacks its end frame, because the process exited just
+   *     after creating its successor
    */
   record Tail(
       long end,
@@ -42,7 +42,7 @@ final class LogScan {
       boolean isBlankBeyond,
       Optional<Unclosed> unclosed) {}
 
-  /** Where frames end in a segment. */
+  /** The end of the frames in a segment that lacks its end frame. */
   record Unclosed(long segment, long end, long nextSequence) {}
 
   private final Directory directory;
@@ -60,9 +60,9 @@ final class LogScan {
   }
 
   /**
-   * Reads everything. The tail means something only if nothing was damaged.
+   * Scans all segments. The result is valid only if no damage was reported.
    *
-   * @throws IncompatibleStoreException if something is whole, but not known to this program
+   * @throws IncompatibleStoreException if intact data has an unknown format
    */
   static Tail of(Directory directory, Visitor visitor) throws IOException {
     LogScan scan = new LogScan(directory, visitor);
@@ -173,8 +173,8 @@ final class LogScan {
   }
 
   /**
-   * Whether records end here. In a segment that another follows, everything was synced: the
-   * follower's first sequence says whether anything is missing.
+   * Whether the records end here. A segment with a successor was fully synced, and the successor's
+   * first sequence reveals any missing records.
    */
   private boolean isEnd(SegmentReader reader, long place) throws IOException {
     return !isLast(reader.header().number()) || reader.syncedAfter(place) < expected;

@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a store holds, so far as it can be read.
+ * A summary of the readable contents of a store.
  *
- * @param member the place and incarnation that wrote it; empty if nothing can be read
- * @param ensemble that the log belongs to, once it has begun
+ * @param member the id and incarnation that wrote it; empty if nothing is readable
+ * @param ensemble the log's ensemble; empty before bootstrap
  * @param starts how often this incarnation has started
- * @param promised no lower ballot is heard
- * @param begin the first position whose entry is kept; 0 without entries
- * @param chosen every position through here is known to be chosen
- * @param end the last position whose entry is kept; 0 without entries
- * @param footing what the log stands on, if it has been cut or fetched
- * @param votesAfter it votes on positions after this one; empty while it does not vote
- * @param retired why it never takes part again, if so
- * @param segments in order
- * @param records how many can be read
- * @param damaged every place where something is lost; empty for a store in order
+ * @param promised the promised ballot; lower ones are rejected
+ * @param begin the first retained position; 0 without entries
+ * @param chosen every position through this one is known to be chosen
+ * @param end the last retained position; 0 without entries
+ * @param footing the snapshot that the log starts with, if it was truncated or fetched
+ * @param votesAfter the replica votes on positions after this one; empty if it does not vote
+ * @param retired why the replica has stopped permanently, if it has
+ * @param segments the segments in order
+ * @param records the number of readable records
+ * @param damaged all damaged regions; empty for an intact store
  */
 public record LogStatus(
     Optional<Member> member,
@@ -48,11 +48,11 @@ public record LogStatus(
   }
 
   /**
-   * One file.
+   * One segment file.
    *
-   * @param file where it is
-   * @param number from 1
-   * @param firstSequence of the first record in it
+   * @param file its path
+   * @param number its number, starting at 1
+   * @param firstSequence the sequence of its first record
    * @param bytes its size
    */
   public record Segment(Path file, long number, long firstSequence, long bytes) {}

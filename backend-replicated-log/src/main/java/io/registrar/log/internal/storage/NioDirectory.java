@@ -48,10 +48,10 @@ final class NioDirectory implements Directory {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    // Nobody else writes here, so that nothing comes between.
+    // This is the only writer, so the check cannot race with the move.
     if (Files.exists(path(to), LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(
-          path(to).toString(), null, "it is there, and not written over");
+          path(to).toString(), null, "refusing to overwrite an existing file");
     }
     Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
   }

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * A file through {@link FileChannel}: writes go to the page cache at their offset, and a sync is
- * one {@code fdatasync}. A thread that is interrupted in here loses the channel, as NIO has it.
+ * A file backed by a {@link FileChannel}: positional writes go to the page cache, and a sync is one
+ * {@code fdatasync}. As always in NIO, interrupting a thread during I/O closes the channel.
  */
 final class NioFile implements SegmentFile {
   private final FileChannel channel;

@@ -10,82 +10,80 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Where a replica keeps its {@link DurableRecord}s. It hands back a prefix of what it was given
- * that holds at least all that was synced, or says that it cannot.
+ * Stores a replica's {@link DurableRecord}s. On reopening, it returns a prefix of the appended
+ * records that includes all synced ones, or reports damage.
  *
- * <p>Driven by one thread at a time, but for {@link #read}, which any thread may call. After a
- * write, a sync or a reserve of space has failed, every further call that writes fails: what the
- * disk then holds is not known, and a later sync that succeeds would prove nothing (Rebello et al.,
- * "Can Applications Recover from fsync Failures?", USENIX ATC 2020).
+ * <p>Used by one thread at a time, except that any thread may call {@link #read}. After a failed
+ * write, sync or preallocation, all further writes fail: the disk's contents are unknown, and a
+ * later successful sync would prove nothing (Rebello et al., "Can Applications Recover from fsync
+ * Failures?", USENIX ATC 2020).
  */
 public interface RecordStore extends AutoCloseable {
 
   /**
-   * Every record that has survived, in the order written. May be iterated several times, until the
-   * first {@link #append}; one that cannot be read then is an {@link java.io.UncheckedIOException}.
+   * The recovered records in write order. May be iterated repeatedly until the first {@link
+   * #append}. A read failure causes an {@link java.io.UncheckedIOException}.
    */
   Iterable<DurableRecord> survived();
 
-  /** What the store found about itself when it was opened. */
+  /** The damage, if any, detected on opening. */
   Damage damage();
 
-  /** What was found damaged when the store was opened, the first hundred places. */
+  /** The first hundred damaged regions found on opening. */
   List<DamagedRegion> damagedPlaces();
 
   /**
-   * Writes records behind those before. They are durable after the next {@link #sync}, and may be
-   * before.
+   * Appends records. They are durable after the next {@link #sync} at the latest.
    *
-   * @param records all that the replica has handed over since the last call, in order: a checkpoint
-   *     rests on every one of them, so none may be held back for the next call
-   * @param checkpoint {@link io.registrar.log.internal.consensus.Replica#checkpoint}, asked for
-   *     when a new file begins, so that older files can go
-   * @throws IOException the store has failed for good
+   * @param records all that the replica has emitted since the last call, in order; a checkpoint
+   *     depends on all of them, so none may be held back for the next call
+   * @param checkpoint {@link io.registrar.log.internal.consensus.Replica#checkpoint}; called when a
+   *     new file starts, so that older files can be deleted
+   * @throws IOException if the store has failed permanently
    */
   void append(List<DurableRecord> records, Supplier<List<DurableRecord>> checkpoint)
       throws IOException;
 
   /**
-   * Makes durable all that was appended.
+   * Makes all appended records durable.
    *
-   * @throws IOException the store has failed for good
+   * @throws IOException if the store has failed permanently
    */
   void sync() throws IOException;
 
   /**
-   * Chosen entries, one or more from {@code from} on in order, no further than {@code through}.
+   * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.
    *
-   * @param most bytes of entries after which to stop; one entry is always read
-   * @throws DamagedEntryException an entry is not there or is damaged: the replica must be told
-   * @throws IOException it cannot be read now, which says nothing about what is there
+   * @param most the number of bytes after which to stop; one entry is always read
+   * @throws DamagedEntryException if an entry is missing or corrupt; the replica must be notified
+   * @throws IOException if the read fails otherwise, which does not imply damage
    */
   List<Entry> read(Position from, Position through, int most) throws IOException;
 
   /**
-   * Everything that a log on this footing does not need may be deleted, which {@link #tidy} does.
-   * What was appended is synced first.
+   * Syncs, then marks everything that this snapshot makes obsolete for {@link #tidy} to delete.
    *
-   * @throws IOException the store has failed for good
+   * @throws IOException if the store has failed permanently
    */
   void truncate(Footing footing) throws IOException;
 
   /**
-   * Deletes one file that is not needed any more, if there is one. There may be hundreds, each of
-   * which takes the disk a moment; whoever leads has to give signs of life in between.
+   * Deletes at most one obsolete file. There may be hundreds, each deletion takes time, and a
+   * leader must send heartbeats in between.
    *
-   * @throws IOException the store has failed for good
+   * @throws IOException if the store has failed permanently
    */
   void tidy() throws IOException;
 
   /**
-   * Puts all that is there aside, under another name, and goes on as an empty store whose {@link
-   * #damage} is {@link Damage.Kind#LOST}: for a store that is damaged, and for a replica that must
-   * start anew. Nothing is deleted. Durable on return: a store that is opened again before the
-   * first record still knows that it has lost a log.
+   * Moves all files aside, and continues as an empty store whose {@link #damage} is {@link
+   * Damage.Kind#LOST}. Used when the store is damaged or the replica must discard its state.
+   * Nothing is deleted. Durable on return: a store reopened before its first record still reports
+   * the loss.
    */
   void setAside() throws IOException;
 
-  /** Gives the directory free. Idempotent; what was not synced may be lost. */
+  /** Releases the directory. Idempotent; unsynced records may be lost. */
   @Override
   void close() throws IOException;
 }

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The directory of one replica, held for this process alone: the files in use, and those that were
- * set aside. Driven by one thread at a time.
+ * A replica's directory, held exclusively by this process: the active files and those set aside.
+ * Used by one thread at a time.
  */
 interface ReplicaDirectory extends AutoCloseable {
   /** The files in use. */
@@ -16,16 +16,15 @@ interface ReplicaDirectory extends AutoCloseable {
   Optional<Directory> lastSetAside() throws IOException;
 
   /**
-   * Puts the files in use aside under a name of their own, and goes on with none. One step: a power
-   * loss leaves them all there, or all aside. Durable on return; nothing is deleted. Does nothing
-   * where there is no segment.
+   * Moves the active files aside under a new name, leaving none. Atomic even on power loss, and
+   * durable on return. Nothing is deleted. Does nothing if there is no segment.
    */
   void setAside() throws IOException;
 
-  /** Where it is, for messages. */
+  /** The path, for messages. */
   Path path();
 
-  /** Gives the directory free. Idempotent. */
+  /** Releases the directory. Idempotent. */
   @Override
   void close() throws IOException;
 }

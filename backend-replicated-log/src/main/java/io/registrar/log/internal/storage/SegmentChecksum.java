@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * CRC-32C over bytes and the place where they belong. The salt of the segment goes first, so that
- * bytes of an earlier file, or bytes that a client made to look like a record, do not pass.
+ * CRC-32C over bytes and their location. It includes the segment's salt, so that leftovers of an
+ * earlier file, or client data crafted to look like a record, fail the check.
  */
 final class SegmentChecksum {
   private SegmentChecksum() {}

@@ -5,23 +5,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * One open file of a {@link Directory}. Driven by one thread at a time.
+ * An open file of a {@link Directory}. Used by one thread at a time.
  *
- * <p>What is written becomes durable block by block (512 bytes), in any order, until {@link #sync}
- * returns; a block shows the bytes of some of the latest writes to it, never half of one write.
+ * <p>Until {@link #sync} returns, writes become durable in 512-byte blocks, in any order. A block
+ * may reflect only some of the latest writes to it, but never part of one.
  */
 interface SegmentFile extends Closeable {
   /**
-   * Fills the buffer from this offset on, as far as the file goes.
+   * Fills the buffer from this offset, stopping at the end of the file.
    *
-   * @return how many bytes were there, 0 or more
+   * @return the number of bytes read, possibly 0
    */
   int read(ByteBuffer into, long at) throws IOException;
 
   /** Writes all that remains in the buffer; the file grows as needed. Not durable yet. */
   void write(ByteBuffer from, long at) throws IOException;
 
-  /** Makes durable all that was written to this file, and its size. */
+  /** Makes the file's contents and size durable. */
   void sync() throws IOException;
 
   /** In bytes. */

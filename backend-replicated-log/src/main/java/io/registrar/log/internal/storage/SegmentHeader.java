@@ -8,20 +8,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The head of a segment, 48 bytes, big-endian: magic (8), format (4), checksum of these (4), member
- * (4), number (8), first sequence (8), salt (8), checksum of all (4). The first 16 bytes are so in
- * every format to come, so that an older program can tell a newer file from a damaged one.
+ * A segment's 48-byte header, big-endian: magic (8), format (4), checksum of these (4), member (4),
+ * number (8), first sequence (8), salt (8), checksum of all (4). The layout of the first 16 bytes
+ * is fixed for all future formats, so that an older release can distinguish a newer file from a
+ * damaged one.
  *
- * @param format of the segment; a log may have segments of several
- * @param member the place whose log this is
- * @param number of the segment, from 1
- * @param firstSequence of the first record in it
- * @param salt drawn at random for this segment
+ * @param format the segment's format; a log may mix formats
+ * @param member the id of the member that owns the log
+ * @param number the segment number, starting at 1
+ * @param firstSequence the sequence of the first record
+ * @param salt a random value for this segment
  */
 record SegmentHeader(int format, MemberId member, long number, long firstSequence, long salt) {
   static final int SIZE = 48;
 
-  /** The format that segments are begun in: the oldest that is read, and the newest there is. */
+  /** The format of new segments; currently both the oldest and the newest supported. */
   static final int FORMAT = 2;
 
   private static final long MAGIC = 0x5245_474c_4f47_0d0aL; // "REGLOG", carriage return, line feed
@@ -36,10 +37,10 @@ record SegmentHeader(int format, MemberId member, long number, long firstSequenc
   }
 
   /**
-   * Reads a header; empty if it is damaged.
+   * Decodes a header; empty if it is damaged.
    *
-   * @param newest the newest format that is known
-   * @throws IncompatibleStoreException if it is whole, but of a format that is not known here
+   * @param newest the newest supported format
+   * @throws IncompatibleStoreException if it is intact but has an unsupported format
    */
   static Optional<SegmentHeader> decode(byte[] bytes, Path file, int newest) throws IOException {
     ByteBuffer in = ByteBuffer.wrap(bytes);

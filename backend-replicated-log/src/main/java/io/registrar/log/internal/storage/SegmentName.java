@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 
 /** Segments are numbered from 1, and named so that a listing shows them in order. */
 final class SegmentName {
-  /** Behind the name of a file that is not a segment yet. */
+  /** The suffix of a segment that is not published yet. */
   static final String UNFINISHED = ".new";
 
   private static final Pattern NAME = Pattern.compile("segment-([0-9]{10,18})\\.log");
 
   /**
-   * Version 0.1 wrote the number in the digits of the machine's language. On a machine with another
-   * charset they do not even read as digits.
+   * Version 0.1 wrote the number in the locale's digits. Under another charset, these may not even
+   * decode as digits.
    */
   private static final Pattern IN_OTHER_DIGITS = Pattern.compile("segment-\\P{ASCII}+\\.log");
 

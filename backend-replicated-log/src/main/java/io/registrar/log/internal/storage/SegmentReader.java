@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads the frames of one segment, each by its place. Driven by one thread. */
+/** Reads the frames of one segment by offset. Not thread-safe. */
 final class SegmentReader implements Closeable {
   private final SegmentFile file;
   private final SegmentHeader header;
@@ -53,9 +53,9 @@ final class SegmentReader implements Closeable {
   }
 
   /**
-   * Reads the frame that begins where its predecessor ended.
+   * Reads the frame whose predecessor ends at {@code end}.
    *
-   * @param sequence that it must have
+   * @param sequence the expected sequence
    */
   Result read(long end, long sequence) throws IOException {
     long place = Frame.place(end);
@@ -80,7 +80,7 @@ final class SegmentReader implements Closeable {
     return payload(frame, place);
   }
 
-  /** Reads the frame at a place where one was written, whatever its sequence. */
+  /** Reads the frame at a known offset, without checking its sequence. */
   Result readAt(long place) throws IOException {
     byte[] head = window.bytes(place, Frame.HEADER);
     if (head.length == Frame.HEADER) {
@@ -108,10 +108,10 @@ final class SegmentReader implements Closeable {
         : new Result.Damaged(place, "record " + frame.sequence() + " has changed");
   }
 
-  /** A header that is whole, and where. */
+  /** An intact frame header and its offset. */
   record LocatedFrame(long place, Frame frame) {}
 
-  /** The first frame at or after a place that has a whole header. */
+  /** The first frame with an intact header at or after an offset. */
   Optional<LocatedFrame> next(long from) throws IOException {
     for (long place = Frame.place(from);
         place + Frame.HEADER <= size();
@@ -127,7 +127,7 @@ final class SegmentReader implements Closeable {
     return Optional.empty();
   }
 
-  /** The highest sequence that any frame after a place says was synced; 0 if there is none. */
+  /** The highest synced sequence recorded by any frame after an offset; 0 if there is none. */
   long syncedAfter(long place) throws IOException {
     long synced = 0;
     Optional<LocatedFrame> later = next(place + 1);
@@ -155,7 +155,7 @@ final class SegmentReader implements Closeable {
     file.close();
   }
 
-  /** Reads a file in large steps, for a reader that goes forward. */
+  /** A read-ahead buffer for sequential access. */
   private static final class ReadBuffer {
     private static final int STEP = 128 << 10;
 
@@ -201,9 +201,9 @@ final class SegmentReader implements Closeable {
     }
   }
 
-  /** What is found where a frame could be. */
+  /** The result of reading at a possible frame offset. */
   sealed interface Result {
-    /** A frame as it was written. */
+    /** An intact frame. */
     record Whole(Frame frame, long place, Bytes payload) implements Result {
       /** Where the frame ends. */
       long end() {
@@ -211,10 +211,10 @@ final class SegmentReader implements Closeable {
       }
     }
 
-    /** Nothing, or the beginning of a frame that was never written in full. */
+    /** No frame, or a torn one. */
     record Missing(long place) implements Result {}
 
-    /** Bytes that were written and have changed since, or another record than the one expected. */
+    /** A corrupt frame, or one with an unexpected sequence. */
     record Damaged(long place, String what) implements Result {}
   }
 }

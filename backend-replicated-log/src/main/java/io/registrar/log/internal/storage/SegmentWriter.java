@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes frames at the end of one segment. Driven by one thread.
+ * Appends frames to one segment. Not thread-safe.
  *
  * <ol>
- *   <li>The file always reaches {@value #MARGIN} bytes of zeros beyond the place of the next frame,
- *       and its size is synced before a frame is written there. So a file whose frames come nearer
- *       to its end has been cut off.
- *   <li>A segment gets its name when its header and its first records are durable.
+ *   <li>At least {@value #MARGIN} zero bytes follow the offset of the next frame, and the file size
+ *       is synced before that frame is written. A file whose frames end closer to its end has
+ *       therefore been truncated.
+ *   <li>A segment gets its final name once its header and first records are durable.
  * </ol>
  */
 final class SegmentWriter implements Closeable {
@@ -37,7 +37,7 @@ final class SegmentWriter implements Closeable {
     this.size = size;
   }
 
-  /** Begins a segment, which has no name before {@link #publish}. */
+  /** Creates a segment, which has a temporary name until {@link #publish}. */
   static SegmentWriter create(Directory directory, SegmentHeader header, SegmentSizes sizes)
       throws IOException {
     SegmentFile file = directory.create(unfinished(header));
@@ -46,7 +46,7 @@ final class SegmentWriter implements Closeable {
     return writer;
   }
 
-  /** Goes on with a segment whose frames end here. */
+  /** Reopens a segment whose frames end at {@code end}. */
   static SegmentWriter resume(
       Directory directory, SegmentHeader header, SegmentSizes sizes, long end) throws IOException {
     SegmentFile file = directory.open(SegmentName.of(header.number()));
@@ -66,7 +66,7 @@ final class SegmentWriter implements Closeable {
     return header;
   }
 
-  /** Adds a frame to the batch at hand, and says where it will stand. */
+  /** Adds a frame to the current batch, and returns its file offset. */
   long add(Frame.Kind kind, long sequence, long synced, Bytes payload) {
     long place = Frame.place(end());
     byte[] frame = Frame.encode(kind, sequence, synced, payload, header.salt(), place);
@@ -90,7 +90,7 @@ final class SegmentWriter implements Closeable {
     }
   }
 
-  /** Writes the batch at hand, in one write. */
+  /** Writes the current batch in one call. */
   void flush() throws IOException {
     long next = Frame.place(end());
     if (next + MARGIN > size) {
@@ -111,8 +111,8 @@ final class SegmentWriter implements Closeable {
   }
 
   /**
-   * Makes durable what stands from here on. Writes it once more: if a sync has failed before, the
-   * system may hold bytes that the disk does not, and believe them to be written.
+   * Rewrites and syncs everything from this offset. After an earlier failed sync, the page cache
+   * may hold pages that are marked clean but never reached the disk.
    */
   void syncAgain(long from) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(AGAIN);
@@ -124,20 +124,20 @@ final class SegmentWriter implements Closeable {
     file.sync();
   }
 
-  /** Takes away what stands beyond the frames, and makes that durable. */
+  /** Zeroes everything after the last frame, and syncs. */
   void clearBeyond() throws IOException {
     Zeros.write(file, written, size);
     file.sync();
   }
 
-  /** Says, durably, that nothing follows in this segment and that there is a next one. */
+  /** Writes and syncs the end frame, which records that this segment has a successor. */
   void end(long nextSequence) throws IOException {
     add(Frame.Kind.END, nextSequence, nextSequence - 1, Bytes.EMPTY);
     flush();
     sync();
   }
 
-  /** Makes the segment durable, with what was added to it, and gives it its name. */
+  /** Flushes and syncs the segment, then gives it its final name. */
   void publish(Directory directory) throws IOException {
     flush();
     sync();

@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a directory of segment files, written ahead with zeros, each record with its checksum
- * and sequence. {@code docs/replicated-log-disk.md} gives the form of the files, and the argument
- * why a torn end is told from damage.
+ * Stores records, each with a checksum and a sequence number, in segment files pre-filled with
+ * zeros. {@code docs/replicated-log-disk.md} describes the format, and how a torn write is
+ * distinguished from damage.
  *
- * <p>A store that is damaged hands back nothing and takes nothing until {@link #setAside}: which
- * records are lost cannot be known from those that are left.
+ * <p>A damaged store returns and accepts no records until {@link #setAside}, because the remaining
+ * records do not reveal which were lost.
  */
 public final class SegmentedStore implements RecordStore {
   private final ReplicaDirectory home;
@@ -45,11 +45,11 @@ public final class SegmentedStore implements RecordStore {
   }
 
   /**
-   * Opens the store of a member, or begins one.
+   * Opens or creates a member's store.
    *
-   * @param path a directory for this store alone; it is made if need be
-   * @throws StoreInUseException if it is open already
-   * @throws IncompatibleStoreException if it is not this member's, or not of this format
+   * @param path a directory dedicated to this store; created if necessary
+   * @throws StoreInUseException if it is already open
+   * @throws IncompatibleStoreException if it belongs to another member or has another format
    * @throws IOException if the file system fails
    */
   public static SegmentedStore open(Path path, MemberId member, SegmentSizes sizes)
@@ -96,14 +96,15 @@ public final class SegmentedStore implements RecordStore {
     }
   }
 
-  /** A directory is empty only if nothing is in it that may be a log. */
+  /** A directory counts as empty only if it contains nothing that could be a log. */
   private static void refuseUnknown(Directory directory) throws IOException {
     for (String name : directory.names()) {
       if (!name.endsWith(SegmentName.UNFINISHED) && !name.equals("lost+found")) {
         throw new IncompatibleStoreException(
             directory.path(name)
-                + " is no segment that this program knows, and there is none beside it: no log is"
-                + " begun there. Start the version that wrote it, or move it away if it is no log");
+                + " is not a recognized segment, and its directory has none: refusing to"
+                + " create a log there. Start the version that wrote it, or move it away if"
+                + " it is not a log");
       }
     }
   }
@@ -176,9 +177,9 @@ public final class SegmentedStore implements RecordStore {
     }
   }
 
-  /** Lets writes through until one has failed, and none after it. Driven by one thread. */
+  /** Rejects all writes after the first failure. Not thread-safe. */
   private static final class WriteGuard {
-    /** Something that changes files. */
+    /** An operation that modifies files. */
     @FunctionalInterface
     interface Write {
       void run() throws IOException;
@@ -200,8 +201,8 @@ public final class SegmentedStore implements RecordStore {
         write.run();
       } catch (IOException | RuntimeException e) {
         refusal =
-            "has failed, and takes no more writes until it is opened again: what the disk holds is"
-                + " not known ("
+            "has failed, and accepts no more writes until it is reopened: the disk's"
+                + " contents are unknown ("
                 + e.getMessage()
                 + ")";
         cause = e;
@@ -209,13 +210,13 @@ public final class SegmentedStore implements RecordStore {
       }
     }
 
-    /** From now on every write is refused. */
+    /** Rejects all further writes. */
     void refuse(String why) {
       refusal = why;
       cause = null;
     }
 
-    /** Lets writes through again: to other files. */
+    /** Allows writes again, once the store has switched to new files. */
     void reset() {
       refusal = null;
       cause = null;

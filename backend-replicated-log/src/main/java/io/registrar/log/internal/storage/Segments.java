@@ -14,13 +14,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a store that is in order. Written by one thread; {@link #read} is for any.
+ * The files of an undamaged store. One thread writes; any thread may {@link #read}.
  *
  * <ol>
- *   <li>Every segment but the last is synced in whole, and says that one follows it.
- *   <li>The segments are numbered without a gap, and so are the records in them.
- *   <li>A segment but the first begins with a checkpoint: of the segments before it, only entries
- *       are needed.
+ *   <li>Every segment except the last is fully synced and has an end frame.
+ *   <li>Segments are numbered consecutively, and so are their records.
+ *   <li>Every segment except the first starts with a checkpoint, so only entries are needed from
+ *       earlier segments.
  * </ol>
  */
 final class Segments implements AutoCloseable {
@@ -48,7 +48,7 @@ final class Segments implements AutoCloseable {
     return new Segments(directory, member, sizes, new EntryIndex());
   }
 
-  /** Goes on where a scan has found the end, and makes durable all that it has found. */
+  /** Resumes at the end found by a scan, and makes all recovered records durable. */
   static Segments goOn(
       Directory directory, StoreRecovery.Found found, MemberId member, SegmentSizes sizes)
       throws IOException {
@@ -60,7 +60,7 @@ final class Segments implements AutoCloseable {
             directory, recovery.segments.lastEntry().getValue(), sizes, tail.end());
     segments.current = last;
     segments.first = recovery.segments.firstKey();
-    // What a cut had given up, and was not deleted yet.
+    // An earlier truncation may have left obsolete segments to delete.
     long lastNumber = recovery.segments.lastKey();
     segments.firstNeeded = Math.min(lastNumber, recovery.index.firstSegment().orElse(lastNumber));
     segments.nextSequence = tail.nextSequence();
@@ -68,7 +68,7 @@ final class Segments implements AutoCloseable {
     try {
       last.syncAgain(tail.unproven());
       if (!tail.isBlankBeyond()) {
-        // Frames that were never synced: they must not come back behind those that follow now.
+        // Old unsynced frames must not reappear after the frames written next.
         last.clearBeyond();
       }
       if (tail.unclosed().isPresent()) {
@@ -85,7 +85,7 @@ final class Segments implements AutoCloseable {
   private void closePredecessor(StoreRecovery recovery, LogScan.Unclosed unclosed)
       throws IOException {
     SegmentHeader header =
-        Objects.requireNonNull(recovery.segments.get(unclosed.segment()), "a segment was read");
+        Objects.requireNonNull(recovery.segments.get(unclosed.segment()), "unknown segment");
     try (SegmentWriter before = SegmentWriter.resume(directory, header, sizes, unclosed.end())) {
       before.clearBeyond();
       before.end(unclosed.nextSequence());
@@ -134,7 +134,7 @@ final class Segments implements AutoCloseable {
     nextSequence += places.length;
   }
 
-  /** The records before come first, the checkpoint after them: it rests on them. */
+  /** Syncs the earlier records before writing the checkpoint, which depends on them. */
   private void roll(SegmentWriter full, List<DurableRecord> checkpoint) throws IOException {
     full.sync();
     syncedThrough = nextSequence - 1;
@@ -152,23 +152,23 @@ final class Segments implements AutoCloseable {
     }
   }
 
-  /** Gives up the segments that a log which begins here does not need. */
+  /** Marks as obsolete the segments that a log starting at {@code begin} does not need. */
   void truncate(Position begin) throws IOException {
     if (current == null) {
       return;
     }
-    // What is deleted may have been written again, or said again, by what is not synced yet.
+    // Unsynced records may supersede the contents of the segments to be deleted.
     sync();
     index.dropBelow(begin);
     long last = current.header().number();
     firstNeeded = Math.min(last, index.firstSegment().orElse(last));
   }
 
-  /** Deletes the oldest segment, if it was given up. */
+  /** Deletes the oldest segment if it is obsolete. */
   void tidy() throws IOException {
     if (first < firstNeeded) {
       directory.delete(SegmentName.of(first));
-      // One by one: whatever a power loss leaves has no gap.
+      // Sync after each deletion, so that a power loss leaves no gap.
       directory.sync();
       first++;
     }

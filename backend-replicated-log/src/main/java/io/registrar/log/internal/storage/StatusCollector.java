@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Sums up the records of a store, one after the other. */
+/** Builds a {@link LogStatus} from the records of a store. */
 final class StatusCollector implements LogScan.Visitor {
   private final Directory directory;
   private final List<LogStatus.Segment> segments = new ArrayList<>();

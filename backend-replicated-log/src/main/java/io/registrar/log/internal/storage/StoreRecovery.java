@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a store learns of itself when it is opened. */
+/** Collects the state of a store during the scan on opening. */
 final class StoreRecovery implements LogScan.Visitor {
   private static final int NAMED_PLACES = 100;
 
@@ -27,7 +27,7 @@ final class StoreRecovery implements LogScan.Visitor {
     this.member = member;
   }
 
-  /** What is in a directory, and where it ends. */
+  /** The contents of a directory, and the end of its log. */
   record Found(StoreRecovery recovery, LogScan.Tail tail) {}
 
   static Found from(Directory directory, MemberId member) throws IOException {
@@ -63,7 +63,7 @@ final class StoreRecovery implements LogScan.Visitor {
     }
   }
 
-  /** The ensemble that a record says the log belongs to. */
+  /** The ensemble id in a record, if it has one. */
   static Optional<EnsembleId> ensembleOf(DurableRecord durable) {
     if (durable instanceof DurableRecord.Begun it) {
       return Optional.of(it.founding().ensemble());

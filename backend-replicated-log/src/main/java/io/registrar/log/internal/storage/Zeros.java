@@ -3,7 +3,7 @@ package io.registrar.log.internal.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** What a file holds where nothing has been written yet. */
+/** Writes and detects the zeros that fill the unused part of a file. */
 final class Zeros {
   /** Linux caches a larger write in larger units, and a sync then writes a whole unit. */
   private static final int STEP = 4096;

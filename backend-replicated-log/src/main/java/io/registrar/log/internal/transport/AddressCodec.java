@@ -56,7 +56,7 @@ final class AddressCodec {
     try {
       write(new DataOutputStream(bytes), addresses);
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes every byte", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return Bytes.of(bytes.toByteArray());
   }

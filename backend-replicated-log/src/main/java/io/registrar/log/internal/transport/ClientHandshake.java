@@ -69,7 +69,7 @@ final class ClientHandshake {
       answer.hear();
     } catch (ConnectionRejectedException e) {
       meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));
-      throw new IOException("a client speaks out of turn", e);
+      throw new IOException("the client sent an unexpected packet", e);
     } finally {
       served.remove(answer);
     }

@@ -50,7 +50,7 @@ final class ClientRequestCodec {
         out.writeShort(remove.member().value());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes every byte", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }

@@ -30,7 +30,7 @@ final class ConnectionHandshake {
 
   /** Serves a connection to its end, on this thread. */
   void serve(Socket accepted) {
-    String why = "it was ended here";
+    String why = "it was closed locally";
     try {
       Socket secured = transport.accepted(Connection.prepared(accepted));
       dispatchByFirstPacket(accepted, secured, Connection.over(accepted, secured));
@@ -38,7 +38,7 @@ final class ConnectionHandshake {
       why = ConnectionFailures.describe(e);
       transport.failed(accepted.getRemoteSocketAddress(), e);
     } catch (RejectedExecutionException e) {
-      why = "this member closes its network";
+      why = "this member is shutting down";
     } finally {
       gate.left(accepted, why);
     }
@@ -55,9 +55,10 @@ final class ConnectionHandshake {
         clients.get().answer(accepted, connection, first);
       } else if (first.kind() == Packet.Kind.REQUEST) {
         throw new ConnectionRejectedException(
-            RejectReason.NOT_OURS, "this member answers no clients");
+            RejectReason.NOT_OURS, "this member does not serve clients");
       } else {
-        throw new ConnectionRejectedException(RejectReason.NOT_OURS, "it did not introduce itself");
+        throw new ConnectionRejectedException(
+            RejectReason.NOT_OURS, "its first packet is not a hello");
       }
     } catch (ConnectionRejectedException e) {
       meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));

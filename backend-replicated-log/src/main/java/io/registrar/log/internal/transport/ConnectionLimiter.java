@@ -79,7 +79,7 @@ final class ConnectionLimiter {
       end(
           oldest,
           RejectReason.TOO_MANY_STRANGERS,
-          "more than " + mostStrangers + " connections have not introduced themselves");
+          "more than " + mostStrangers + " connections have not completed the handshake");
     }
   }
 

@@ -84,7 +84,7 @@ final class Dialer {
       why = peer + " cannot be reached: " + ConnectionFailures.describe(e);
       connector.failed(peer, e);
     } catch (RejectedExecutionException e) {
-      why = "this member closes its network";
+      why = "this member is shutting down";
     }
     ended(why);
   }
@@ -92,7 +92,7 @@ final class Dialer {
   /** Registers the socket so that stopping closes it. */
   private synchronized int begin(Socket socket) throws IOException {
     if (stopped) {
-      throw new IOException("this member closes its network");
+      throw new IOException("this member is shutting down");
     }
     current = socket;
     return attempts++;

@@ -40,7 +40,7 @@ final class HelloCodec {
       }
       AddressCodec.write(out, hello.addresses());
     } catch (IOException e) {
-      throw new UncheckedIOException("an array takes every byte", e);
+      throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }

@@ -22,7 +22,8 @@ public record NetworkLimits(
         || strangers < 1
         || clients < 1) {
       throw new IllegalArgumentException(
-          "frames of at least 1024 bytes, a queue that holds one, and room for one connection");
+          "frameBytes must be at least 1024, queueBytes at least frameBytes, and all other"
+              + " limits positive");
     }
   }
 }

@@ -33,7 +33,7 @@ final class NetworkMeter {
   /** Counts an outgoing frame that is dropped for exceeding the size limit. */
   void tooLarge(MemberId to, int size, int limit) {
     framesDropped.increment();
-    log.warn("too large", "Forgot a frame of {} bytes to {}: over {}", size, to, limit);
+    log.warn("too large", "Dropped a frame of {} bytes to {}: the limit is {}", size, to, limit);
   }
 
   Map<RejectReason, Long> refusals() {

@@ -30,7 +30,8 @@ public record NetworkTiming(
         || firstRetry.toMillis() < 1
         || longestRetry.compareTo(firstRetry) < 0) {
       throw new IllegalArgumentException(
-          "all above 1 ms, silence at least two pulses, longestRetry at least firstRetry");
+          "all durations must be at least 1 ms, silence at least two pulses, and"
+              + " longestRetry at least firstRetry");
     }
   }
 }

@@ -120,7 +120,8 @@ final class PeerConnections {
       }
       case PULSE -> {
         if (packet.content().size() > 0) {
-          throw new ConnectionRejectedException(RejectReason.MALFORMED, "a long pulse");
+          throw new ConnectionRejectedException(
+              RejectReason.MALFORMED, "a keepalive with a payload");
         }
       }
       case ADDRESSES -> {
@@ -164,7 +165,7 @@ final class PeerConnections {
       if (claimed.equals(self)) {
         throw new ConnectionRejectedException(
             RejectReason.OWN_PLACE,
-            "it says that it is member "
+            "it claims to be member "
                 + self.value()
                 + ", which is this one: give each master its own id, and check the addresses");
       }

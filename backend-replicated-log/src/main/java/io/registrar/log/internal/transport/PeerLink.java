@@ -130,7 +130,7 @@ final class PeerLink {
     }
     for (PeerStream stream : streams) {
       if (!stream.beat(timing)) {
-        stream.end(peer + " has not been heard for " + timing.silence().toMillis() + " ms");
+        stream.end(peer + " has been silent for " + timing.silence().toMillis() + " ms");
       }
     }
   }
@@ -177,7 +177,7 @@ final class PeerLink {
 
   private static void replace(@Nullable PeerStream before) {
     if (before != null) {
-      before.end("a newer connection took its place");
+      before.end("it was replaced by a newer connection");
     }
   }
 }

@@ -49,7 +49,7 @@ final class ServedRequest implements ClientHandler.Answer {
       end = Packet.text(Packet.Kind.FAILED, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       // The flag is not restored: the pool would clear it, and no caller checks it.
-      end = Packet.text(Packet.Kind.FAILED, "the member closes its network");
+      end = Packet.text(Packet.Kind.FAILED, "the member is shutting down");
     } catch (RuntimeException e) {
       LOG.error("A client's request failed: {}", request, e);
       end = Packet.text(Packet.Kind.FAILED, "the member failed: see its log");
@@ -59,7 +59,7 @@ final class ServedRequest implements ClientHandler.Answer {
 
   private synchronized void begin() throws InterruptedException {
     if (gone) {
-      throw new InterruptedException("the client has left");
+      throw new InterruptedException("the client has disconnected");
     }
     answering = Thread.currentThread();
   }
@@ -76,7 +76,7 @@ final class ServedRequest implements ClientHandler.Answer {
       try {
         write(end);
       } catch (IOException e) {
-        LOG.debug("a client left before the end of its answer: {}", e.toString());
+        LOG.debug("a client disconnected before the end of its response: {}", e.toString());
       }
     }
     leave.run();
@@ -85,7 +85,7 @@ final class ServedRequest implements ClientHandler.Answer {
   @Override
   public void send(Bytes part) throws IOException, InterruptedException {
     if (Thread.interrupted()) {
-      throw new InterruptedException("the client has left");
+      throw new InterruptedException("the client has disconnected");
     }
     write(new Packet(Packet.Kind.PART, part));
   }
@@ -98,8 +98,8 @@ final class ServedRequest implements ClientHandler.Answer {
       wrote = System.nanoTime();
     } catch (IOException e) {
       throw takesNothing
-          ? new IOException("the client has taken nothing for 30 s", e)
-          : new IOException("the client has left", e);
+          ? new IOException("the client has read nothing for 30 s", e)
+          : new IOException("the client has disconnected", e);
     } finally {
       writingSince = 0;
       writing.unlock();

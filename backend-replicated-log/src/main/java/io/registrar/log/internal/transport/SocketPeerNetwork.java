@@ -70,7 +70,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
    */
   public synchronized void serve(ClientHandler answering) {
     if (closed || board != null) {
-      throw new IllegalStateException("who serves clients is said before the start");
+      throw new IllegalStateException(
+          "the client handler must be set before the network is started");
     }
     requests = answering;
   }
@@ -78,7 +79,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
   @Override
   public synchronized void start(Receiver receiver) throws IOException {
     if (closed || board != null) {
-      throw new IllegalStateException("a network is started once, and not after its close");
+      throw new IllegalStateException("the network is already started or closed");
     }
     Transport secured = Transport.of(options.security(), Optional.of(options.self()));
     secured.checkListen(options.listen());
@@ -187,7 +188,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
       dialers.stop();
     }
     if (board != null) {
-      board.links().forEach(link -> link.end("this member closes its network"));
+      board.links().forEach(link -> link.end("this member is shutting down"));
     }
     try {
       if (server != null) {
@@ -216,7 +217,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     try {
       beat();
     } catch (RuntimeException e) {
-      LOG.error("A fault in the program: the log's connections were not looked after", e);
+      LOG.error("Internal error in the periodic check of the log's connections", e);
     }
   }
 

@@ -99,7 +99,7 @@ final class TlsTransport implements Transport {
         && socket.getSession().getPeerCertificates()[0] instanceof X509Certificate shown) {
       return Optional.of(MemberNames.of(shown));
     }
-    throw new IOException("it has shown no certificate");
+    throw new IOException("it presented no certificate");
   }
 
   /** With TLS 1.3, the dialing side learns of a rejected certificate only when it reads. */
@@ -109,7 +109,7 @@ final class TlsTransport implements Transport {
     if (failure instanceof SSLException && why.contains(REFUSED_THERE)) {
       log.warn(
           "refused there",
-          "{} does not take this member's certificate ({}): {}",
+          "{} rejects this member's certificate ({}): {}",
           whom,
           why,
           files.describe(Instant.now()));

@@ -67,7 +67,7 @@ class MajorityWatchTest {
     }
     assertThat(lines.list).hasSize(1);
     assertThat(lines.list.get(0).getFormattedMessage())
-        .contains("member 1 reaches too few members", "3 of 3 are needed, and of them answer: 1.")
+        .contains("member 1 reaches too few members", "3 of 3 are needed; reachable: 1.")
         .contains("member 2 at " + MemberAddress.write(members.get(new MemberId(2))))
         .contains("member 3 at " + MemberAddress.write(members.get(new MemberId(3))))
         .contains("registrar member move", "--log_members");

@@ -79,7 +79,7 @@ class FailingDiskTest {
     assertThatThrownBy(write)
         .as("step %s", step)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("takes no more writes")
+        .hasMessageContaining("accepts no more writes")
         .hasMessageContaining("the disk fails");
   }
 }

@@ -165,7 +165,7 @@ class LocalizedSegmentsTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(IncompatibleStoreException.class)
         .hasMessageContaining("segment-00000000")
-        .hasMessageContaining("no log is begun there");
+        .hasMessageContaining("refusing to create a log there");
     assertThat(names(current)).hasSameSizeAs(names);
   }
 

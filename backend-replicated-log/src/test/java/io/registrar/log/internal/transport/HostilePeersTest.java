@@ -139,7 +139,7 @@ class HostilePeersTest {
     hellos.add(otherMagic);
     assertThat(stranger.connect(port, Packet.pulse())).contains("NOT_OURS");
     assertThat(stranger.connect(port, new Packet(Packet.Kind.REQUEST, Bytes.EMPTY)))
-        .contains("answers no clients");
+        .contains("does not serve clients");
     for (byte[] hello : hellos) {
       assertThat(stranger.connect(port, new Packet(Packet.Kind.HELLO, Bytes.of(hello))))
           .contains("NOT_OURS");

@@ -109,7 +109,7 @@ class MutualTlsTest {
                           .map(ILoggingEvent::getFormattedMessage)
                           .anyMatch(
                               line ->
-                                  line.contains("does not take this member's certificate")
+                                  line.contains("rejects this member's certificate")
                                       && line.contains(wrong.certificate().toString())
                                       && line.contains("IT HAS EXPIRED") == (wrong == expired)));
         } finally {

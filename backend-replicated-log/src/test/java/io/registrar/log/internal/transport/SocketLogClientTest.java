@@ -179,7 +179,7 @@ class SocketLogClientTest {
         SocketResponse answer = client.ask(one.address(), new ClientRequest.Status())) {
       assertThatThrownBy(() -> answer.next(LONG))
           .isInstanceOf(RequestRefusedException.class)
-          .hasMessageContaining("this member answers no clients");
+          .hasMessageContaining("this member does not serve clients");
     }
   }
 

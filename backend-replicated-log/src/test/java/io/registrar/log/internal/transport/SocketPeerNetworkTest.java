@@ -116,7 +116,7 @@ class SocketPeerNetworkTest {
                       .get(new MemberId(2))
                       .failure()
                       .orElse("")
-                      .contains("it says that it is member 1"));
+                      .contains("it claims to be member 1"));
     }
   }
 
