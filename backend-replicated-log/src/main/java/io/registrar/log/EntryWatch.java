@@ -88,14 +88,14 @@ final class EntryWatch implements ReplicaListener {
   }
 
   @Override
-  public void told(Delivery delivery) {
+  public void onDelivery(Delivery delivery) {
     if (delivery instanceof Delivery.Stopped) {
       ended();
     }
   }
 
   @Override
-  public void noted(MemberId from, Bytes note) {
+  public void onNote(MemberId from, Bytes note) {
     // The standalone log uses no application notes.
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Reads the log without fencing the writer. Thread-safe. */
 public final class LogReader {
-  private static final long AGAIN_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
   private static final int READ_BYTES = 1 << 20;
 
@@ -47,7 +47,7 @@ public final class LogReader {
           return readable.position().value();
         }
         // The replica's request queue is full; retry shortly.
-        loop.await(ReplicaStatus::hasEnded, Math.min(AGAIN_NANOS, deadline.leftNanos()));
+        loop.await(ReplicaStatus::hasEnded, Math.min(RETRY_NANOS, deadline.leftNanos()));
       } while (!deadline.hasPassed() && !loop.status().hasEnded());
     } catch (ReplicaEndedException e) {
       throw new LogUnavailableException(String.valueOf(e.getMessage()), e);
@@ -80,7 +80,7 @@ public final class LogReader {
     long at = from == 0 ? begin() : from;
     List<LogEntry> found = new ArrayList<>();
     while (at <= through) {
-      at = readOn(at, through, found);
+      at = readBatch(at, through, found);
     }
     return found;
   }
@@ -105,7 +105,7 @@ public final class LogReader {
       before = at;
       long next = at == 0 ? begin() : at + 1;
       if (next > 0 && watch.last() >= next) {
-        at = readOn(next, watch.last(), found) - 1;
+        at = readBatch(next, watch.last(), found) - 1;
       }
     } while (found.isEmpty() && (at > before || !over && !deadline.hasPassed()));
     if (found.isEmpty() && over) {
@@ -125,7 +125,7 @@ public final class LogReader {
   }
 
   /** Returns the position after the last one examined. */
-  private long readOn(long from, long through, List<LogEntry> found) throws LogException {
+  private long readBatch(long from, long through, List<LogEntry> found) throws LogException {
     if (from < begin()) {
       throw new EntriesGoneException(from, begin());
     }

@@ -30,7 +30,7 @@ public final class LogWriter {
   private final ReplicaLoop loop;
   private final long epoch;
   private long version;
-  private @Nullable LogException over;
+  private @Nullable LogException terminalFailure;
 
   LogWriter(ReplicaLoop loop, EntryWatch watch, long epoch) {
     this.loop = loop;
@@ -102,7 +102,7 @@ public final class LogWriter {
 
   private long propose(Content.OfApplication content, String what, Deadline deadline)
       throws LogException {
-    LogException before = over;
+    LogException before = terminalFailure;
     if (before instanceof WriterLostException) {
       throw new WriterLostException(String.valueOf(before.getMessage()));
     } else if (before != null) {
@@ -124,7 +124,7 @@ public final class LogWriter {
 
   private LogException end(LogException failure) {
     if (!(failure instanceof LogUnavailableException)) {
-      over = failure;
+      terminalFailure = failure;
     }
     return failure;
   }

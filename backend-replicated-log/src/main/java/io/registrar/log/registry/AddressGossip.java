@@ -26,19 +26,19 @@ import java.util.function.Supplier;
 final class AddressGossip {
 
   /** Larger than any ensemble. */
-  private static final int MOST = 64;
+  private static final int MAX_MEMBERS = 64;
 
   /** The first byte of the note. Other kinds of note use lower values. */
   private static final int KIND = 4;
 
   /** Decoders of other kinds of note read this as an impossible string length, and reject it. */
-  private static final int NO_TEXT = 0xFFFF;
+  private static final int INVALID_STRING_LENGTH = 0xFFFF;
 
   private final AddressBook book;
   private final Supplier<Collection<MemberId>> others;
   private final BiConsumer<MemberId, byte[]> send;
   private final Map<MemberId, String> masters = new ConcurrentHashMap<>();
-  private volatile String own = "";
+  private volatile String ownMaster = "";
 
   AddressGossip(
       AddressBook book, Supplier<Collection<MemberId>> others, BiConsumer<MemberId, byte[]> send) {
@@ -48,8 +48,8 @@ final class AddressGossip {
   }
 
   /** Sets the address of this member's master. */
-  void masterIs(MemberId self, String address) {
-    own = address;
+  void setMaster(MemberId self, String address) {
+    ownMaster = address;
     masters.put(self, address);
   }
 
@@ -59,46 +59,46 @@ final class AddressGossip {
   }
 
   /** Called each second. Sends even what has not changed: a member may have just restarted. */
-  void tell() {
+  void broadcast() {
     byte[] gossip = encode();
     others.get().forEach(member -> send.accept(member, gossip));
   }
 
   /** Handles a note from another member of this log. */
-  void noted(MemberId from, Bytes note) {
+  void onNote(MemberId from, Bytes note) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(note.toArray()))) {
-      if (in.readUnsignedByte() != KIND || in.readUnsignedShort() != NO_TEXT) {
+      if (in.readUnsignedByte() != KIND || in.readUnsignedShort() != INVALID_STRING_LENGTH) {
         return;
       }
       String master = in.readUTF();
-      Map<MemberId, AddressBook.DatedAddress> words = new TreeMap<>();
-      for (int left = Math.min(MOST, in.readUnsignedShort()); left > 0; left--) {
+      Map<MemberId, AddressBook.DatedAddress> addresses = new TreeMap<>();
+      for (int left = Math.min(MAX_MEMBERS, in.readUnsignedShort()); left > 0; left--) {
         MemberId about = new MemberId(in.readUnsignedShort());
         long since = in.readLong();
-        words.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
+        addresses.put(about, new AddressBook.DatedAddress(MemberAddress.read(in.readUTF()), since));
       }
       // A restarting member announces no master yet; keep its last address for diagnosis.
-      if (!master.isEmpty() && (masters.size() < MOST || masters.containsKey(from))) {
+      if (!master.isEmpty() && (masters.size() < MAX_MEMBERS || masters.containsKey(from))) {
         masters.put(from, master);
       }
-      words.forEach(book::hear);
+      addresses.forEach(book::merge);
     } catch (IOException | IllegalArgumentException e) {
       return; // malformed, or another kind of note
     }
   }
 
   private byte[] encode() {
-    Map<MemberId, AddressBook.DatedAddress> said = book.said();
+    Map<MemberId, AddressBook.DatedAddress> announced = book.announcements();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(KIND);
-      out.writeShort(NO_TEXT);
-      out.writeUTF(own);
-      out.writeShort(said.size());
-      for (Map.Entry<MemberId, AddressBook.DatedAddress> word : said.entrySet()) {
-        out.writeShort(word.getKey().value());
-        out.writeLong(word.getValue().since());
-        out.writeUTF(MemberAddress.write(word.getValue().address()));
+      out.writeShort(INVALID_STRING_LENGTH);
+      out.writeUTF(ownMaster);
+      out.writeShort(announced.size());
+      for (Map.Entry<MemberId, AddressBook.DatedAddress> entry : announced.entrySet()) {
+        out.writeShort(entry.getKey().value());
+        out.writeLong(entry.getValue().since());
+        out.writeUTF(MemberAddress.write(entry.getValue().address()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("writing to a byte array failed", e);

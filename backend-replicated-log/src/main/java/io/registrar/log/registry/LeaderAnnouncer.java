@@ -25,26 +25,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderAnnouncer implements AutoCloseable {
   /** A received announcement and its arrival time. */
-  private record Heard(Candidate candidate, long at) {}
+  private record Announcement(Candidate candidate, long at) {}
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final Duration every;
-  private final Duration valid;
+  private final Duration interval;
+  private final Duration validity;
   private final Supplier<Collection<MemberId>> others;
   private final BiConsumer<MemberId, byte[]> send;
   private @Nullable Candidate own;
-  private @Nullable Heard heard;
-  private @Nullable Thread speaker;
+  private @Nullable Announcement received;
+  private @Nullable Thread thread;
   private boolean closed;
 
   LeaderAnnouncer(
-      Duration every,
-      Duration valid,
+      Duration interval,
+      Duration validity,
       Supplier<Collection<MemberId>> others,
       BiConsumer<MemberId, byte[]> send) {
-    this.every = every;
-    this.valid = valid;
+    this.interval = interval;
+    this.validity = validity;
     this.others = others;
     this.send = send;
   }
@@ -54,12 +54,12 @@ final class LeaderAnnouncer implements AutoCloseable {
     lock.lock();
     try {
       own = candidate;
-      heard = null;
+      received = null;
       changed.signalAll();
-      if (speaker == null && !closed) {
-        Thread fresh = new Thread(this::speak, "log-leader-announcer");
+      if (thread == null && !closed) {
+        Thread fresh = new Thread(this::announceWhileLeading, "log-leader-announcer");
         fresh.setDaemon(true);
-        speaker = fresh;
+        thread = fresh;
         fresh.start();
       }
     } finally {
@@ -67,7 +67,7 @@ final class LeaderAnnouncer implements AutoCloseable {
     }
   }
 
-  void leadsNoMore() {
+  void stopAnnouncing() {
     lock.lock();
     try {
       own = null;
@@ -77,41 +77,42 @@ final class LeaderAnnouncer implements AutoCloseable {
     }
   }
 
-  private void speak() {
+  private void announceWhileLeading() {
     lock.lock();
     try {
       Candidate leader = own;
       while (leader != null && !closed) {
-        tell(Optional.of(leader));
-        changed.awaitNanos(every.toNanos());
+        broadcast(Optional.of(leader));
+        changed.awaitNanos(interval.toNanos());
         leader = own;
       }
-      tell(Optional.empty());
+      broadcast(Optional.empty());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      speaker = null;
+      thread = null;
       lock.unlock();
     }
   }
 
   /** Never blocks: a note may be lost. */
-  private void tell(Optional<Candidate> leader) {
+  private void broadcast(Optional<Candidate> leader) {
     byte[] note = encode(leader);
     others.get().forEach(member -> send.accept(member, note));
   }
 
   /** Handles a note from another member of this log. */
-  void noted(MemberId from, Bytes note) {
-    Optional<Candidate> said;
+  void onNote(MemberId from, Bytes note) {
+    Optional<Candidate> announced;
     try {
-      said = decode(note);
+      announced = decode(note);
     } catch (IOException | IllegalArgumentException e) {
       return; // malformed, or another kind of note
     }
     lock.lock();
     try {
-      heard = said.map(candidate -> new Heard(candidate, System.nanoTime())).orElse(null);
+      received =
+          announced.map(candidate -> new Announcement(candidate, System.nanoTime())).orElse(null);
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -119,7 +120,7 @@ final class LeaderAnnouncer implements AutoCloseable {
   }
 
   /** Whether the note announces a leader. */
-  static boolean tellsOfLeader(Bytes note) {
+  static boolean announcesLeader(Bytes note) {
     try {
       return decode(note).isPresent();
     } catch (IOException | IllegalArgumentException e) {
@@ -129,7 +130,7 @@ final class LeaderAnnouncer implements AutoCloseable {
 
   /** The current leader. Waits a few announcement intervals if none is known. */
   Optional<Candidate> leader(Deadline deadline) throws InterruptedException {
-    long left = Math.min(deadline.leftNanos(), 3 * every.toNanos());
+    long left = Math.min(deadline.leftNanos(), 3 * interval.toNanos());
     lock.lockInterruptibly();
     try {
       while (known().isEmpty() && !others.get().isEmpty() && left > 0) {
@@ -142,11 +143,11 @@ final class LeaderAnnouncer implements AutoCloseable {
   }
 
   private Optional<Candidate> known() {
-    Heard last = heard;
+    Announcement last = received;
     if (own != null) {
       return Optional.of(own);
     }
-    return last != null && System.nanoTime() - last.at() < valid.toNanos()
+    return last != null && System.nanoTime() - last.at() < validity.toNanos()
         ? Optional.of(last.candidate())
         : Optional.empty();
   }

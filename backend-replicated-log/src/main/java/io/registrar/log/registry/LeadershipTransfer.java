@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  */
 final class LeadershipTransfer {
   /** Long enough for the outgoing leader to commit its queue, and for the next election. */
-  private static final long STANDS_BACK_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long YIELD_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** The first byte of the note. Other kinds of note use other values. */
   private static final byte KIND = 3;
@@ -24,7 +24,7 @@ final class LeadershipTransfer {
   private final MemberId self;
   private final Supplier<Collection<MemberId>> others;
   private final BiConsumer<MemberId, byte[]> send;
-  private volatile boolean standsBack;
+  private volatile boolean yielding;
   private volatile long since;
 
   LeadershipTransfer(
@@ -41,18 +41,18 @@ final class LeadershipTransfer {
   }
 
   /** Handles a note, and returns whether it designates another member as successor. */
-  boolean noted(Bytes note) {
+  boolean onNote(Bytes note) {
     boolean ours = note.size() == LENGTH && note.at(0) == KIND;
     if (ours) {
       int next = (note.at(3) & 0xFF) << 8 | note.at(4) & 0xFF;
       since = System.nanoTime();
-      standsBack = next != self.value();
+      yielding = next != self.value();
     }
-    return ours && standsBack;
+    return ours && yielding;
   }
 
   /** Whether this member should currently leave the election to a designated successor. */
-  boolean isForAnother() {
-    return standsBack && System.nanoTime() - since < STANDS_BACK_NANOS;
+  boolean shouldYield() {
+    return yielding && System.nanoTime() - since < YIELD_NANOS;
   }
 }

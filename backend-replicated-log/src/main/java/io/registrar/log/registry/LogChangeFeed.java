@@ -17,7 +17,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
   private final RecentCommits recentCommits;
   private final CallGate gate;
   private volatile boolean closed;
-  private volatile @Nullable PendingCall asked;
+  private volatile @Nullable PendingCall pendingBarrier;
   private boolean caughtUp;
   private long version;
   private Optional<ChangeEvent> last = Optional.empty();
@@ -64,20 +64,20 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
   /** This replica may lag, so a version that is unknown here may still exist. */
   private void catchUp(Deadline deadline) throws StorageException {
     try {
-      storage.barrier("following the changes", deadline, this::asked);
+      storage.barrier("following the changes", deadline, this::trackBarrier);
     } catch (UnavailableException e) {
       requireOpen();
       throw e;
     } finally {
-      asked = null;
+      pendingBarrier = null;
     }
   }
 
   /** Either this sees that the feed is closed, or {@link #close} sees the pending call. */
-  private void asked(PendingCall answer) {
-    asked = answer;
+  private void trackBarrier(PendingCall call) {
+    pendingBarrier = call;
     if (closed) {
-      answer.cancel();
+      call.cancel();
     }
   }
 
@@ -91,7 +91,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
   @Override
   public void close() {
     closed = true;
-    PendingCall waitedFor = asked;
+    PendingCall waitedFor = pendingBarrier;
     if (waitedFor != null) {
       waitedFor.cancel();
     }

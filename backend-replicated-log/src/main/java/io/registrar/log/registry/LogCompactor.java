@@ -23,13 +23,13 @@ final class LogCompactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
 
   /** A shorter tail never justifies a snapshot. */
-  private static final long LEAST_TAIL = 2L << 20;
+  private static final long MIN_TAIL_BYTES = 2L << 20;
 
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The state and its log base, captured atomically. */
-  private record Moment(LogBase base, AppliedState state) {}
+  private record Capture(LogBase base, AppliedState state) {}
 
   private final LogMember log;
   private final RegistryStateMachine stateMachine;
@@ -52,9 +52,9 @@ final class LogCompactor implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         if (isDue()) {
-          cut();
+          compact();
         }
       }
     } catch (InterruptedException e) {
@@ -66,20 +66,20 @@ final class LogCompactor implements AutoCloseable {
 
   private boolean isDue() {
     return stateMachine.epoch() == epoch
-        && stateMachine.tailBytes() > Math.max(LEAST_TAIL, stateMachine.bytes())
+        && stateMachine.tailBytes() > Math.max(MIN_TAIL_BYTES, stateMachine.bytes())
         && !log.status().hasEnded();
   }
 
-  private void cut() throws InterruptedException, ReplicaEndedException {
-    Optional<Moment> moment =
-        log.captureState(base -> new Moment(base, stateMachine.state()), TIMEOUT.toNanos())
+  private void compact() throws InterruptedException, ReplicaEndedException {
+    Optional<Capture> capture =
+        log.captureState(base -> new Capture(base, stateMachine.state()), TIMEOUT.toNanos())
             .filter(captured -> captured.base().epoch() == epoch);
-    if (moment.isEmpty()) {
+    if (capture.isEmpty()) {
       return;
     }
-    LogBase base = moment.get().base();
+    LogBase base = capture.get().base();
     long session = base.epoch();
-    Iterator<Bytes> chunks = moment.get().state().chunks();
+    Iterator<Bytes> chunks = capture.get().state().chunks();
     int written = 0;
     while (chunks.hasNext()) {
 

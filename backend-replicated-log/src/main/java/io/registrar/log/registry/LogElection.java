@@ -28,17 +28,17 @@ import org.slf4j.LoggerFactory;
  */
 final class LogElection implements Election, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogElection.class);
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Members of another log that includes this member dial it at least every two seconds. */
-  private static final Duration FOUND_WITHIN = Duration.ofSeconds(4);
+  private static final Duration DISCOVERY_WINDOW = Duration.ofSeconds(4);
 
   private final LogMember log;
   private final LeaderAnnouncer announcer;
   private final AddressGossip gossip;
   private final LeadershipTransfer transfer;
   private final MemberReports memberReports;
-  private final Deadline listensUntil;
+  private final Deadline discoveryDeadline;
   private final Semaphore turn = new Semaphore(1, true);
   private volatile boolean closed;
   private volatile @Nullable LogLeadership leadership;
@@ -52,8 +52,8 @@ final class LogElection implements Election, AutoCloseable {
       LeadershipTransfer transfer,
       MemberReports memberReports) {
     this.log = log;
-    this.listensUntil =
-        Deadline.after(log.peers().noneKnownAtStart() ? FOUND_WITHIN : Duration.ZERO);
+    this.discoveryDeadline =
+        Deadline.after(log.peers().noneKnownAtStart() ? DISCOVERY_WINDOW : Duration.ZERO);
     this.announcer = announcer;
     this.gossip = gossip;
     this.transfer = transfer;
@@ -61,13 +61,13 @@ final class LogElection implements Election, AutoCloseable {
     stateMachine.onElected(this::elected);
     stateMachine.onLeaseEnded(this::leaseEnded);
     stateMachine.atEnd(this::replicaEnded);
-    stateMachine.addNoteReader(announcer::noted);
-    stateMachine.addNoteReader((from, note) -> standBackIfTold(note));
+    stateMachine.addNoteReader(announcer::onNote);
+    stateMachine.addNoteReader((from, note) -> yieldToSuccessor(note));
   }
 
   @Override
   public void announce(Candidate candidate) {
-    gossip.masterIs(log.status().member().id(), candidate.address());
+    gossip.setMaster(log.status().member().id(), candidate.address());
   }
 
   @Override
@@ -76,16 +76,16 @@ final class LogElection implements Election, AutoCloseable {
     Deadline deadline = Deadline.after(timeout);
     announce(candidate);
     boolean won = false;
-    boolean mine = false;
+    boolean hasTurn = false;
     try {
-      mine = awaitTurn(deadline);
-      while (mine && !won) {
+      hasTurn = awaitTurn(deadline);
+      while (hasTurn && !won) {
         requireOpen();
         requireRunning();
         ReplicaReadiness.awaitVote(log, () -> closed, deadline);
         awaitOthers(deadline);
         OptionalLong lease =
-            transfer.isForAnother() ? OptionalLong.empty() : log.campaign(deadline.leftNanos());
+            transfer.shouldYield() ? OptionalLong.empty() : log.campaign(deadline.leftNanos());
         if (lease.isPresent()) {
           won = true;
           return Optional.of(lead(candidate, lease.getAsLong()));
@@ -93,7 +93,7 @@ final class LogElection implements Election, AutoCloseable {
         if (deadline.hasPassed()) {
           break;
         }
-        log.awaitStatus(ReplicaStatus::hasEnded, LOOK_AGAIN_NANOS);
+        log.awaitStatus(ReplicaStatus::hasEnded, POLL_NANOS);
       }
       return Optional.empty();
     } catch (InterruptedException e) {
@@ -104,7 +104,7 @@ final class LogElection implements Election, AutoCloseable {
           ? new ClosedException("the storage was closed during a campaign", e)
           : new UnavailableException("the election is unavailable: " + e.getMessage(), e);
     } finally {
-      if (mine && !won) {
+      if (hasTurn && !won) {
         turn.release();
       }
     }
@@ -113,8 +113,8 @@ final class LogElection implements Election, AutoCloseable {
   private boolean awaitTurn(Deadline deadline) throws InterruptedException, ClosedException {
     do {
       requireOpen();
-      long patience = Math.min(deadline.leftNanos(), LOOK_AGAIN_NANOS);
-      if (turn.tryAcquire(patience, TimeUnit.NANOSECONDS)) {
+      long waitNanos = Math.min(deadline.leftNanos(), POLL_NANOS);
+      if (turn.tryAcquire(waitNanos, TimeUnit.NANOSECONDS)) {
         return true;
       }
     } while (!deadline.hasPassed());
@@ -122,7 +122,7 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   private LogLeadership lead(Candidate candidate, long lease) {
-    LogLeadership won = new LogLeadership(lease, log, announcer, candidate, this::over);
+    LogLeadership won = new LogLeadership(lease, log, announcer, candidate, this::leadershipEnded);
     // The lease may end concurrently. Either the ending thread sees the started leadership, or the
     // checks below see that it has ended.
     won.begin();
@@ -135,7 +135,7 @@ final class LogElection implements Election, AutoCloseable {
     return won;
   }
 
-  private void over() {
+  private void leadershipEnded() {
     leadership = null;
     turn.release();
   }
@@ -182,8 +182,8 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   /** Withdraws a running campaign if another successor is named. Runs on the replica's thread. */
-  private void standBackIfTold(Bytes note) {
-    if (transfer.noted(note) && leadership == null) {
+  private void yieldToSuccessor(Bytes note) {
+    if (transfer.onNote(note) && leadership == null) {
       log.resign();
     }
   }
@@ -200,7 +200,7 @@ final class LogElection implements Election, AutoCloseable {
    * an empty registry.
    */
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
-    long nanos = Math.min(listensUntil.leftNanos(), deadline.leftNanos());
+    long nanos = Math.min(discoveryDeadline.leftNanos(), deadline.leftNanos());
     if (nanos > 0) {
       ReplicaReadiness.requireActive(log.awaitStatus(it -> it.hasEnded() || closed, nanos));
       requireOpen();

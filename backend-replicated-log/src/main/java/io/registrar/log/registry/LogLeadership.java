@@ -43,7 +43,7 @@ final class LogLeadership implements Leadership {
   /** Called when the lease has expired or was released. */
   void lost() {
     if (leading.getAndSet(false)) {
-      announcer.leadsNoMore();
+      announcer.stopAnnouncing();
       ended.countDown();
       atEnd.run();
     }

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /** Changes the voters, one at a time, while the log keeps running. */
 final class LogMembers {
-  private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final LogMember log;
   private final MemberReports memberReports;
@@ -42,7 +42,7 @@ final class LogMembers {
 
   String add(int id, String address) throws StorageException {
     MemberId member = new MemberId(id);
-    InetSocketAddress place = MemberAddresses.requireUsable(member, address);
+    InetSocketAddress endpoint = MemberAddresses.requireUsable(member, address);
     Membership now = membership();
     if (now.at(member).isPresent()) {
       throw new UnavailableException(
@@ -54,15 +54,15 @@ final class LogMembers {
               + " --log_listen=HOST:PORT, then add member "
               + id);
     }
-    addresses.requireReachableFrom(member, place, now);
-    log.peers().addresses().say(member, place);
-    return addresses.flags(member, place, now.voters().keySet());
+    addresses.requireReachableFrom(member, endpoint, now);
+    log.peers().addresses().announce(member, endpoint);
+    return addresses.flags(member, endpoint, now.voters().keySet());
   }
 
   /** Also works before bootstrap, which a wrong address may be blocking. */
   String move(int id, String address) throws StorageException {
     MemberId member = new MemberId(id);
-    InetSocketAddress place = MemberAddresses.requireUsable(member, address);
+    InetSocketAddress endpoint = MemberAddresses.requireUsable(member, address);
     ReplicaStatus status = log.status();
     ReplicaReadiness.requireActive(status);
     AddressBook book = log.peers().addresses();
@@ -73,8 +73,8 @@ final class LogMembers {
       throw new UnavailableException(
           "there is no member " + id + " to move; use 'member add' for a new member");
     }
-    book.say(member, place);
-    return addresses.flags(member, place, voters);
+    book.announce(member, endpoint);
+    return addresses.flags(member, endpoint, voters);
   }
 
   void promote(int id, Deadline deadline, Consumer<String> progress) throws StorageException {
@@ -82,7 +82,7 @@ final class LogMembers {
     change(
         () -> log.addVoter(member),
         now -> now.at(member).isPresent(),
-        () -> waitsForLearner(member),
+        () -> describeLearner(member),
         deadline,
         progress);
   }
@@ -107,10 +107,10 @@ final class LogMembers {
       Deadline deadline,
       Consumer<String> progress)
       throws StorageException {
-    String told = "";
+    String reported = "";
     while (!condition.test(membership())) {
       CallResult end = propose(change, deadline);
-      boolean again =
+      boolean retryable =
           switch (end.code()) {
             case NOT_READY, BUSY, NO_EFFECT, WITHDRAWN, NOT_A_VOTER -> true;
             default -> false;
@@ -123,7 +123,7 @@ final class LogMembers {
         return;
       }
       String now = waiting.get();
-      if (!again || deadline.hasPassed()) {
+      if (!retryable || deadline.hasPassed()) {
         throw new UnavailableException(
             "the membership change was not decided within "
                 + deadline
@@ -132,8 +132,8 @@ final class LogMembers {
                 + "); "
                 + now);
       }
-      if (!now.equals(told)) {
-        told = now;
+      if (!now.equals(reported)) {
+        reported = now;
         progress.accept(now);
       }
       pause(deadline);
@@ -150,7 +150,7 @@ final class LogMembers {
   }
 
   private void pause(Deadline deadline) throws UnavailableException {
-    Deadline pause = Deadline.after(Duration.ofNanos(Math.min(AGAIN_NANOS, deadline.leftNanos())));
+    Deadline pause = Deadline.after(Duration.ofNanos(Math.min(RETRY_NANOS, deadline.leftNanos())));
     await(ReplicaStatus::hasEnded, pause);
   }
 
@@ -164,7 +164,7 @@ final class LogMembers {
     }
   }
 
-  private String waitsForLearner(MemberId member) {
+  private String describeLearner(MemberId member) {
     Position end = log.status().chosen();
     return memberReports.peers().entrySet().stream()
         .filter(peer -> peer.getKey().id().equals(member))

@@ -41,7 +41,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   private static final Logger LOG = LoggerFactory.getLogger(LogStorage.class);
 
   /** Delay before retrying a read that was refused as busy. */
-  private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** The total time allowed for closing, which includes the replica's share below. */
   private static final Duration CLOSE = Duration.ofSeconds(10);
@@ -107,22 +107,22 @@ final class LogStorage implements Storage, MembershipAdmin {
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     while (true) {
       ReplicaReadiness.awaitVote(log, gate::isClosed, deadline);
-      CallResult end = await("acquire", log.beginEpoch(name, floor.epoch()), deadline);
+      CallResult result = await("acquire", log.beginEpoch(name, floor.epoch()), deadline);
       stateMachine.requireReadable();
-      if (end.isDone()) {
-        AppliedState fence = stateMachine.takeFence(end.epoch());
+      if (result.isDone()) {
+        AppliedState fence = stateMachine.takeFence(result.epoch());
         LogSession session =
             new LogSession(
                 log, stateMachine, gate, new StateSnapshot(fence, gate), floor.version());
-        snapshots.leads(end.epoch());
+        snapshots.leads(result.epoch());
         LOG.info("epoch {} has begun, after version {}", fence.epoch(), fence.version());
         return session;
       }
       boolean overtaken =
-          end.code() == CallResult.Code.FENCED || end.code() == CallResult.Code.NOT_A_VOTER;
+          result.code() == CallResult.Code.FENCED || result.code() == CallResult.Code.NOT_A_VOTER;
       if (!overtaken || deadline.hasPassed()) {
         gate.requireOpen();
-        throw unavailable("acquire", end, deadline);
+        throw unavailable("acquire", result, deadline);
       }
     }
   }
@@ -146,41 +146,41 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   private void barrier(String what, Deadline deadline) throws StorageException {
-    barrier(what, deadline, answer -> {});
+    barrier(what, deadline, pending -> {});
   }
 
   /**
    * Returns when this replica has learned everything chosen before the call.
    *
-   * @param asked receives the pending call, which another thread may {@link PendingCall#cancel}
+   * @param onSubmit receives the pending call, which another thread may {@link PendingCall#cancel}
    */
-  void barrier(String what, Deadline deadline, Consumer<PendingCall> asked)
+  void barrier(String what, Deadline deadline, Consumer<PendingCall> onSubmit)
       throws StorageException {
-    CallResult end = askToRead(what, deadline, asked);
-    while (end.code() == CallResult.Code.BUSY && !deadline.hasPassed()) {
+    CallResult result = tryBarrier(what, deadline, onSubmit);
+    while (result.code() == CallResult.Code.BUSY && !deadline.hasPassed()) {
       // Too many reads are pending. They complete together, so there will soon be room.
       pause(what, deadline);
-      end = askToRead(what, deadline, asked);
+      result = tryBarrier(what, deadline, onSubmit);
     }
-    if (!end.isDone()) {
+    if (!result.isDone()) {
       gate.requireOpen();
-      throw unavailable(what, end, deadline);
+      throw unavailable(what, result, deadline);
     }
   }
 
-  private CallResult askToRead(String what, Deadline deadline, Consumer<PendingCall> asked)
+  private CallResult tryBarrier(String what, Deadline deadline, Consumer<PendingCall> onSubmit)
       throws StorageException {
     ReplicaReadiness.requireActive(log.status());
-    PendingCall answer = log.readBarrier();
-    asked.accept(answer);
-    CallResult end = await(what, answer, deadline);
+    PendingCall pending = log.readBarrier();
+    onSubmit.accept(pending);
+    CallResult result = await(what, pending, deadline);
     stateMachine.requireReadable();
-    return end;
+    return result;
   }
 
   private void pause(String what, Deadline deadline) throws UnavailableException {
     try {
-      log.awaitStatus(ReplicaStatus::hasEnded, Math.min(AGAIN_NANOS, deadline.leftNanos()));
+      log.awaitStatus(ReplicaStatus::hasEnded, Math.min(RETRY_NANOS, deadline.leftNanos()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted: " + what, e);
@@ -188,27 +188,28 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   /** Either this sees that the storage is closed, or {@link #close} sees the pending call. */
-  private CallResult await(String what, PendingCall answer, Deadline deadline)
+  private CallResult await(String what, PendingCall pending, Deadline deadline)
       throws UnavailableException {
-    awaited.add(answer);
+    awaited.add(pending);
     try {
       if (gate.isClosed()) {
-        answer.cancel();
+        pending.cancel();
       }
-      return answer.await(deadline.leftNanos());
+      return pending.await(deadline.leftNanos());
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(what + ": " + e.getMessage(), e);
     } finally {
-      awaited.remove(answer);
+      awaited.remove(pending);
     }
   }
 
-  private UnavailableException unavailable(String what, CallResult end, Deadline deadline) {
+  private UnavailableException unavailable(String what, CallResult result, Deadline deadline) {
     String why = "did not succeed within " + deadline;
     if (Thread.currentThread().isInterrupted()) {
       why = "was interrupted";
-    } else if (end.code() != CallResult.Code.WITHDRAWN && end.code() != CallResult.Code.UNKNOWN) {
-      why = "was refused (" + end.code() + ")";
+    } else if (result.code() != CallResult.Code.WITHDRAWN
+        && result.code() != CallResult.Code.UNKNOWN) {
+      why = "was refused (" + result.code() + ")";
     }
     return new UnavailableException(
         what + " " + why + "; " + ReplicaReadiness.describe(log.status()));

@@ -31,18 +31,18 @@ final class MemberAddresses {
    * @throws IllegalArgumentException if it is malformed, a wildcard, or has no port
    */
   static InetSocketAddress requireUsable(MemberId member, String address) {
-    InetSocketAddress place = MemberAddress.read(address);
-    if (AddressBook.isEverywhere(place)) {
+    InetSocketAddress endpoint = MemberAddress.read(address);
+    if (AddressBook.isWildcard(endpoint)) {
       throw new IllegalArgumentException(
           address
               + " is a wildcard address; give the address at which the others reach member "
               + member.value());
     }
-    if (place.getPort() == 0) {
+    if (endpoint.getPort() == 0) {
       throw new IllegalArgumentException(
           address + " has no port; give the one at which member " + member.value() + " listens");
     }
-    return place;
+    return endpoint;
   }
 
   /**
@@ -50,11 +50,11 @@ final class MemberAddresses {
    *
    * @throws UnavailableException naming the unreachable voter and the remedy
    */
-  void requireReachableFrom(MemberId member, InetSocketAddress place, Membership membership)
+  void requireReachableFrom(MemberId member, InetSocketAddress endpoint, Membership membership)
       throws UnavailableException {
     for (MemberId voter : membership.voters().keySet()) {
       Optional<InetSocketAddress> known = log.peers().addresses().find(voter);
-      if (isElsewhere(place) && known.filter(MemberAddresses::isLoopback).isPresent()) {
+      if (isRemote(endpoint) && known.filter(MemberAddresses::isLoopback).isPresent()) {
         throw new UnavailableException(
             "member "
                 + voter.value()
@@ -70,12 +70,12 @@ final class MemberAddresses {
   }
 
   /** The flags for a member at this address. */
-  String flags(MemberId member, InetSocketAddress place, Collection<MemberId> voters) {
+  String flags(MemberId member, InetSocketAddress endpoint, Collection<MemberId> voters) {
     Map<MemberId, String> members = new TreeMap<>();
     for (MemberId voter : voters) {
-      members.put(voter, told(voter, log.peers().addresses().find(voter)));
+      members.put(voter, addressOrPlaceholder(voter, log.peers().addresses().find(voter)));
     }
-    String own = MemberAddress.write(place);
+    String own = MemberAddress.write(endpoint);
     members.put(member, own);
     return "--log_replica_id="
         + member.value()
@@ -88,8 +88,8 @@ final class MemberAddresses {
   }
 
   /** The voter's address, or a placeholder if it is unknown or a wildcard. */
-  private String told(MemberId voter, Optional<InetSocketAddress> known) {
-    Optional<InetSocketAddress> usable = known.filter(it -> !AddressBook.isEverywhere(it));
+  private String addressOrPlaceholder(MemberId voter, Optional<InetSocketAddress> known) {
+    Optional<InetSocketAddress> usable = known.filter(it -> !AddressBook.isWildcard(it));
     if (usable.isPresent()) {
       return MemberAddress.write(usable.get());
     }
@@ -101,7 +101,7 @@ final class MemberAddresses {
   }
 
   /** True only if certain: a host name may resolve to this machine. */
-  private static boolean isElsewhere(InetSocketAddress address) {
+  private static boolean isRemote(InetSocketAddress address) {
     String host = address.getHostString();
     return (host.matches("[0-9.]+") || host.contains(":")) && !isLoopback(address);
   }

@@ -33,9 +33,9 @@ import java.util.function.Function;
  */
 final class MemberReports {
   /** How many positions may be chosen between two status messages of a healthy member. */
-  private static final long KEEPS_PACE = 5_000;
+  private static final long MAX_HEALTHY_LAG = 5_000;
 
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long QUERY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final LogMember log;
   private final Function<MemberId, Optional<String>> masters;
@@ -65,7 +65,7 @@ final class MemberReports {
   /** The last observed position of each incarnation, including those that no longer exist. */
   Map<Member, Position> peers() {
     try {
-      return log.peers().positions(LOOK_NANOS);
+      return log.peers().positions(QUERY_TIMEOUT_NANOS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Map.of();
@@ -168,9 +168,10 @@ final class MemberReports {
     if (heard.isEmpty() || heard.get().compareTo(log.peers().silence()) > 0) {
       return new Health(State.SILENT, heard, lag);
     }
-    boolean votes = voter.isPresent() && isThere(voter.get(), base, status);
+    boolean votes = voter.isPresent() && isAlive(voter.get(), base, status);
     // A small lag is not enough: a member with a full disk responds but stores nothing.
-    boolean keepsPace = lag <= KEEPS_PACE && !overdue.isAfter(end) && (votes || voter.isEmpty());
+    boolean keepsPace =
+        lag <= MAX_HEALTHY_LAG && !overdue.isAfter(end) && (votes || voter.isEmpty());
     return new Health(keepsPace ? State.HEALTHY : State.BEHIND, heard, lag);
   }
 
@@ -193,7 +194,7 @@ final class MemberReports {
         .min(Duration::compareTo);
   }
 
-  private boolean isThere(Member voter, LogBase base, ReplicaStatus status) {
+  private boolean isAlive(Member voter, LogBase base, ReplicaStatus status) {
     return voter.equals(status.member())
         || log.peers()
             .sinceHeard(base.ensemble(), voter)

@@ -24,14 +24,14 @@ final class PayloadCodec {
   static Bytes encode(EntryPayload contents) {
     byte[] header = contents.header().bytes();
     // An encoded change is smaller than its counted size under rule 2.4.
-    long most = FIXED_BYTES + header.length;
+    long maxBytes = FIXED_BYTES + header.length;
     for (StoredRecord put : contents.puts()) {
-      most += put.countedBytes();
+      maxBytes += put.countedBytes();
     }
     for (RecordKey key : contents.deletes()) {
-      most += StoredRecord.countedBytes(key);
+      maxBytes += StoredRecord.countedBytes(key);
     }
-    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(most));
+    ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(maxBytes));
     out.put((byte) FORMAT).putShort((short) header.length).put(header);
     out.putInt(contents.puts().size());
     contents

@@ -27,9 +27,9 @@ final class PeerClocks {
 
   private final Clock own;
   private final BiConsumer<MemberId, byte[]> send;
-  private final Map<MemberId, Said> said = new ConcurrentHashMap<>();
+  private final Map<MemberId, Sample> samples = new ConcurrentHashMap<>();
 
-  private record Said(Instant time, long at) {
+  private record Sample(Instant time, long at) {
     Duration age() {
       return Duration.ofNanos(System.nanoTime() - at);
     }
@@ -41,18 +41,18 @@ final class PeerClocks {
   }
 
   /** Handles a note from another member of this log. Never blocks. */
-  void noted(MemberId from, Bytes note) {
+  void onNote(MemberId from, Bytes note) {
     ByteBuffer bytes = ByteBuffer.wrap(note.toArray());
     if (bytes.remaining() == BYTES && bytes.getInt() == MARK) {
-      said.put(from, new Said(Instant.ofEpochMilli(bytes.getLong()), System.nanoTime()));
-    } else if (LeaderAnnouncer.tellsOfLeader(note)) {
+      samples.put(from, new Sample(Instant.ofEpochMilli(bytes.getLong()), System.nanoTime()));
+    } else if (LeaderAnnouncer.announcesLeader(note)) {
       send.accept(from, ByteBuffer.allocate(BYTES).putInt(MARK).putLong(own.millis()).array());
     }
   }
 
   /** The earliest current time among the other members. */
   Optional<Instant> earliest() {
-    return said.values().stream()
+    return samples.values().stream()
         .filter(one -> one.age().compareTo(VALID) < 0)
         .map(one -> one.time().plus(one.age()))
         .min(Comparator.naturalOrder());

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 
 /** The latest commits, bounded in number and bytes, for change feeds. Thread-safe. */
 final class RecentCommits {
-  private static final int MOST = 10_000;
-  private static final long MOST_BYTES = 8L << 20;
+  private static final int MAX_COMMITS = 10_000;
+  private static final long MAX_BYTES = 8L << 20;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
@@ -43,7 +43,7 @@ final class RecentCommits {
       kept.put(commit.version(), commit);
       latest = commit.version();
       bytes += commit.encodedBytes();
-      while (kept.size() > MOST || bytes > MOST_BYTES && kept.size() > 1) {
+      while (kept.size() > MAX_COMMITS || bytes > MAX_BYTES && kept.size() > 1) {
         Commit oldest = kept.pollFirstEntry().getValue();
         bytes -= oldest.encodedBytes();
         after = oldest.version();

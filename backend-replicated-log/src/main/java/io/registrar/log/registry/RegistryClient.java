@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * }</pre>
  */
 public final class RegistryClient implements MembershipAdmin, AutoCloseable {
-  private static final Duration QUICK = Duration.ofSeconds(10);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   private final InetSocketAddress member;
   private final LogClient client;
@@ -61,7 +61,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    * @throws UnavailableException if the member was not reached in time
    */
   public MemberStatus status(Duration timeout) throws UnavailableException {
-    return only(new ClientRequest.Status(), ResponseCodec::readStatus, timeout);
+    return requestOne(new ClientRequest.Status(), ResponseCodec::readStatus, timeout);
   }
 
   /**
@@ -91,7 +91,7 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   @Override
   public List<MemberReport> members() {
     try {
-      return members(QUICK);
+      return members(DEFAULT_TIMEOUT);
     } catch (UnavailableException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }
@@ -103,12 +103,12 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
    * @throws UnavailableException it was not reached in time
    */
   public List<MemberReport> members(Duration timeout) throws UnavailableException {
-    return only(new ClientRequest.ListMembers(), ResponseCodec::readMembers, timeout);
+    return requestOne(new ClientRequest.ListMembers(), ResponseCodec::readMembers, timeout);
   }
 
   @Override
   public String addMember(int id, String address, Duration timeout) throws StorageException {
-    return only(
+    return requestOne(
         new ClientRequest.AddMember(new MemberId(id), MemberAddress.read(address)),
         ResponseCodec::readText,
         timeout);
@@ -117,38 +117,39 @@ public final class RegistryClient implements MembershipAdmin, AutoCloseable {
   @Override
   public void promoteMember(int id, Duration timeout, Consumer<String> progress)
       throws StorageException {
-    follow(new ClientRequest.PromoteMember(new MemberId(id)), timeout, progress);
+    requestWithProgress(new ClientRequest.PromoteMember(new MemberId(id)), timeout, progress);
   }
 
   @Override
   public void removeMember(int id, Duration timeout, Consumer<String> progress)
       throws StorageException {
-    follow(new ClientRequest.RemoveMember(new MemberId(id)), timeout, progress);
+    requestWithProgress(new ClientRequest.RemoveMember(new MemberId(id)), timeout, progress);
   }
 
   /** Decodes one part of a response. */
-  private interface Reading<T> {
+  private interface Decoder<T> {
     T read(Bytes part) throws IOException;
   }
 
-  private <T> T only(ClientRequest request, Reading<T> reading, Duration timeout)
+  private <T> T requestOne(ClientRequest request, Decoder<T> decoder, Duration timeout)
       throws UnavailableException {
-    try (LogClient.Response answer = ask(request)) {
-      Optional<Bytes> part = answer.next(timeout);
-      return reading.read(part.orElseThrow(() -> new IOException("the response is empty")));
+    try (LogClient.Response response = ask(request)) {
+      Optional<Bytes> part = response.next(timeout);
+      return decoder.read(part.orElseThrow(() -> new IOException("the response is empty")));
     } catch (IOException e) {
       throw unavailable(e);
     }
   }
 
-  private void follow(ClientRequest request, Duration timeout, Consumer<String> progress)
+  private void requestWithProgress(
+      ClientRequest request, Duration timeout, Consumer<String> progress)
       throws UnavailableException {
     Deadline deadline = Deadline.after(timeout);
-    try (LogClient.Response answer = ask(request)) {
-      Optional<Bytes> step = answer.next(timeout);
+    try (LogClient.Response response = ask(request)) {
+      Optional<Bytes> step = response.next(timeout);
       while (step.isPresent()) {
         progress.accept(ResponseCodec.readText(step.get()));
-        step = answer.next(Duration.ofNanos(deadline.leftNanos()));
+        step = response.next(Duration.ofNanos(deadline.leftNanos()));
       }
     } catch (IOException e) {
       throw unavailable(e);

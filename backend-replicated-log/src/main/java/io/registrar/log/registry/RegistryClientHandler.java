@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistryClientHandler implements ClientHandler {
   /** Clients enforce their own timeouts by disconnecting; this limits those that never do. */
-  private static final Duration LONGEST = Duration.ofMinutes(10);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
-  private static final Duration READ = Duration.ofSeconds(20);
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private volatile @Nullable LogStorage storage;
 
@@ -64,17 +64,17 @@ final class RegistryClientHandler implements ClientHandler {
       answer.send(ResponseCodec.members(here.members()));
     } else if (request instanceof ClientRequest.AddMember it) {
       String address = MemberAddress.write(it.address());
-      answer.send(ResponseCodec.text(here.addMember(it.member().value(), address, LONGEST)));
+      answer.send(ResponseCodec.text(here.addMember(it.member().value(), address, MAX_WAIT)));
     } else if (request instanceof ClientRequest.PromoteMember it) {
-      here.promoteMember(it.member().value(), LONGEST, new Progress(answer));
+      here.promoteMember(it.member().value(), MAX_WAIT, new Progress(answer));
     } else if (request instanceof ClientRequest.RemoveMember it) {
-      here.removeMember(it.member().value(), LONGEST, new Progress(answer));
+      here.removeMember(it.member().value(), MAX_WAIT, new Progress(answer));
     }
   }
 
   private static void state(LogStorage here, Answer answer)
       throws IOException, InterruptedException, StorageException {
-    AppliedState state = here.currentState(READ);
+    AppliedState state = here.currentState(READ_TIMEOUT);
     answer.send(ResponseCodec.head(state));
     for (Iterator<Bytes> chunks = state.chunks(); chunks.hasNext(); ) {
       answer.send(chunks.next());
@@ -99,7 +99,7 @@ final class RegistryClientHandler implements ClientHandler {
   /** Reports no change while the member cannot reach a majority. */
   private static ChangeEvent next(ChangeFeed feed) throws StorageException {
     try {
-      return feed.next(LOOK_AGAIN);
+      return feed.next(POLL_INTERVAL);
     } catch (UnavailableException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;

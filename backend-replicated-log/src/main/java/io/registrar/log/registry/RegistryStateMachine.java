@@ -27,7 +27,7 @@ final class RegistryStateMachine implements StateMachine {
   private final Map<Long, AppliedState> fences = new ConcurrentHashMap<>();
   private final List<LongConsumer> electionListeners = new CopyOnWriteArrayList<>();
   private final List<LongConsumer> leaseListeners = new CopyOnWriteArrayList<>();
-  private final List<Runnable> endings = new CopyOnWriteArrayList<>();
+  private final List<Runnable> endListeners = new CopyOnWriteArrayList<>();
   private final List<BiConsumer<MemberId, Bytes>> readers = new CopyOnWriteArrayList<>();
 
   // Guarded by this: written by the replica's thread, viewed by any.
@@ -112,7 +112,7 @@ final class RegistryStateMachine implements StateMachine {
 
   /** Registers an action to run when the replica ends. */
   void atEnd(Runnable action) {
-    endings.add(action);
+    endListeners.add(action);
   }
 
   void addNoteReader(BiConsumer<MemberId, Bytes> reader) {
@@ -216,12 +216,12 @@ final class RegistryStateMachine implements StateMachine {
   }
 
   @Override
-  public void noted(MemberId from, Bytes note) {
+  public void onNote(MemberId from, Bytes note) {
     readers.forEach(reader -> reader.accept(from, note));
   }
 
   @Override
   public void ended() {
-    endings.forEach(Runnable::run);
+    endListeners.forEach(Runnable::run);
   }
 }

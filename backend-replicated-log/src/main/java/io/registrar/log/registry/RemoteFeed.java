@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 /** A change feed from a remote member. After a lost connection it resumes at the last version. */
 final class RemoteFeed implements ChangeFeed {
   /** Requests the changes after a version. */
-  interface Asking {
+  interface Requester {
     LogClient.Response after(long version) throws UnavailableException;
   }
 
-  private final Asking asking;
+  private final Requester requester;
   private long version;
   private Optional<ChangeEvent> last = Optional.empty();
   private volatile boolean closed;
-  private volatile LogClient.@Nullable Response answer;
+  private volatile LogClient.@Nullable Response response;
 
-  RemoteFeed(Asking asking, long afterVersion) {
-    this.asking = asking;
+  RemoteFeed(Requester requester, long afterVersion) {
+    this.requester = requester;
     this.version = afterVersion;
   }
 
@@ -37,10 +37,10 @@ final class RemoteFeed implements ChangeFeed {
     if (last.isPresent()) {
       return last.get();
     }
-    LogClient.Response current = answer;
+    LogClient.Response current = response;
     if (current == null) {
-      current = asking.after(version);
-      answer = current;
+      current = requester.after(version);
+      response = current;
       if (closed) {
         // A concurrent close may have missed this response.
         current.close();
@@ -58,7 +58,7 @@ final class RemoteFeed implements ChangeFeed {
       return new ChangeEvent.Quiet();
     } catch (IOException e) {
       current.close();
-      answer = null;
+      response = null;
       requireOpen();
       throw RegistryClient.unavailable(e);
     }
@@ -78,7 +78,7 @@ final class RemoteFeed implements ChangeFeed {
   @Override
   public void close() {
     closed = true;
-    LogClient.Response current = answer;
+    LogClient.Response current = response;
     if (current != null) {
       current.close();
     }

@@ -16,27 +16,27 @@ import java.util.Queue;
 
 /** A snapshot that is streamed from a remote member as it is read. */
 final class RemoteSnapshot implements Snapshot {
-  private final LogClient.Response answer;
+  private final LogClient.Response response;
   private final Duration timeout;
   private final ResponseCodec.Head head;
-  private final Queue<StoredRecord> ahead = new ArrayDeque<>();
+  private final Queue<StoredRecord> buffered = new ArrayDeque<>();
   private volatile boolean closed;
 
-  private RemoteSnapshot(LogClient.Response answer, Duration timeout, ResponseCodec.Head head) {
-    this.answer = answer;
+  private RemoteSnapshot(LogClient.Response response, Duration timeout, ResponseCodec.Head head) {
+    this.response = response;
     this.timeout = timeout;
     this.head = head;
   }
 
   /** Waits for the first part. The response is closed with the snapshot, or if this fails. */
-  static RemoteSnapshot of(LogClient.Response answer, Duration timeout)
+  static RemoteSnapshot of(LogClient.Response response, Duration timeout)
       throws UnavailableException {
     try {
       Bytes first =
-          answer.next(timeout).orElseThrow(() -> new IOException("the response is empty"));
-      return new RemoteSnapshot(answer, timeout, ResponseCodec.readHead(first));
+          response.next(timeout).orElseThrow(() -> new IOException("the response is empty"));
+      return new RemoteSnapshot(response, timeout, ResponseCodec.readHead(first));
     } catch (IOException e) {
-      answer.close();
+      response.close();
       throw RegistryClient.unavailable(e);
     }
   }
@@ -59,12 +59,12 @@ final class RemoteSnapshot implements Snapshot {
   @Override
   public Optional<StoredRecord> next() throws StorageException {
     try {
-      while (!closed && ahead.isEmpty()) {
-        Optional<Bytes> part = answer.next(timeout);
+      while (!closed && buffered.isEmpty()) {
+        Optional<Bytes> part = response.next(timeout);
         if (part.isEmpty()) {
           return Optional.empty();
         }
-        ahead.addAll(ResponseCodec.readRecords(part.get()));
+        buffered.addAll(ResponseCodec.readRecords(part.get()));
       }
     } catch (IOException e) {
       if (!closed) {
@@ -74,12 +74,12 @@ final class RemoteSnapshot implements Snapshot {
     if (closed) {
       throw new ClosedException("the snapshot of version " + version() + " was closed");
     }
-    return Optional.ofNullable(ahead.poll());
+    return Optional.ofNullable(buffered.poll());
   }
 
   @Override
   public void close() {
     closed = true;
-    answer.close();
+    response.close();
   }
 }

@@ -91,7 +91,11 @@ final class ReplicaReadiness {
       case EMPTY, HOLDING ->
           who + " has no log yet: it waits until every member of --log_members can be reached";
       case LEARNING ->
-          who + " has learned through position " + chosen.value() + " so far; " + learns(status);
+          who
+              + " has learned through position "
+              + chosen.value()
+              + " so far; "
+              + explainLearner(status);
       case VOTING ->
           who
               + " votes, at position "
@@ -107,7 +111,7 @@ final class ReplicaReadiness {
   }
 
   /** Explains why the replica is not a voter. */
-  private static String learns(ReplicaStatus status) {
+  private static String explainLearner(ReplicaStatus status) {
     MemberId self = status.member().id();
     boolean known = status.base().isPresent();
     boolean filled = status.base().flatMap(base -> base.membership().at(self)).isPresent();

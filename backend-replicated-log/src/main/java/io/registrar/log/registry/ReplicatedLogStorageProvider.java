@@ -75,14 +75,14 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
 
   /** The log's voters or, before bootstrap, the configured members. */
   private static Collection<MemberId> voters(LogOptions options, LogStorage storage) {
-    Set<MemberId> told = new TreeSet<>(options.members().keySet());
-    told.add(options.self());
+    Set<MemberId> configured = new TreeSet<>(options.members().keySet());
+    configured.add(options.self());
     return storage
         .log()
         .status()
         .base()
         .<Collection<MemberId>>map(base -> base.membership().voters().keySet())
-        .orElse(told);
+        .orElse(configured);
   }
 
   static LogStorage open(LogOptions options, Duration timeout) throws StorageException {
@@ -131,13 +131,13 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
             () -> others(options.self(), log),
             log.peers()::sendNote);
     PeerClocks clocks = new PeerClocks(Clock.systemUTC(), log.peers()::sendNote);
-    stateMachine.addNoteReader(clocks::noted);
+    stateMachine.addNoteReader(clocks::onNote);
     AddressGossip gossip =
         new AddressGossip(
             log.peers().addresses(), () -> others(options.self(), log), log.peers()::sendNote);
     MemberReports memberReports = new MemberReports(log, gossip::masterOf);
-    stateMachine.addNoteReader(gossip::noted);
-    log.peers().eachSecond(gossip::tell);
+    stateMachine.addNoteReader(gossip::onNote);
+    log.peers().eachSecond(gossip::broadcast);
     log.peers().eachSecond(memberReports::tick);
     Set<Capability> capabilities = EnumSet.of(Capability.DURABLE, Capability.CHANGES);
     if (options.listen().isPresent()) {

@@ -36,12 +36,12 @@ final class ResponseCodec {
   record Head(long version, long epoch, Header header) {}
 
   /** Encodes one part of a response. */
-  private interface Writing {
+  private interface Encoder {
     void to(DataOutputStream out) throws IOException;
   }
 
   /** Decodes one part of a response. */
-  private interface Reading<T> {
+  private interface Decoder<T> {
     T from(DataInputStream in) throws IOException;
   }
 
@@ -205,19 +205,19 @@ final class ResponseCodec {
     return PayloadCodec.decode(Bytes.of(in.readAllBytes()));
   }
 
-  private static Bytes part(Writing writing) {
+  private static Bytes part(Encoder encoder) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
-      writing.to(out);
+      encoder.to(out);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to a byte array failed", e);
     }
     return Bytes.of(bytes.toByteArray());
   }
 
-  private static <T> T read(Bytes part, Reading<T> reading) throws IOException {
+  private static <T> T read(Bytes part, Decoder<T> decoder) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(part.toArray()))) {
-      return reading.from(in);
+      return decoder.from(in);
     } catch (IllegalArgumentException e) {
       throw new IOException("the member's response cannot be decoded: " + e.getMessage(), e);
     }

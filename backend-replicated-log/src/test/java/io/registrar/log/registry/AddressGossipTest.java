@@ -28,38 +28,38 @@ class AddressGossipTest {
 
   @Test
   void addressesAreSentEveryRound() {
-    teller.masterIs(ONE, "http://one");
-    there.say(ONE, MemberAddress.read("one:1"));
-    teller.tell();
-    teller.tell();
+    teller.setMaster(ONE, "http://one");
+    there.announce(ONE, MemberAddress.read("one:1"));
+    teller.broadcast();
+    teller.broadcast();
     assertThat(sent).as("a member may have restarted in between").hasSize(2);
-    there.say(TWO, MemberAddress.read("two:2"));
-    teller.tell();
+    there.announce(TWO, MemberAddress.read("two:2"));
+    teller.broadcast();
 
     AddressBook here = new AddressBook();
     AddressGossip reader = news(here);
-    reader.noted(ONE, Bytes.of(sent.get(2)));
-    assertThat(here.said()).isEqualTo(there.said());
+    reader.onNote(ONE, Bytes.of(sent.get(2)));
+    assertThat(here.announcements()).isEqualTo(there.announcements());
     assertThat(reader.masterOf(ONE)).contains("http://one");
     assertThat(reader.masterOf(TWO)).isEmpty();
   }
 
   @Test
   void aMasterStaysKnownWhileItsMemberRestarts() {
-    teller.masterIs(ONE, "http://one");
-    teller.tell();
-    news(there).tell();
+    teller.setMaster(ONE, "http://one");
+    teller.broadcast();
+    news(there).broadcast();
 
     AddressGossip reader = news(new AddressBook());
-    sent.forEach(note -> reader.noted(ONE, Bytes.of(note)));
+    sent.forEach(note -> reader.onNote(ONE, Bytes.of(note)));
 
     assertThat(reader.masterOf(ONE)).contains("http://one");
   }
 
   @Test
   void noNoteIsTakenForAnother() throws Exception {
-    there.say(ONE, MemberAddress.read("one:1"));
-    teller.tell();
+    there.announce(ONE, MemberAddress.read("one:1"));
+    teller.broadcast();
     LeadershipTransfer leader =
         new LeadershipTransfer(ONE, () -> List.of(TWO), (to, note) -> sent.add(note));
     leader.name(new MemberId(3));
@@ -73,22 +73,22 @@ class AddressGossipTest {
     assertThat(sent).hasSize(2);
 
     LeadershipTransfer standby = new LeadershipTransfer(TWO, List::of, (to, note) -> {});
-    assertThat(standby.noted(Bytes.of(sent.get(0)))).isFalse();
-    assertThat(standby.isForAnother()).isFalse();
-    assertThat(standby.noted(Bytes.of(sent.get(1)))).isTrue();
-    assertThat(standby.isForAnother()).isTrue();
+    assertThat(standby.onNote(Bytes.of(sent.get(0)))).isFalse();
+    assertThat(standby.shouldYield()).isFalse();
+    assertThat(standby.onNote(Bytes.of(sent.get(1)))).isTrue();
+    assertThat(standby.shouldYield()).isTrue();
     AddressBook here = new AddressBook();
-    news(here).noted(ONE, Bytes.of(sent.get(1)));
+    news(here).onNote(ONE, Bytes.of(sent.get(1)));
     assertThat(here.all()).isEmpty();
 
-    announcer.noted(
+    announcer.onNote(
         ONE,
         Bytes.of(
             new byte[] {
               1, 0, 3, 'o', 'n', 'e', 0, 10, 'h', 't', 't', 'p', ':', '/', '/', 'o', 'n', 'e'
             }));
     assertThat(announcer.leader(Deadline.after(Duration.ofSeconds(1)))).contains(leads);
-    sent.forEach(note -> announcer.noted(ONE, Bytes.of(note)));
+    sent.forEach(note -> announcer.onNote(ONE, Bytes.of(note)));
     assertThat(announcer.leader(Deadline.after(Duration.ofSeconds(1))))
         .as("they say nothing about who leads")
         .contains(leads);

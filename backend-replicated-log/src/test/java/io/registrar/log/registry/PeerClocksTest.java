@@ -55,13 +55,13 @@ class PeerClocksTest {
     for (int days : List.of(0, -30, 30)) {
       Clock its = Clock.offset(Clock.systemUTC(), Duration.ofDays(days));
       List<byte[]> answers = new ArrayList<>();
-      new PeerClocks(its, (to, note) -> answers.add(note)).noted(LEADER, herald());
+      new PeerClocks(its, (to, note) -> answers.add(note)).onNote(LEADER, herald());
       assertThat(answers).hasSize(1);
       Bytes answer = Bytes.of(answers.get(0));
-      assertThat(LeaderAnnouncer.tellsOfLeader(answer))
+      assertThat(LeaderAnnouncer.announcesLeader(answer))
           .as("what an earlier release reads")
           .isFalse();
-      leader.noted(new MemberId(40 + days), answer);
+      leader.onNote(new MemberId(40 + days), answer);
     }
     assertThat(Duration.between(leader.earliest().orElseThrow(), Instant.now()).toDays())
         .isBetween(29L, 30L);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The members' addresses; the latest announcement wins. Thread-safe.
  *
  * <ol>
- *   <li>An {@link #say announcement} has a timestamp, is gossiped, and is superseded only by a
+ *   <li>An {@link #announce announcement} has a timestamp, is gossiped, and is superseded only by a
  *       later one. A member announces its address when its flags change, and an operator does so to
  *       move a member.
  *   <li>An address that is only {@link #put put} is for this process: it comes from possibly stale
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AddressBook {
   /** More addresses than this are not learned from peers. */
-  public static final int MOST_LEARNED = 64;
+  public static final int MAX_LEARNED = 64;
 
-  private static final long NEVER_SAID = 0;
+  private static final long NO_TIMESTAMP = 0;
 
   private final Map<MemberId, DatedAddress> known = new ConcurrentHashMap<>();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
@@ -43,50 +43,50 @@ public final class AddressBook {
   public record DatedAddress(InetSocketAddress address, long since) {}
 
   /** Whether this is a wildcard address, which other machines cannot connect to. */
-  public static boolean isEverywhere(InetSocketAddress address) {
+  public static boolean isWildcard(InetSocketAddress address) {
     return address.getHostString().matches("[0:.]+");
   }
 
   /** Sets an address, resolved or not, for this process only. */
   public void put(MemberId member, InetSocketAddress address) {
-    boolean news;
+    boolean changed;
     synchronized (this) {
-      news = !isSame(address, known.get(member));
-      if (news) {
-        known.put(member, new DatedAddress(address, NEVER_SAID));
+      changed = !isSame(address, known.get(member));
+      if (changed) {
+        known.put(member, new DatedAddress(address, NO_TIMESTAMP));
       }
     }
-    tell(news);
+    notifyWatchers(changed);
   }
 
   /** Announces a member's address, superseding all earlier announcements. */
-  public void say(MemberId member, InetSocketAddress address) {
-    boolean news;
+  public void announce(MemberId member, InetSocketAddress address) {
+    boolean changed;
     synchronized (this) {
       DatedAddress before = known.get(member);
       long later = before == null ? 1 : before.since + 1;
       known.put(member, new DatedAddress(address, Math.max(System.currentTimeMillis(), later)));
-      news = !isSame(address, before);
+      changed = !isSame(address, before);
     }
-    tell(news);
+    notifyWatchers(changed);
   }
 
   /** Merges a gossiped or stored announcement if it is newer than the known one. */
-  public void hear(MemberId member, DatedAddress word) {
-    boolean news = false;
+  public void merge(MemberId member, DatedAddress dated) {
+    boolean changed = false;
     synchronized (this) {
       DatedAddress before = known.get(member);
-      boolean later = before == null ? known.size() < MOST_LEARNED : word.since > before.since;
-      if (later && !isEverywhere(word.address)) {
-        known.put(member, word);
-        news = !isSame(word.address, before);
+      boolean later = before == null ? known.size() < MAX_LEARNED : dated.since > before.since;
+      if (later && !isWildcard(dated.address)) {
+        known.put(member, dated);
+        changed = !isSame(dated.address, before);
       }
     }
-    tell(news);
+    notifyWatchers(changed);
   }
 
-  private void tell(boolean news) {
-    if (news) {
+  private void notifyWatchers(boolean changed) {
+    if (changed) {
       watchers.forEach(Runnable::run);
     }
   }
@@ -99,35 +99,35 @@ public final class AddressBook {
   /** A copy of all known addresses. */
   public Map<MemberId, InetSocketAddress> all() {
     Map<MemberId, InetSocketAddress> all = new TreeMap<>();
-    known.forEach((member, word) -> all.put(member, word.address));
+    known.forEach((member, dated) -> all.put(member, dated.address));
     return all;
   }
 
   /** The timestamped announcements, for gossip. */
-  public SortedMap<MemberId, DatedAddress> said() {
-    SortedMap<MemberId, DatedAddress> said = new TreeMap<>(known);
-    said.values().removeIf(word -> word.since == NEVER_SAID);
-    return said;
+  public SortedMap<MemberId, DatedAddress> announcements() {
+    SortedMap<MemberId, DatedAddress> announced = new TreeMap<>(known);
+    announced.values().removeIf(dated -> dated.since == NO_TIMESTAMP);
+    return announced;
   }
 
   /** Merges a peer's addresses that have no timestamps. */
-  public void learn(MemberId peer, Map<MemberId, InetSocketAddress> told) {
-    boolean news = false;
+  public void learn(MemberId peer, Map<MemberId, InetSocketAddress> reported) {
+    boolean changed = false;
     synchronized (this) {
-      for (Map.Entry<MemberId, InetSocketAddress> line : told.entrySet()) {
+      for (Map.Entry<MemberId, InetSocketAddress> line : reported.entrySet()) {
         MemberId about = line.getKey();
         DatedAddress before = known.get(about);
         boolean counts =
             before == null
-                ? known.size() < MOST_LEARNED
-                : about.equals(peer) && before.since == NEVER_SAID;
-        if (counts && !isEverywhere(line.getValue())) {
-          known.put(about, new DatedAddress(line.getValue(), NEVER_SAID));
-          news |= !isSame(line.getValue(), before);
+                ? known.size() < MAX_LEARNED
+                : about.equals(peer) && before.since == NO_TIMESTAMP;
+        if (counts && !isWildcard(line.getValue())) {
+          known.put(about, new DatedAddress(line.getValue(), NO_TIMESTAMP));
+          changed |= !isSame(line.getValue(), before);
         }
       }
     }
-    tell(news);
+    notifyWatchers(changed);
   }
 
   /** Compares host and port, ignoring whether the address is resolved. */

@@ -40,7 +40,7 @@ public interface Peers {
    */
   boolean noneKnownAtStart();
 
-  /** Sends bytes to another member's {@link StateMachine#noted}. They may be lost. */
+  /** Sends bytes to another member's {@link StateMachine#onNote}. They may be lost. */
   void sendNote(MemberId to, byte[] note);
 
   /** Runs a task each second while the replica runs, if it has a network. */

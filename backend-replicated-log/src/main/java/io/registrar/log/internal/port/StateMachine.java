@@ -56,7 +56,7 @@ public interface StateMachine {
   void leaseEnded(long lease);
 
   /** Another member of this log has sent a note. Its bytes are unchecked. */
-  void noted(MemberId from, Bytes note);
+  void onNote(MemberId from, Bytes note);
 
   /** The replica has ended: the last call, also after a failure. */
   void ended();

@@ -97,11 +97,11 @@ final class EnsembleFile implements EnsembleMemory {
     Map<MemberId, Optional<AddressBook.DatedAddress>> members = new TreeMap<>();
     for (String name : read.stringPropertyNames()) {
       if (name.startsWith(MEMBER)) {
-        String place = name.substring(MEMBER.length());
+        String id = name.substring(MEMBER.length());
         String text = read.getProperty(name);
-        long since = Long.parseLong(read.getProperty(SINCE + place, "0"));
+        long since = Long.parseLong(read.getProperty(SINCE + id, "0"));
         members.put(
-            new MemberId(Integer.parseInt(place)),
+            new MemberId(Integer.parseInt(id)),
             text.equals(NOT_KNOWN)
                 ? Optional.empty()
                 : Optional.of(new AddressBook.DatedAddress(MemberAddress.read(text), since)));
@@ -136,7 +136,7 @@ final class EnsembleFile implements EnsembleMemory {
    * Whether the flags gave the same address at the last start. If so it may be stale: flags stay in
    * a unit file, and the member may have moved since.
    */
-  boolean wasGiven(MemberId member, InetSocketAddress address) {
+  boolean wasConfigured(MemberId member, InetSocketAddress address) {
     InetSocketAddress before = givenBefore.get(member);
     return before != null && MemberAddress.write(before).equals(MemberAddress.write(address));
   }
@@ -147,12 +147,12 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   /** Records the addresses in the flags, for comparison at the next start. */
-  void give(Map<MemberId, InetSocketAddress> now) {
+  void recordConfigured(Map<MemberId, InetSocketAddress> now) {
     given = Map.copyOf(now);
   }
 
   /** Records this member's own configured and listening addresses. */
-  void give(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
+  void recordConfigured(MemberId self, InetSocketAddress address, InetSocketAddress listen) {
     Map<MemberId, InetSocketAddress> now = new TreeMap<>(given);
     now.put(self, address);
     given = Map.copyOf(now);
@@ -160,7 +160,7 @@ final class EnsembleFile implements EnsembleMemory {
   }
 
   @Override
-  public Damage meaningOfEmpty() {
+  public Damage damageIfEmpty() {
     boolean fresh = ensemble.isEmpty() && beginning == LogOptions.Beginning.ALLOWED;
     return fresh ? Damage.none() : Damage.lost(ensemble);
   }
@@ -173,13 +173,13 @@ final class EnsembleFile implements EnsembleMemory {
             .append("ensemble=")
             .append(now)
             .append('\n');
-    Map<MemberId, AddressBook.DatedAddress> said = addresses.said();
+    Map<MemberId, AddressBook.DatedAddress> announced = addresses.announcements();
     for (MemberId id : membership.voters().keySet()) {
       String address = addresses.find(id).map(MemberAddress::write).orElse(NOT_KNOWN);
       line(text, MEMBER, id, address);
-      AddressBook.DatedAddress word = said.get(id);
-      if (word != null) {
-        line(text, SINCE, id, Long.toString(word.since()));
+      AddressBook.DatedAddress dated = announced.get(id);
+      if (dated != null) {
+        line(text, SINCE, id, Long.toString(dated.since()));
       }
     }
     new TreeMap<>(given)

@@ -16,7 +16,7 @@ public interface EnsembleMemory {
   Optional<EnsembleId> ensemble();
 
   /** Whether an empty store means a new log or a lost one. */
-  Damage meaningOfEmpty();
+  Damage damageIfEmpty();
 
   /**
    * Saves the ensemble, its members and their addresses. Durable on return; cheap if nothing has

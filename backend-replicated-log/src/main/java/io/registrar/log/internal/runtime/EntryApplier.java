@@ -78,7 +78,7 @@ final class EntryApplier implements ReplicaListener {
   }
 
   @Override
-  public void told(Delivery delivery) {
+  public void onDelivery(Delivery delivery) {
     if (delivery instanceof Delivery.Elected it) {
       stateMachine.elected(it.ballot().round());
     } else if (delivery instanceof Delivery.LeaseEnded it) {
@@ -87,8 +87,8 @@ final class EntryApplier implements ReplicaListener {
   }
 
   @Override
-  public void noted(MemberId from, Bytes note) {
-    stateMachine.noted(from, note);
+  public void onNote(MemberId from, Bytes note) {
+    stateMachine.onNote(from, note);
   }
 
   @Override

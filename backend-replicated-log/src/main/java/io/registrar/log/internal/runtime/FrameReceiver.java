@@ -27,17 +27,17 @@ final class FrameReceiver implements PeerNetwork.Receiver {
 
   @Override
   public void received(MemberId from, Bytes frame) {
-    if (PeerNote.isOne(frame)) {
-      mailbox.offer(() -> noted(from, PeerNote.read(frame)), frame.size());
+    if (PeerNote.isNote(frame)) {
+      mailbox.offer(() -> onNote(from, PeerNote.read(frame)), frame.size());
     } else {
       lastHeard.received(from, frame);
       mailbox.offer(() -> driver.step(new Input.Received(from, frame)), frame.size());
     }
   }
 
-  private void noted(MemberId from, PeerNote note) {
+  private void onNote(MemberId from, PeerNote note) {
     if (driver.ensemble().filter(note.ensemble()::equals).isPresent()) {
-      listener.noted(from, note.content());
+      listener.onNote(from, note.content());
     }
   }
 

@@ -26,18 +26,18 @@ final class InitialAddresses {
 
   /** Loads the saved addresses and the other members' configured ones. Call before listening. */
   void recall() {
-    memory.members().forEach((id, word) -> word.ifPresent(it -> book.hear(id, it)));
+    memory.members().forEach((id, dated) -> dated.ifPresent(it -> book.merge(id, it)));
     Map<MemberId, InetSocketAddress> given = new TreeMap<>(options.members());
     // A port that is not known yet is learned from the member itself.
-    given.values().removeIf(address -> address.getPort() == 0 || AddressBook.isEverywhere(address));
+    given.values().removeIf(address -> address.getPort() == 0 || AddressBook.isWildcard(address));
     given.remove(options.self());
     given.forEach(
         (id, address) -> {
-          if (!memory.wasGiven(id, address) || book.find(id).isEmpty()) {
+          if (!memory.wasConfigured(id, address) || book.find(id).isEmpty()) {
             book.put(id, address);
           }
         });
-    memory.give(given);
+    memory.recordConfigured(given);
   }
 
   /**
@@ -52,13 +52,13 @@ final class InitialAddresses {
         Optional.ofNullable(options.members().get(self))
             .map(listed -> withPort(listed, bound))
             .orElse(listen);
-    boolean isNew = !memory.wasGiven(self, named) || book.find(self).isEmpty();
+    boolean isNew = !memory.wasConfigured(self, named) || book.find(self).isEmpty();
     if (!isNew && hasMoved(listen)) {
-      book.say(self, listen);
-    } else if (isNew && !AddressBook.isEverywhere(named)) {
-      book.say(self, named);
+      book.announce(self, listen);
+    } else if (isNew && !AddressBook.isWildcard(named)) {
+      book.announce(self, named);
     }
-    memory.give(self, named, listen);
+    memory.recordConfigured(self, named, listen);
   }
 
   /**
@@ -71,7 +71,7 @@ final class InitialAddresses {
     return before.isPresent()
         && before.equals(book.find(options.self()).map(MemberAddress::write))
         && !before.get().equals(MemberAddress.write(listen))
-        && !AddressBook.isEverywhere(listen);
+        && !AddressBook.isWildcard(listen);
   }
 
   private static InetSocketAddress withPort(InetSocketAddress named, InetSocketAddress bound) {

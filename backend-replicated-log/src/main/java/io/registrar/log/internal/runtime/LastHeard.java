@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class LastHeard {
   /** Larger than any ensemble with its past incarnations. Beyond it, the oldest is evicted. */
-  private static final int MOST = 256;
+  private static final int MAX_SENDERS = 256;
 
   private final Map<Sender, Long> heard = new ConcurrentHashMap<>();
 
@@ -30,7 +30,7 @@ public final class LastHeard {
         EnvelopeCodec.sender(frame).filter(shown -> shown.member().id().equals(from));
     if (sender.isPresent()) {
       heard.put(sender.get(), System.nanoTime());
-      if (heard.size() > MOST) {
+      if (heard.size() > MAX_SENDERS) {
         heard.entrySet().stream()
             .min(Comparator.comparing(Map.Entry::getValue))
             .ifPresent(longest -> heard.remove(longest.getKey()));

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 /** The metrics of one member, under the names of Apache Mesos where it has them. */
 final class LogGauges {
   /** The set of gauges is fixed while a storage is open, so each likely member id has one. */
-  private static final int PLACES = 9;
+  private static final int MAX_GAUGED_ID = 9;
 
-  private static final Long NOBODY = -1L;
+  private static final Long NO_MEMBER = -1L;
 
   private LogGauges() {}
 
@@ -36,7 +36,7 @@ final class LogGauges {
     gauges.put("log_damages", loop.metrics().damages());
     gauges.put("log_elections", loop.metrics().elections());
     gauges.put("log_refused_connections", node.refusedConnections());
-    gauges.put("log_frames_forgotten", loop.forgottenFrames());
+    gauges.put("log_frames_forgotten", loop.droppedFrames());
 
     gauges.put("log_failed", status.failure() == null || status.isClosed() ? 0L : 1L);
     putPeers(loop.metrics().peers(), gauges);
@@ -52,8 +52,8 @@ final class LogGauges {
     gauges.put("log_ballot", none ? 0L : promised.round());
     gauges.put("log_leader", none ? 0L : promised.proposer().id().value());
     gauges.put("log_lag", peers.lags().values().stream().max(Long::compare).orElse(0L));
-    for (int id = 1; id <= PLACES; id++) {
-      gauges.put("log_lag_" + id, peers.lags().getOrDefault(new MemberId(id), NOBODY));
+    for (int id = 1; id <= MAX_GAUGED_ID; id++) {
+      gauges.put("log_lag_" + id, peers.lags().getOrDefault(new MemberId(id), NO_MEMBER));
     }
   }
 }

@@ -43,19 +43,19 @@ import java.util.function.Supplier;
 public final class LogNode implements Peers, AutoCloseable {
   private final ReplicaLoop loop;
   private final PeerNetwork network;
-  private final PeriodicTasks rounds;
+  private final PeriodicTasks periodicTasks;
   private final Pace pace;
   private final boolean noneKnownAtStart;
 
   private LogNode(
       ReplicaLoop loop,
       PeerNetwork network,
-      PeriodicTasks rounds,
+      PeriodicTasks periodicTasks,
       Pace pace,
       boolean noneKnownAtStart) {
     this.loop = loop;
     this.network = network;
-    this.rounds = rounds;
+    this.periodicTasks = periodicTasks;
     this.pace = pace;
     this.noneKnownAtStart = noneKnownAtStart;
   }
@@ -115,13 +115,13 @@ public final class LogNode implements Peers, AutoCloseable {
       loop.start();
       started = true;
       listening(network).ifPresent(initialAddresses::listensAt);
-      PeriodicTasks rounds = new PeriodicTasks(loop);
+      PeriodicTasks periodicTasks = new PeriodicTasks(loop);
       if (network instanceof SocketPeerNetwork sockets) {
-        rounds.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST));
-        rounds.start();
+        periodicTasks.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST));
+        periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
-      return new LogNode(loop, network, rounds, options.pace(), noneKnownAtStart);
+      return new LogNode(loop, network, periodicTasks, options.pace(), noneKnownAtStart);
     } finally {
       if (!started) {
         network.close();
@@ -136,11 +136,11 @@ public final class LogNode implements Peers, AutoCloseable {
       return new NoPeers();
     }
     InetSocketAddress listen = options.listen().get();
-    NetworkOptions how =
+    NetworkOptions networkOptions =
         NetworkOptions.of(
                 options.self(), new InetSocketAddress(listen.getHostString(), listen.getPort()))
             .withSecurity(options.security());
-    SocketPeerNetwork network = new SocketPeerNetwork(how, identity);
+    SocketPeerNetwork network = new SocketPeerNetwork(networkOptions, identity);
     network.serve(clients);
     return network;
   }
@@ -183,7 +183,7 @@ public final class LogNode implements Peers, AutoCloseable {
 
   @Override
   public void eachSecond(Runnable task) {
-    rounds.add(task);
+    periodicTasks.add(task);
   }
 
   @Override

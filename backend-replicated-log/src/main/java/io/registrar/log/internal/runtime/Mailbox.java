@@ -23,7 +23,7 @@ final class Mailbox {
 
   private record Item(Step step, int bytes) {}
 
-  private static final long MOST_BYTES = 64L << 20;
+  private static final long MAX_BYTES = 64L << 20;
 
   /** Overhead counted per item, so that empty frames are bounded too. */
   private static final int ITEM_BYTES = 256;
@@ -33,7 +33,7 @@ final class Mailbox {
 
   private final ConcurrentLinkedQueue<Item> items = new ConcurrentLinkedQueue<>();
   private final AtomicLong frameBytes = new AtomicLong();
-  private final AtomicLong forgotten = new AtomicLong();
+  private final AtomicLong dropped = new AtomicLong();
   private volatile @Nullable Thread sleeper;
 
   /** Queues a local task, which is never dropped. */
@@ -45,9 +45,9 @@ final class Mailbox {
   /** Queues the task for a peer's frame of this size, or drops it if the queue is full. */
   void offer(Step step, int size) {
     int weight = size + ITEM_BYTES;
-    if (frameBytes.addAndGet(weight) > MOST_BYTES) {
+    if (frameBytes.addAndGet(weight) > MAX_BYTES) {
       frameBytes.addAndGet(-weight);
-      forgotten.incrementAndGet();
+      dropped.incrementAndGet();
       return;
     }
     items.add(new Item(step, weight));
@@ -55,8 +55,8 @@ final class Mailbox {
   }
 
   /** The number of peer frames dropped because the queue was full. */
-  long forgotten() {
-    return forgotten.get();
+  long dropped() {
+    return dropped.get();
   }
 
   Optional<Step> poll() {

@@ -24,41 +24,41 @@ final class MajorityWatch implements Runnable {
   /** A grace period, so that masters started one after another log no warning. */
   static final Duration FIRST = Duration.ofSeconds(10);
 
-  private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final ReplicaLoop loop;
   private final SocketPeerNetwork network;
-  private final SortedSet<MemberId> told;
+  private final SortedSet<MemberId> configured;
   private final long first;
-  private long sayAt;
-  private boolean said;
+  private long warnAt;
+  private boolean warned;
 
   /**
-   * @param told the members known on opening; used until the replica has a log
+   * @param configured the members known on opening; used until the replica has a log
    * @param first the delay before the first warning
    */
   MajorityWatch(
-      ReplicaLoop loop, SocketPeerNetwork network, SortedSet<MemberId> told, Duration first) {
+      ReplicaLoop loop, SocketPeerNetwork network, SortedSet<MemberId> configured, Duration first) {
     this.loop = loop;
     this.network = network;
-    this.told = told;
+    this.configured = configured;
     this.first = first.toNanos();
-    this.sayAt = System.nanoTime() + this.first;
+    this.warnAt = System.nanoTime() + this.first;
   }
 
   @Override
   public void run() {
-    Search search = Search.of(loop.status(), told, network.counters().peers());
+    Search search = Search.of(loop.status(), configured, network.counters().peers());
     long now = System.nanoTime();
     if (search.isEnough()) {
-      if (said) {
+      if (warned) {
         LOG.info("enough members of the log are reachable again: {}", names(search.answering()));
       }
-      said = false;
-      sayAt = now + first;
-    } else if (now - sayAt >= 0) {
-      said = true;
-      sayAt = now + AGAIN_NANOS;
+      warned = false;
+      warnAt = now + first;
+    } else if (now - warnAt >= 0) {
+      warned = true;
+      warnAt = now + REPEAT_NANOS;
       LOG.warn(describe(search));
     }
   }
@@ -73,7 +73,7 @@ final class MajorityWatch implements Runnable {
         + " are needed; reachable: "
         + names(search.answering())
         + ". Unreachable: "
-        + search.missing().stream().map(this::sought).collect(joining("; "))
+        + search.missing().stream().map(this::describeMissing).collect(joining("; "))
         + ". If one has moved, run 'registrar member move ID@HOST:PORT' at this master, or"
         + " restart it with the new --log_members";
   }
@@ -84,7 +84,7 @@ final class MajorityWatch implements Runnable {
         : members.stream().map(id -> String.valueOf(id.value())).collect(joining(", "));
   }
 
-  private String sought(MemberId id) {
+  private String describeMissing(MemberId id) {
     PeerState state = network.counters().peers().get(id);
     return "member "
         + id.value()
@@ -102,10 +102,10 @@ final class MajorityWatch implements Runnable {
    */
   record Search(SortedSet<MemberId> all, int needed, SortedSet<MemberId> answering) {
     static Search of(
-        ReplicaStatus status, SortedSet<MemberId> told, Map<MemberId, PeerState> peers) {
+        ReplicaStatus status, SortedSet<MemberId> configured, Map<MemberId, PeerState> peers) {
       SortedSet<MemberId> all =
           new TreeSet<>(
-              status.base().map(base -> base.membership().voters().keySet()).orElse(told));
+              status.base().map(base -> base.membership().voters().keySet()).orElse(configured));
       int needed = status.base().map(base -> base.membership().quorum()).orElse(all.size());
       SortedSet<MemberId> answering = new TreeSet<>(all);
       answering.removeIf(

@@ -18,16 +18,16 @@ final class NoticeLog {
 
   private final Map<Notice, Long> last = new HashMap<>();
 
-  void tell(Noticed noticed) {
+  void log(Noticed noticed) {
     long now = System.nanoTime();
     Long before = last.get(noticed.notice());
     if (before == null || now - before >= QUIET_NANOS) {
       last.put(noticed.notice(), now);
-      LOG.warn("member {} {}", noticed.about().value(), sentence(noticed.notice()));
+      LOG.warn("member {} {}", noticed.about().value(), describe(noticed.notice()));
     }
   }
 
-  private static String sentence(Notice notice) {
+  private static String describe(Notice notice) {
     return switch (notice) {
       case MALFORMED -> "sent a malformed message, which was ignored";
       case FOREIGN ->

@@ -15,11 +15,11 @@ record PeerNote(EnsembleId ensemble, Bytes content) {
 
   private static final int HEADER = 1 + 2 * Long.BYTES;
 
-  static boolean isOne(Bytes frame) {
+  static boolean isNote(Bytes frame) {
     return frame.size() >= HEADER && frame.at(0) == MARK;
   }
 
-  /** Decodes a frame for which {@link #isOne} is true. */
+  /** Decodes a frame for which {@link #isNote} is true. */
   static PeerNote read(Bytes frame) {
     ByteBuffer in = ByteBuffer.wrap(frame.toArray()).position(1);
     EnsembleId ensemble = new EnsembleId(in.getLong(), in.getLong());

@@ -16,7 +16,7 @@ public final class PendingRequest {
   /** Whether the request has reached the replica. */
   private enum Stage {
     WAITING,
-    GIVEN,
+    SUBMITTED,
     WITHDRAWN
   }
 
@@ -35,8 +35,8 @@ public final class PendingRequest {
   }
 
   /** Claims the request for the replica's thread; false if the caller withdrew it first. */
-  boolean give() {
-    return stage.compareAndSet(Stage.WAITING, Stage.GIVEN);
+  boolean claim() {
+    return stage.compareAndSet(Stage.WAITING, Stage.SUBMITTED);
   }
 
   /** Withdraws the request unless it has reached the replica. True guarantees it has no effect. */
@@ -89,10 +89,10 @@ public final class PendingRequest {
     try {
       return await(nanos);
     } catch (TimeoutException e) {
-      return giveUp();
+      return cancelAndAwait();
     } catch (InterruptedException e) {
       try {
-        return giveUp();
+        return cancelAndAwait();
       } finally {
         Thread.currentThread().interrupt();
       }
@@ -104,7 +104,7 @@ public final class PendingRequest {
     canceller.accept(this);
   }
 
-  Delivery giveUp() throws ReplicaEndedException {
+  Delivery cancelAndAwait() throws ReplicaEndedException {
     cancel();
     // The replica's thread may be stuck in disk I/O, so wait only briefly.
     try {

@@ -17,29 +17,29 @@ final class PendingRequests {
 
   /** Registers a request, which fails immediately if the replica has ended. */
   PendingRequest begin(Consumer<PendingRequest> canceller) {
-    PendingRequest answer =
+    PendingRequest pending =
         new PendingRequest(new RequestId(numbered.incrementAndGet()), canceller);
-    open.put(answer.request(), answer);
+    open.put(pending.request(), pending);
     ReplicaEndedException over = ended;
     if (over != null) {
-      open.remove(answer.request());
-      answer.fail(over);
+      open.remove(pending.request());
+      pending.fail(over);
     }
-    return answer;
+    return pending;
   }
 
   Optional<PendingRequest> take(RequestId request) {
     return Optional.ofNullable(open.remove(request));
   }
 
-  void forget(PendingRequest answer) {
-    open.remove(answer.request());
+  void forget(PendingRequest pending) {
+    open.remove(pending.request());
   }
 
   /** Fails all pending and future requests. */
   void end(ReplicaEndedException why) {
     ended = why;
-    open.values().forEach(answer -> answer.fail(why));
+    open.values().forEach(pending -> pending.fail(why));
     open.clear();
   }
 }

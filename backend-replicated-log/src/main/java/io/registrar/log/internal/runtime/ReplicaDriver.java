@@ -76,13 +76,13 @@ final class ReplicaDriver {
     Damage damage = store.damage();
     ReplicaMetrics metrics = new ReplicaMetrics();
     if (damage.kind() == Damage.Kind.LOST) {
-      metrics.damaged(Math.max(1, store.damagedPlaces().size()));
+      metrics.damaged(Math.max(1, store.damagedRegions().size()));
       metrics.recovered();
       LOG.warn("the local log is damaged or lost; its remaining files are set aside");
       store.setAside();
       damage = Damage.lost(damage.ensemble().or(() -> setup.memory().ensemble()));
     } else if (!store.survived().iterator().hasNext()) {
-      damage = setup.memory().meaningOfEmpty();
+      damage = setup.memory().damageIfEmpty();
     }
     Replica replica;
     try {
@@ -113,8 +113,8 @@ final class ReplicaDriver {
   }
 
   /** Deletes at most one obsolete segment. */
-  void tidy() throws IOException {
-    store.tidy();
+  void deleteObsoleteSegment() throws IOException {
+    store.deleteObsoleteSegment();
   }
 
   ReplicaMetrics metrics() {
@@ -122,7 +122,7 @@ final class ReplicaDriver {
   }
 
   /** Refreshes the peer metrics. */
-  void look() {
+  void refreshPeerMetrics() {
     metrics.seen(PeerMetrics.of(replica));
   }
 
@@ -152,8 +152,8 @@ final class ReplicaDriver {
   }
 
   /** Reads chosen entries, as {@link RecordStore#read}. Any thread may call this. */
-  List<Entry> read(Position from, Position through, int most) throws IOException {
-    return store.read(from, through, most);
+  List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
+    return store.read(from, through, maxBytes);
   }
 
   void close() throws IOException {
@@ -167,7 +167,7 @@ final class ReplicaDriver {
       sequence = output.sequence();
     }
     waiting.addAll(output.deliver());
-    if (!mayWait(output)) {
+    if (!canDeferDelivery(output)) {
       deliverWaiting();
     }
     for (Output.Load load : output.load()) {
@@ -184,7 +184,7 @@ final class ReplicaDriver {
       damaged(e);
       return;
     } catch (IOException e) {
-      unread(load, e);
+      readFailed(load, e);
       return;
     }
     readsFail = false;
@@ -192,7 +192,7 @@ final class ReplicaDriver {
   }
 
   /** The peer gets no reply, and retries here or elsewhere. Logs once per run of failures. */
-  private void unread(Output.Load load, IOException why) {
+  private void readFailed(Output.Load load, IOException why) {
     if (!readsFail) {
       LOG.warn(
           "entries from position {} on cannot be read now, and member {} has to wait for them: {}",
@@ -213,7 +213,7 @@ final class ReplicaDriver {
    * A follower defers applying chosen entries until after the sync, because the coordinator is
    * waiting for its vote, and the vote requires the sync.
    */
-  private boolean mayWait(Output output) {
+  private boolean canDeferDelivery(Output output) {
     return hasToSync()
         && !replica.coordinates()
         && output.deliver().stream().allMatch(Delivery.Chosen.class::isInstance);
@@ -233,21 +233,21 @@ final class ReplicaDriver {
     } else if (delivery instanceof Delivery.Truncated it) {
       store.truncate(it.footing());
     } else if (delivery instanceof Delivery.StartAnew it) {
-      startAnew(it);
+      discardAndRecover(it);
     } else {
       if (delivery instanceof Delivery.Stopped it) {
         stopped = Optional.of(it.reason());
       } else if (delivery instanceof Delivery.Noticed it) {
-        notices.tell(it);
+        notices.log(it);
       } else if (delivery instanceof Delivery.Elected) {
         metrics.elected();
       }
-      listener.told(delivery);
-      answer(delivery);
+      listener.onDelivery(delivery);
+      completeRequest(delivery);
     }
   }
 
-  private void answer(Delivery delivery) {
+  private void completeRequest(Delivery delivery) {
     Optional<PendingRequest> waiting = Optional.empty();
     if (delivery instanceof Delivery.Settled it) {
       waiting = requests.take(it.request());
@@ -260,7 +260,7 @@ final class ReplicaDriver {
     } else if (delivery instanceof Delivery.Elected it) {
       waiting = requests.take(it.request());
     }
-    waiting.ifPresent(answer -> answer.complete(delivery));
+    waiting.ifPresent(pending -> pending.complete(delivery));
   }
 
   private void replay(Delivery.Replay replay) throws IOException {
@@ -283,12 +283,12 @@ final class ReplicaDriver {
     }
   }
 
-  private void startAnew(Delivery.StartAnew anew) throws IOException {
+  private void discardAndRecover(Delivery.StartAnew restart) throws IOException {
     LOG.warn(
         "the log's store is set aside ({}); its entries are fetched from the other members",
-        anew.cause());
+        restart.cause());
     metrics.recovered();
-    Optional<EnsembleId> ensemble = anew.ensemble().or(() -> setup.memory().ensemble());
+    Optional<EnsembleId> ensemble = restart.ensemble().or(() -> setup.memory().ensemble());
     store.setAside();
     // The log may have had one member at startup; recovery needs the members added since.
     Set<MemberId> others = new LinkedHashSet<>();

@@ -25,10 +25,10 @@ public interface ReplicaListener {
    * Delivers everything except entries: request results (before the caller wakes), the end of a
    * lease, notices, and the replica's stop.
    */
-  void told(Delivery delivery);
+  void onDelivery(Delivery delivery);
 
   /** Delivers a note from a member of this log ({@link ReplicaLoop#note}). It is not validated. */
-  void noted(MemberId from, Bytes note);
+  void onNote(MemberId from, Bytes note);
 
   /** The replica has ended. Always the last call, even after a failure. */
   void ended();

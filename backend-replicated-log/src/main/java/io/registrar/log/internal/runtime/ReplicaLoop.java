@@ -40,7 +40,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
 
   /** The most mailbox items processed between two syncs. */
-  private static final int MOST_STEPS = 1_000;
+  private static final int MAX_STEPS = 1_000;
 
   private static final long CLOSE_SECONDS = 10;
 
@@ -93,15 +93,15 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /** Submits a request; the function builds the input from the assigned request id. */
-  public PendingRequest ask(Function<RequestId, Input> asking) {
-    PendingRequest answer = requests.begin(this::withdraw);
+  public PendingRequest ask(Function<RequestId, Input> input) {
+    PendingRequest pending = requests.begin(this::withdraw);
     mailbox.put(
         () -> {
-          if (answer.give()) {
-            driver.step(asking.apply(answer.request()));
+          if (pending.claim()) {
+            driver.step(input.apply(pending.request()));
           }
         });
-    return answer;
+    return pending;
   }
 
   /**
@@ -113,21 +113,21 @@ public final class ReplicaLoop implements AutoCloseable {
    */
   public Delivery propose(Content.Append entry, long nanos) throws ReplicaEndedException {
     long began = System.nanoTime();
-    PendingRequest answer = ask(request -> new Input.Propose(request, entry));
+    PendingRequest pending = ask(request -> new Input.Propose(request, entry));
     if (nanos > Patience.MOST_NANOS) {
-      patience.await(answer::isDone);
+      patience.await(pending::isDone);
     }
     boolean interrupted = false;
     try {
       while (true) {
         try {
-          Delivery end = answer.await(nanos - (System.nanoTime() - began));
+          Delivery end = pending.await(nanos - (System.nanoTime() - began));
           patience.took(System.nanoTime() - began);
           return end;
         } catch (InterruptedException e) {
           interrupted = true;
         } catch (TimeoutException e) {
-          return answer.giveUp();
+          return pending.cancelAndAwait();
         }
       }
     } finally {
@@ -137,15 +137,15 @@ public final class ReplicaLoop implements AutoCloseable {
     }
   }
 
-  private void withdraw(PendingRequest answer) {
-    if (answer.withdraw()) {
-      requests.forget(answer);
+  private void withdraw(PendingRequest pending) {
+    if (pending.withdraw()) {
+      requests.forget(pending);
     } else {
       mailbox.put(
           () -> {
-            driver.step(new Input.Withdraw(answer.request()));
-            answer.settle(new RequestResult.Unknown());
-            requests.forget(answer);
+            driver.step(new Input.Withdraw(pending.request()));
+            pending.settle(new RequestResult.Unknown());
+            requests.forget(pending);
           });
     }
   }
@@ -161,19 +161,19 @@ public final class ReplicaLoop implements AutoCloseable {
    */
   public Optional<RequestId> campaign(long nanos)
       throws InterruptedException, ReplicaEndedException {
-    PendingRequest answer = ask(Input.Campaign::new);
+    PendingRequest pending = ask(Input.Campaign::new);
     boolean elected = false;
     try {
-      elected = answer.await(nanos) instanceof Delivery.Elected;
+      elected = pending.await(nanos) instanceof Delivery.Elected;
     } catch (TimeoutException e) {
       LOG.debug("the campaign timed out");
     } finally {
       if (!elected) {
         resign();
-        requests.forget(answer);
+        requests.forget(pending);
       }
     }
-    return elected ? Optional.of(answer.request()) : Optional.empty();
+    return elected ? Optional.of(pending.request()) : Optional.empty();
   }
 
   /** Gives up the lease, or the campaign for it. */
@@ -210,7 +210,7 @@ public final class ReplicaLoop implements AutoCloseable {
         .now()
         .base()
         .map(base -> new PeerNote(base.ensemble(), Bytes.of(note)))
-        .ifPresent(said -> setup.network().send(to, said.frame()));
+        .ifPresent(message -> setup.network().send(to, message.frame()));
   }
 
   /** The last published status. */
@@ -233,8 +233,8 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /** Chosen entries; see {@link RecordStore#read}. */
-  public List<Entry> read(Position from, Position through, int most) throws IOException {
-    return driver.read(from, through, most);
+  public List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
+    return driver.read(from, through, maxBytes);
   }
 
   /** The replica's counters. */
@@ -248,8 +248,8 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /** The number of peer frames dropped because the queue was full. */
-  public long forgottenFrames() {
-    return mailbox.forgotten();
+  public long droppedFrames() {
+    return mailbox.dropped();
   }
 
   /** Ends the thread, the network and the store. Waits for at most ten seconds. Idempotent. */
@@ -279,7 +279,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private void run() {
     ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
     try {
-      turn();
+      runUntilClosed();
     } catch (IOException e) {
       why = failed("the log's store has failed: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
@@ -295,10 +295,10 @@ public final class ReplicaLoop implements AutoCloseable {
     return new ReplicaEndedException(what + "; close the storage and open it again", cause);
   }
 
-  private void turn() throws IOException {
+  private void runUntilClosed() throws IOException {
     TickClock ticks = new TickClock(setup.tick(), System.nanoTime());
     driver.step(new Input.Start());
-    remember(driver.status());
+    saveEnsemble(driver.status());
     while (!closing) {
       if (!driver.hasToSync()) {
         mailbox.await(ticks.nanosLeft(System.nanoTime()));
@@ -308,26 +308,26 @@ public final class ReplicaLoop implements AutoCloseable {
         driver.step(new Input.Tick());
       }
       if (due > 0) {
-        driver.look();
+        driver.refreshPeerMetrics();
       }
-      takeWhatWaits();
+      drainMailbox();
       if (driver.hasToSync()) {
         driver.sync();
       }
       publish();
       if (due > 0) {
-        remember(published.now()); // addresses change outside of the status
+        saveEnsemble(published.now()); // addresses change outside of the status
       }
-      driver.tidy();
+      driver.deleteObsoleteSegment();
     }
-    remember(published.now());
+    saveEnsemble(published.now());
   }
 
-  private void takeWhatWaits() throws IOException {
+  private void drainMailbox() throws IOException {
     Optional<Mailbox.Step> step = mailbox.poll();
     for (int taken = 1; step.isPresent(); taken++) {
       step.get().take();
-      step = taken < MOST_STEPS ? mailbox.poll() : Optional.empty();
+      step = taken < MAX_STEPS ? mailbox.poll() : Optional.empty();
     }
   }
 
@@ -343,12 +343,12 @@ public final class ReplicaLoop implements AutoCloseable {
         .base()
         .map(LogBase::membership)
         .equals(published.now().base().map(LogBase::membership))) {
-      remember(status);
+      saveEnsemble(status);
     }
     published.publish(status);
   }
 
-  private void remember(ReplicaStatus status) throws IOException {
+  private void saveEnsemble(ReplicaStatus status) throws IOException {
     if (status.base().isPresent()) {
       LogBase base = status.base().get();
       setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());

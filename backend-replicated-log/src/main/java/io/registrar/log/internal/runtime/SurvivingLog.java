@@ -34,11 +34,11 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
   private static final int BATCH = 256;
 
   private final Path home;
-  private final ForcedRecovery salvage;
+  private final ForcedRecovery recovery;
 
-  private SurvivingLog(Path home, ForcedRecovery salvage) {
+  private SurvivingLog(Path home, ForcedRecovery recovery) {
     this.home = home;
-    this.salvage = salvage;
+    this.recovery = recovery;
   }
 
   /**
@@ -70,19 +70,19 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
 
   /** The log's state after its last entry. */
   public LogBase base() {
-    return salvage.base();
+    return recovery.base();
   }
 
   @Override
   public List<String> findings() {
     LogBase base = base();
     return List.of(
-        "member       " + salvage.member(),
+        "member       " + recovery.member(),
         "members      "
             + base.membership().voters().keySet()
             + ", of which all others are given up",
         "ensemble     " + base.ensemble(),
-        "entries      " + salvage.entries() + ", through position " + salvage.through().value(),
+        "entries      " + recovery.entries() + ", through position " + recovery.through().value(),
         "epoch        " + base.epoch(),
         "version      " + base.version());
   }
@@ -91,9 +91,9 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
   public Path forceNewEnsemble() throws IOException {
     RandomSource entropy = new SecureRandom()::nextLong;
     EnsembleId ensemble = new EnsembleId(entropy.nextLong(), entropy.nextLong());
-    Path fresh = free("recovering");
-    Path old = free("before-recovery");
-    write(fresh, salvage.alone(ensemble, entropy));
+    Path fresh = unusedSibling("recovering");
+    Path old = unusedSibling("before-recovery");
+    write(fresh, recovery.alone(ensemble, entropy));
     note(fresh.resolve(NOTE), ensemble, old);
     Files.move(home, old, StandardCopyOption.ATOMIC_MOVE);
     try {
@@ -107,7 +107,7 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     return old;
   }
 
-  private Path free(String what) {
+  private Path unusedSibling(String what) {
     int number = 1;
     while (Files.exists(sibling(what, number))) {
       number++;
@@ -122,17 +122,17 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
   private void write(Path directory, List<DurableRecord> records) throws IOException {
     int last = records.size() - 1;
     try (SegmentedStore store =
-        SegmentedStore.open(directory, salvage.member().id(), SegmentSizes.DEFAULT)) {
+        SegmentedStore.open(directory, recovery.member().id(), SegmentSizes.DEFAULT)) {
       for (int at = 0; at <= last; at += BATCH) {
         int end = Math.min(at + BATCH, last + 1);
-        store.append(records.subList(at, end), () -> standFor(records, end));
+        store.append(records.subList(at, end), () -> checkpoint(records, end));
       }
       store.sync();
     }
   }
 
   /** The checkpoint for a new segment: all records before {@code end} except entries. */
-  private static List<DurableRecord> standFor(List<DurableRecord> records, int end) {
+  private static List<DurableRecord> checkpoint(List<DurableRecord> records, int end) {
     List<DurableRecord> checkpoint = new ArrayList<>();
     for (DurableRecord written : records.subList(0, end)) {
       if (!(written instanceof DurableRecord.Learned)) {

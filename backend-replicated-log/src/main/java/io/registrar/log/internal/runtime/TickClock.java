@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 final class TickClock {
   /** Caps the ticks after a pause; every timeout in Timing is far shorter. */
-  private static final int MOST = 100_000;
+  private static final int MAX_TICKS = 100_000;
 
   /** Who else might have acted during a pause. */
   enum Voters {
@@ -36,6 +36,6 @@ final class TickClock {
     }
     long missed = (now - next) / tick + 1;
     next += missed * tick;
-    return voters == Voters.ALONE ? 1 : (int) Math.min(missed, MOST);
+    return voters == Voters.ALONE ? 1 : (int) Math.min(missed, MAX_TICKS);
   }
 }

@@ -24,11 +24,11 @@ final class EntryLoader implements AutoCloseable {
   }
 
   /** See {@link RecordStore#read}. */
-  List<Entry> read(Position from, Position through, int most) throws IOException {
+  List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     List<Entry> entries = new ArrayList<>();
     long bytes = 0;
     Position position = from;
-    while (!position.isAfter(through) && (entries.isEmpty() || bytes < most)) {
+    while (!position.isAfter(through) && (entries.isEmpty() || bytes < maxBytes)) {
       Optional<EntryIndex.Location> found = index.find(position);
       if (found.isEmpty()) {
         if (entries.isEmpty()) {
@@ -37,15 +37,15 @@ final class EntryLoader implements AutoCloseable {
         }
         break;
       }
-      SegmentReader.Result.Whole whole = whole(found.get(), position);
-      entries.add(entry(whole, position, found.get()));
-      bytes += whole.payload().size();
+      SegmentReader.Result.Intact intact = readIntact(found.get(), position);
+      entries.add(entry(intact, position, found.get()));
+      bytes += intact.payload().size();
       position = position.next();
     }
     return entries;
   }
 
-  private SegmentReader.Result.Whole whole(EntryIndex.Location location, Position position)
+  private SegmentReader.Result.Intact readIntact(EntryIndex.Location location, Position position)
       throws IOException {
     SegmentReader.Result reading;
     try {
@@ -57,19 +57,19 @@ final class EntryLoader implements AutoCloseable {
       throw new DamagedEntryException(
           "the entry at " + position + " is gone: " + e.getMessage() + " is missing");
     }
-    if (reading instanceof SegmentReader.Result.Whole whole) {
-      return whole;
+    if (reading instanceof SegmentReader.Result.Intact intact) {
+      return intact;
     }
     throw damaged(
         location, reading instanceof SegmentReader.Result.Damaged it ? it.what() : "it is gone");
   }
 
   private Entry entry(
-      SegmentReader.Result.Whole whole, Position position, EntryIndex.Location location)
+      SegmentReader.Result.Intact intact, Position position, EntryIndex.Location location)
       throws IOException {
     DurableRecord durable;
     try {
-      durable = RecordCodec.decode(whole.payload());
+      durable = RecordCodec.decode(intact.payload());
     } catch (MalformedException e) {
       throw damaged(location, "it cannot be read: " + e.getMessage());
     }

@@ -50,7 +50,7 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
   }
 
   /** The offset of the frame whose predecessor ends at {@code end}. */
-  static long place(long end) {
+  static long nextOffset(long end) {
     long aligned = (end + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     long room = BLOCK - aligned % BLOCK;
     return room < HEADER ? aligned + room : aligned;
@@ -62,20 +62,20 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
   }
 
   static byte[] encode(
-      Kind kind, long sequence, long synced, Bytes payload, long salt, long place) {
+      Kind kind, long sequence, long synced, Bytes payload, long salt, long offset) {
     ByteBuffer out = ByteBuffer.allocate(HEADER + payload.size() + TRAILER);
     payload.copyTo(out.array(), HEADER);
     out.position(HEADER + payload.size());
     out.putInt(SegmentChecksum.of(salt, sequence, out.array(), HEADER, payload.size()))
         .put(END_MARK);
     out.rewind().putInt(payload.size()).putLong(sequence).putLong(synced);
-    out.putInt(zeroBlocks(out.array(), place));
-    out.putInt(headerSum(out.array(), salt, place, kind)).putInt(kind.tag);
+    out.putInt(zeroBlocks(out.array(), offset));
+    out.putInt(headerSum(out.array(), salt, offset, kind)).putInt(kind.tag);
     return out.array();
   }
 
   /** Decodes a header; empty unless it is intact. */
-  static Optional<Frame> header(byte[] bytes, long salt, long place) {
+  static Optional<Frame> header(byte[] bytes, long salt, long offset) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int length = in.getInt();
     long sequence = in.getLong();
@@ -84,15 +84,15 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
     int sum = in.getInt();
     int tag = in.getInt();
     for (Kind kind : Kind.values()) {
-      if (kind.tag == tag && length >= 0 && sum == headerSum(bytes, salt, place, kind)) {
+      if (kind.tag == tag && length >= 0 && sum == headerSum(bytes, salt, offset, kind)) {
         return Optional.of(new Frame(kind, sequence, synced, length, zeroBlocks));
       }
     }
     return Optional.empty();
   }
 
-  private static int headerSum(byte[] bytes, long salt, long place, Kind kind) {
-    return SegmentChecksum.of(salt + kind.tag, place, bytes, 0, CHECKED);
+  private static int headerSum(byte[] bytes, long salt, long offset, Kind kind) {
+    return SegmentChecksum.of(salt + kind.tag, offset, bytes, 0, CHECKED);
   }
 
   /** Whether the last byte of a header is missing. */
@@ -101,20 +101,20 @@ record Frame(Kind kind, long sequence, long synced, int length, int zeroBlocks) 
   }
 
   /** Whether the payload of the frame at this index is intact. */
-  boolean isWhole(byte[] bytes, int at, long salt) {
+  boolean isIntact(byte[] bytes, int at, long salt) {
     ByteBuffer trailer = ByteBuffer.wrap(bytes, at + HEADER + length, TRAILER);
     return trailer.getInt() == SegmentChecksum.of(salt, sequence, bytes, at + HEADER, length)
         && trailer.get() == END_MARK;
   }
 
   /** Whether a payload that is not intact results from an incomplete write. */
-  boolean isTorn(byte[] bytes, long place) {
-    return bytes[size() - 1] == 0 || zeroBlocks(bytes, place) > zeroBlocks;
+  boolean isTorn(byte[] bytes, long offset) {
+    return bytes[size() - 1] == 0 || zeroBlocks(bytes, offset) > zeroBlocks;
   }
 
-  private static int zeroBlocks(byte[] frame, long place) {
+  private static int zeroBlocks(byte[] frame, long offset) {
     int count = 0;
-    for (int from = BLOCK - (int) (place % BLOCK); from < frame.length; from += BLOCK) {
+    for (int from = BLOCK - (int) (offset % BLOCK); from < frame.length; from += BLOCK) {
       if (Zeros.only(frame, from, Math.min(from + BLOCK, frame.length))) {
         count++;
       }

@@ -63,8 +63,8 @@ final class IntactRecords implements Iterable<DurableRecord> {
     private DurableRecord read() throws IOException {
       SegmentReader from = readerOf(sequence);
       SegmentReader.Result reading = from.read(at, sequence);
-      if (!(reading instanceof SegmentReader.Result.Whole whole)
-          || whole.frame().kind() != Frame.Kind.RECORD) {
+      if (!(reading instanceof SegmentReader.Result.Intact intact)
+          || intact.frame().kind() != Frame.Kind.RECORD) {
         throw new IOException(
             "record "
                 + sequence
@@ -72,13 +72,13 @@ final class IntactRecords implements Iterable<DurableRecord> {
                 + directory.path(SegmentName.of(from.header().number()))
                 + " since the log was opened");
       }
-      at = whole.end();
+      at = intact.end();
       sequence++;
       if (!hasNext()) {
         from.close();
       }
       try {
-        return RecordCodec.decode(whole.payload());
+        return RecordCodec.decode(intact.payload());
       } catch (MalformedException e) {
         throw new IOException("record " + (sequence - 1) + " can no longer be read", e);
       }

@@ -40,25 +40,25 @@ final class LocalizedSegments {
    * @param current the directory of the active segments, which may not exist
    * @param lastSetAside the directory most recently set aside
    */
-  static void putBack(Path current, Optional<Path> lastSetAside) throws IOException {
+  static void restore(Path current, Optional<Path> lastSetAside) throws IOException {
     LocalizedSegments log = new LocalizedSegments(current);
     if (Files.isDirectory(current)) {
       log.renameSegments();
     }
     if (lastSetAside.isPresent()) {
-      log.bringBack(lastSetAside.get());
+      log.restoreSetAside(lastSetAside.get());
     }
   }
 
   private void renameSegments() throws IOException {
-    TreeMap<Long, Path> hidden = segmentsInOtherDigits();
+    TreeMap<Long, Path> hidden = localizedSegments();
     if (hidden.isEmpty()) {
       return;
     }
     if (tombstone(current).isPresent()) {
       current.delete(SegmentName.of(1));
     }
-    if (!goesOnWith(header(hidden.firstEntry().getValue()).orElseThrow())) {
+    if (!continuesWith(header(hidden.firstEntry().getValue()).orElseThrow())) {
       LOG.warn("{} belong to an earlier log than the one in use, and are ignored", hidden.values());
       return;
     }
@@ -71,10 +71,10 @@ final class LocalizedSegments {
   }
 
   /** Keyed by the number in each header. */
-  private TreeMap<Long, Path> segmentsInOtherDigits() throws IOException {
+  private TreeMap<Long, Path> localizedSegments() throws IOException {
     TreeMap<Long, Path> segments = new TreeMap<>();
     for (Path file : files(path)) {
-      if (SegmentName.isInOtherDigits(file.getFileName().toString())) {
+      if (SegmentName.hasLocalizedDigits(file.getFileName().toString())) {
         header(file).ifPresent(header -> segments.put(header.number(), file));
       }
     }
@@ -90,7 +90,7 @@ final class LocalizedSegments {
   }
 
   /** Whether a segment directly follows those with ASCII names, or there are none yet. */
-  private boolean goesOnWith(SegmentHeader next) throws IOException {
+  private boolean continuesWith(SegmentHeader next) throws IOException {
     LogStatus before = status(current);
     List<LogStatus.Segment> named = before.segments();
     return named.isEmpty()
@@ -99,11 +99,11 @@ final class LocalizedSegments {
   }
 
   /** Replaces a tombstone with the log that it refers to, if that log is intact. */
-  private void bringBack(Path setAside) throws IOException {
+  private void restoreSetAside(Path setAside) throws IOException {
     Path tombstone = setAside.resolveSibling("obituary");
     if (Files.isDirectory(path)) {
       Optional<LogStatus> found = tombstone(current);
-      if (found.isEmpty() || !isAbout(found.get(), new NioDirectory(setAside))) {
+      if (found.isEmpty() || !refersTo(found.get(), new NioDirectory(setAside))) {
         return;
       }
       Files.move(path, tombstone, StandardCopyOption.ATOMIC_MOVE);
@@ -119,7 +119,7 @@ final class LocalizedSegments {
     LOG.info("{} is intact, and was restored as {}", setAside, path);
   }
 
-  private static boolean isAbout(LogStatus tombstone, Directory setAside) throws IOException {
+  private static boolean refersTo(LogStatus tombstone, Directory setAside) throws IOException {
     LogStatus log = status(setAside);
     return log.damaged().isEmpty()
         && log.votesAfter().isPresent()
@@ -136,9 +136,9 @@ final class LocalizedSegments {
   }
 
   private static LogStatus status(Directory directory) throws IOException {
-    StatusCollector fold = new StatusCollector(directory);
-    LogScan.of(directory, fold);
-    return fold.status();
+    StatusCollector collector = new StatusCollector(directory);
+    LogScan.of(directory, collector);
+    return collector.status();
   }
 
   private static List<Path> files(Path directory) throws IOException {

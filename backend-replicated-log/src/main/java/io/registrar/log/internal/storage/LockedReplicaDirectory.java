@@ -41,7 +41,7 @@ final class LockedReplicaDirectory implements ReplicaDirectory {
     refuseForeign(home);
     DirectoryLock lock = DirectoryLock.take(home);
     try {
-      LocalizedSegments.putBack(
+      LocalizedSegments.restore(
           currentPath(home), lastSetAside(home).map(number -> home.resolve(SET_ASIDE + number)));
       makeCurrent(home);
       return new LockedReplicaDirectory(home, lock);

@@ -32,7 +32,7 @@ public final class LogInspector implements AutoCloseable {
     }
     Directory current = LockedReplicaDirectory.currentIn(home);
     for (String name : current.names()) {
-      if (SegmentName.isInOtherDigits(name) && SegmentName.in(current).isEmpty()) {
+      if (SegmentName.hasLocalizedDigits(name) && SegmentName.in(current).isEmpty()) {
         throw new IncompatibleStoreException(
             current.path(name)
                 + " is numbered in digits other than 0 to 9: start its master once to rename"
@@ -48,9 +48,9 @@ public final class LogInspector implements AutoCloseable {
    * @throws IncompatibleStoreException if intact data has an unknown format
    */
   public LogStatus status() throws IOException {
-    StatusCollector fold = new StatusCollector(directory);
-    LogScan.of(directory, fold);
-    return fold.status();
+    StatusCollector collector = new StatusCollector(directory);
+    LogScan.of(directory, collector);
+    return collector.status();
   }
 
   /**
@@ -75,8 +75,8 @@ public final class LogInspector implements AutoCloseable {
           }
 
           @Override
-          public void damaged(DamagedRegion place) {
-            damaged.accept(place);
+          public void damaged(DamagedRegion region) {
+            damaged.accept(region);
           }
         });
   }

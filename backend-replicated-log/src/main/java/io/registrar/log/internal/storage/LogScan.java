@@ -21,7 +21,7 @@ final class LogScan {
 
     void found(LocatedRecord stored);
 
-    void damaged(DamagedRegion place);
+    void damaged(DamagedRegion region);
   }
 
   /**
@@ -110,42 +110,42 @@ final class LogScan {
     long at = SegmentHeader.SIZE;
     while (at >= 0) {
       SegmentReader.Result reading = reader.read(at, expected);
-      if (reading instanceof SegmentReader.Result.Whole whole) {
-        if (whole.frame().kind() == Frame.Kind.END) {
+      if (reading instanceof SegmentReader.Result.Intact intact) {
+        if (intact.frame().kind() == Frame.Kind.END) {
           if (isLast(number)) {
-            damaged(number, whole.place(), "the segment that follows is missing");
+            damaged(number, intact.offset(), "the segment that follows is missing");
           }
           return;
         }
-        found(number, whole);
-        prove(whole);
-        at = whole.end();
+        found(number, intact);
+        prove(intact);
+        at = intact.end();
       } else if (reading instanceof SegmentReader.Result.Damaged damage) {
-        damaged(number, damage.place(), damage.what());
-        at = goOnBehind(reader, damage.place());
+        damaged(number, damage.offset(), damage.what());
+        at = skipDamage(reader, damage.offset());
       } else if (reading instanceof SegmentReader.Result.Missing missing) {
-        if (isEnd(reader, missing.place())) {
+        if (isEnd(reader, missing.offset())) {
           end(reader, at);
           return;
         }
-        damaged(number, missing.place(), "record " + expected + ", which was synced, is lost");
-        at = goOnBehind(reader, missing.place());
+        damaged(number, missing.offset(), "record " + expected + ", which was synced, is lost");
+        at = skipDamage(reader, missing.offset());
       }
     }
   }
 
-  private void prove(SegmentReader.Result.Whole whole) {
+  private void prove(SegmentReader.Result.Intact intact) {
     while (!unproven.isEmpty()
-        && unproven.getFirst().frame().sequence() <= whole.frame().synced()) {
+        && unproven.getFirst().frame().sequence() <= intact.frame().synced()) {
       unproven.removeFirst();
     }
-    unproven.add(new SegmentReader.LocatedFrame(whole.place(), whole.frame()));
+    unproven.add(new SegmentReader.LocatedFrame(intact.offset(), intact.frame()));
   }
 
   private void end(SegmentReader reader, long at) throws IOException {
     long number = reader.header().number();
     if (isLast(number)) {
-      long unprovenFrom = unproven.isEmpty() ? at : unproven.getFirst().place();
+      long unprovenFrom = unproven.isEmpty() ? at : unproven.getFirst().offset();
       tail = new Tail(at, unprovenFrom, expected, reader.isBlankFrom(at), unclosed);
     } else {
       unclosed = Optional.of(new Unclosed(number, at, expected));
@@ -156,15 +156,16 @@ final class LogScan {
     return number == segments.lastKey();
   }
 
-  private void found(long number, SegmentReader.Result.Whole whole) throws IOException {
+  private void found(long number, SegmentReader.Result.Intact intact) throws IOException {
     try {
       visitor.found(
-          new LocatedRecord(number, whole.place(), expected, RecordCodec.decode(whole.payload())));
+          new LocatedRecord(
+              number, intact.offset(), expected, RecordCodec.decode(intact.payload())));
     } catch (MalformedException e) {
       throw new IncompatibleStoreException(
           directory.path(SegmentName.of(number))
               + " at byte "
-              + whole.place()
+              + intact.offset()
               + " holds a record that this program does not know ("
               + e.getMessage()
               + "): start the version that wrote it, or a later one");
@@ -176,14 +177,14 @@ final class LogScan {
    * Whether the records end here. A segment with a successor was fully synced, and the successor's
    * first sequence reveals any missing records.
    */
-  private boolean isEnd(SegmentReader reader, long place) throws IOException {
-    return !isLast(reader.header().number()) || reader.syncedAfter(place) < expected;
+  private boolean isEnd(SegmentReader reader, long offset) throws IOException {
+    return !isLast(reader.header().number()) || reader.syncedAfter(offset) < expected;
   }
 
-  private long goOnBehind(SegmentReader reader, long place) throws IOException {
-    Optional<SegmentReader.LocatedFrame> next = reader.next(place + 1);
-    expected = next.map(sighted -> sighted.frame().sequence()).orElse(0L);
-    return next.map(SegmentReader.LocatedFrame::place).orElse(-1L);
+  private long skipDamage(SegmentReader reader, long offset) throws IOException {
+    Optional<SegmentReader.LocatedFrame> next = reader.next(offset + 1);
+    expected = next.map(located -> located.frame().sequence()).orElse(0L);
+    return next.map(SegmentReader.LocatedFrame::offset).orElse(-1L);
   }
 
   private void damaged(long number, long offset, String what) {

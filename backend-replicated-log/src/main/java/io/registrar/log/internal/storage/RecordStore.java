@@ -30,7 +30,7 @@ public interface RecordStore extends AutoCloseable {
   Damage damage();
 
   /** The first hundred damaged regions found on opening. */
-  List<DamagedRegion> damagedPlaces();
+  List<DamagedRegion> damagedRegions();
 
   /**
    * Appends records. They are durable after the next {@link #sync} at the latest.
@@ -54,14 +54,15 @@ public interface RecordStore extends AutoCloseable {
   /**
    * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.
    *
-   * @param most the number of bytes after which to stop; one entry is always read
+   * @param maxBytes the number of bytes after which to stop; one entry is always read
    * @throws DamagedEntryException if an entry is missing or corrupt; the replica must be notified
    * @throws IOException if the read fails otherwise, which does not imply damage
    */
-  List<Entry> read(Position from, Position through, int most) throws IOException;
+  List<Entry> read(Position from, Position through, int maxBytes) throws IOException;
 
   /**
-   * Syncs, then marks everything that this snapshot makes obsolete for {@link #tidy} to delete.
+   * Syncs, then marks everything that this snapshot makes obsolete for {@link
+   * #deleteObsoleteSegment} to delete.
    *
    * @throws IOException if the store has failed permanently
    */
@@ -73,7 +74,7 @@ public interface RecordStore extends AutoCloseable {
    *
    * @throws IOException if the store has failed permanently
    */
-  void tidy() throws IOException;
+  void deleteObsoleteSegment() throws IOException;
 
   /**
    * Moves all files aside, and continues as an empty store whose {@link #damage} is {@link

@@ -10,9 +10,9 @@ import java.util.zip.CRC32C;
 final class SegmentChecksum {
   private SegmentChecksum() {}
 
-  static int of(long salt, long place, byte[] bytes, int from, int length) {
+  static int of(long salt, long location, byte[] bytes, int from, int length) {
     CRC32C crc = new CRC32C();
-    crc.update(ByteBuffer.allocate(16).putLong(salt).putLong(place).flip());
+    crc.update(ByteBuffer.allocate(16).putLong(salt).putLong(location).flip());
     crc.update(bytes, from, length);
     return (int) crc.getValue();
   }

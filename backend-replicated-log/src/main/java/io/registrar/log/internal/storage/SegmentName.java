@@ -18,7 +18,7 @@ final class SegmentName {
    * Version 0.1 wrote the number in the locale's digits. Under another charset, these may not even
    * decode as digits.
    */
-  private static final Pattern IN_OTHER_DIGITS = Pattern.compile("segment-\\P{ASCII}+\\.log");
+  private static final Pattern LOCALIZED_NAME = Pattern.compile("segment-\\P{ASCII}+\\.log");
 
   private SegmentName() {}
 
@@ -31,8 +31,8 @@ final class SegmentName {
     return match.matches() ? Optional.of(Long.valueOf(match.group(1))) : Optional.empty();
   }
 
-  static boolean isInOtherDigits(String name) {
-    return IN_OTHER_DIGITS.matcher(name).matches();
+  static boolean hasLocalizedDigits(String name) {
+    return LOCALIZED_NAME.matcher(name).matches();
   }
 
   /** The segments of a directory, in order. */

@@ -58,69 +58,69 @@ final class SegmentReader implements Closeable {
    * @param sequence the expected sequence
    */
   Result read(long end, long sequence) throws IOException {
-    long place = Frame.place(end);
-    if (place + SegmentWriter.MARGIN > size()) {
-      return new Result.Damaged(place, "the file is cut off: it has " + size() + " bytes");
+    long offset = Frame.nextOffset(end);
+    if (offset + SegmentWriter.MARGIN > size()) {
+      return new Result.Damaged(offset, "the file is cut off: it has " + size() + " bytes");
     }
-    byte[] head = window.bytes(place, Frame.HEADER);
-    Optional<Frame> found = Frame.header(head, header.salt(), place);
+    byte[] head = window.bytes(offset, Frame.HEADER);
+    Optional<Frame> found = Frame.header(head, header.salt(), offset);
     if (found.isEmpty()) {
       return Frame.isHeaderCutOff(head)
-          ? new Result.Missing(place)
-          : new Result.Damaged(place, "the header of record " + sequence + " has changed");
+          ? new Result.Missing(offset)
+          : new Result.Damaged(offset, "the header of record " + sequence + " has changed");
     }
     Frame frame = found.get();
     if (frame.sequence() != sequence) {
       return new Result.Damaged(
-          place, "record " + frame.sequence() + " stands in the place of record " + sequence);
+          offset, "record " + frame.sequence() + " stands in the place of record " + sequence);
     }
-    if (place + frame.size() > size()) {
-      return new Result.Damaged(place, "the file is cut off: it has " + size() + " bytes");
+    if (offset + frame.size() > size()) {
+      return new Result.Damaged(offset, "the file is cut off: it has " + size() + " bytes");
     }
-    return payload(frame, place);
+    return payload(frame, offset);
   }
 
   /** Reads the frame at a known offset, without checking its sequence. */
-  Result readAt(long place) throws IOException {
-    byte[] head = window.bytes(place, Frame.HEADER);
+  Result readAt(long offset) throws IOException {
+    byte[] head = window.bytes(offset, Frame.HEADER);
     if (head.length == Frame.HEADER) {
-      Optional<Frame> found = Frame.header(head, header.salt(), place);
-      if (found.isPresent() && place + found.get().size() <= size()) {
-        return payload(found.get(), place);
+      Optional<Frame> found = Frame.header(head, header.salt(), offset);
+      if (found.isPresent() && offset + found.get().size() <= size()) {
+        return payload(found.get(), offset);
       }
     }
-    return new Result.Damaged(place, "its header has changed");
+    return new Result.Damaged(offset, "its header has changed");
   }
 
-  private Result payload(Frame frame, long place) throws IOException {
-    ByteBuffer bytes = window.view(place, frame.size());
+  private Result payload(Frame frame, long offset) throws IOException {
+    ByteBuffer bytes = window.view(offset, frame.size());
     if (bytes.remaining() < frame.size()) {
-      return new Result.Damaged(place, "the file was cut off while it was read");
+      return new Result.Damaged(offset, "the file was cut off while it was read");
     }
-    if (frame.isWhole(bytes.array(), bytes.position(), header.salt())) {
-      return new Result.Whole(
+    if (frame.isIntact(bytes.array(), bytes.position(), header.salt())) {
+      return new Result.Intact(
           frame,
-          place,
+          offset,
           Bytes.copyOf(bytes.array(), bytes.position() + Frame.HEADER, frame.length()));
     }
-    return frame.isTorn(window.bytes(place, frame.size()), place)
-        ? new Result.Missing(place)
-        : new Result.Damaged(place, "record " + frame.sequence() + " has changed");
+    return frame.isTorn(window.bytes(offset, frame.size()), offset)
+        ? new Result.Missing(offset)
+        : new Result.Damaged(offset, "record " + frame.sequence() + " has changed");
   }
 
   /** An intact frame header and its offset. */
-  record LocatedFrame(long place, Frame frame) {}
+  record LocatedFrame(long offset, Frame frame) {}
 
   /** The first frame with an intact header at or after an offset. */
   Optional<LocatedFrame> next(long from) throws IOException {
-    for (long place = Frame.place(from);
-        place + Frame.HEADER <= size();
-        place = Frame.place(place + 1)) {
-      byte[] head = window.bytes(place, Frame.HEADER);
+    for (long offset = Frame.nextOffset(from);
+        offset + Frame.HEADER <= size();
+        offset = Frame.nextOffset(offset + 1)) {
+      byte[] head = window.bytes(offset, Frame.HEADER);
       if (!Frame.isHeaderCutOff(head)) {
-        Optional<Frame> frame = Frame.header(head, header.salt(), place);
+        Optional<Frame> frame = Frame.header(head, header.salt(), offset);
         if (frame.isPresent()) {
-          return Optional.of(new LocatedFrame(place, frame.get()));
+          return Optional.of(new LocatedFrame(offset, frame.get()));
         }
       }
     }
@@ -128,12 +128,12 @@ final class SegmentReader implements Closeable {
   }
 
   /** The highest synced sequence recorded by any frame after an offset; 0 if there is none. */
-  long syncedAfter(long place) throws IOException {
+  long syncedAfter(long offset) throws IOException {
     long synced = 0;
-    Optional<LocatedFrame> later = next(place + 1);
+    Optional<LocatedFrame> later = next(offset + 1);
     while (later.isPresent()) {
       synced = Math.max(synced, later.get().frame().synced());
-      later = next(later.get().place() + 1);
+      later = next(later.get().offset() + 1);
     }
     return synced;
   }
@@ -204,17 +204,17 @@ final class SegmentReader implements Closeable {
   /** The result of reading at a possible frame offset. */
   sealed interface Result {
     /** An intact frame. */
-    record Whole(Frame frame, long place, Bytes payload) implements Result {
+    record Intact(Frame frame, long offset, Bytes payload) implements Result {
       /** Where the frame ends. */
       long end() {
-        return place + frame.size();
+        return offset + frame.size();
       }
     }
 
     /** No frame, or a torn one. */
-    record Missing(long place) implements Result {}
+    record Missing(long offset) implements Result {}
 
     /** A corrupt frame, or one with an unexpected sequence. */
-    record Damaged(long place, String what) implements Result {}
+    record Damaged(long offset, String what) implements Result {}
   }
 }

@@ -19,7 +19,7 @@ final class SegmentWriter implements Closeable {
   static final int MARGIN = Frame.BLOCK;
 
   private static final int PAGE = 4096;
-  private static final int AGAIN = 256 << 10;
+  private static final int REWRITE_BYTES = 256 << 10;
 
   private final SegmentFile file;
   private final SegmentHeader header;
@@ -68,15 +68,15 @@ final class SegmentWriter implements Closeable {
 
   /** Adds a frame to the current batch, and returns its file offset. */
   long add(Frame.Kind kind, long sequence, long synced, Bytes payload) {
-    long place = Frame.place(end());
-    byte[] frame = Frame.encode(kind, sequence, synced, payload, header.salt(), place);
-    int gap = (int) (place - end());
+    long offset = Frame.nextOffset(end());
+    byte[] frame = Frame.encode(kind, sequence, synced, payload, header.salt(), offset);
+    int gap = (int) (offset - end());
     reserve(gap + frame.length);
     for (int i = 0; i < gap; i++) {
       batch.put((byte) 0);
     }
     batch.put(frame);
-    return place;
+    return offset;
   }
 
   private long end() {
@@ -92,7 +92,7 @@ final class SegmentWriter implements Closeable {
 
   /** Writes the current batch in one call. */
   void flush() throws IOException {
-    long next = Frame.place(end());
+    long next = Frame.nextOffset(end());
     if (next + MARGIN > size) {
       long wanted = Math.min(next + sizes.aheadBytes(), sizes.segmentBytes());
       long larger = (Math.max(wanted, next + 2 * MARGIN) + PAGE - 1) / PAGE * PAGE;
@@ -114,10 +114,10 @@ final class SegmentWriter implements Closeable {
    * Rewrites and syncs everything from this offset. After an earlier failed sync, the page cache
    * may hold pages that are marked clean but never reached the disk.
    */
-  void syncAgain(long from) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(AGAIN);
-    for (long at = from; at < written; at += AGAIN) {
-      bytes.clear().limit((int) Math.min(AGAIN, written - at));
+  void rewriteAndSync(long from) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(REWRITE_BYTES);
+    for (long at = from; at < written; at += REWRITE_BYTES) {
+      bytes.clear().limit((int) Math.min(REWRITE_BYTES, written - at));
       file.read(bytes, at);
       file.write(bytes.flip(), at);
     }

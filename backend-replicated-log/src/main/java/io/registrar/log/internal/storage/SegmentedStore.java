@@ -28,10 +28,10 @@ public final class SegmentedStore implements RecordStore {
   private final ReplicaDirectory home;
   private final MemberId member;
   private final SegmentSizes sizes;
-  private final WriteGuard latch;
+  private final WriteGuard guard;
   private volatile Segments segments;
   private Iterable<DurableRecord> survived = List.of();
-  private List<DamagedRegion> damagedPlaces = List.of();
+  private List<DamagedRegion> damagedRegions = List.of();
   private Optional<EnsembleId> ensemble = Optional.empty();
   private Damage damage = Damage.none();
   private boolean closed;
@@ -40,7 +40,7 @@ public final class SegmentedStore implements RecordStore {
     this.home = home;
     this.member = member;
     this.sizes = sizes;
-    this.latch = new WriteGuard(home.path());
+    this.guard = new WriteGuard(home.path());
     this.segments = Segments.none(home.current(), member, sizes);
   }
 
@@ -75,12 +75,12 @@ public final class SegmentedStore implements RecordStore {
     StoreRecovery recovery = found.recovery();
     Optional<Directory> earlier = home.lastSetAside();
     ensemble = recovery.ensemble;
-    damagedPlaces = List.copyOf(recovery.damaged);
+    damagedRegions = List.copyOf(recovery.damaged);
     if (ensemble.isEmpty() && earlier.isPresent()) {
       ensemble = StoreRecovery.from(earlier.get(), member).recovery().ensemble;
     }
-    if (!damagedPlaces.isEmpty()) {
-      latch.refuse("is damaged, and has not been set aside: " + damagedPlaces.get(0));
+    if (!damagedRegions.isEmpty()) {
+      guard.refuse("is damaged, and has not been set aside: " + damagedRegions.get(0));
       damage = Damage.lost(ensemble);
       return;
     }
@@ -90,7 +90,7 @@ public final class SegmentedStore implements RecordStore {
     if (recovery.segments.isEmpty()) {
       refuseUnknown(directory);
     } else {
-      segments = Segments.goOn(directory, found, member, sizes);
+      segments = Segments.resume(directory, found, member, sizes);
       survived =
           new IntactRecords(directory, recovery.segments.values(), found.tail().nextSequence());
     }
@@ -120,14 +120,14 @@ public final class SegmentedStore implements RecordStore {
   }
 
   @Override
-  public List<DamagedRegion> damagedPlaces() {
-    return damagedPlaces;
+  public List<DamagedRegion> damagedRegions() {
+    return damagedRegions;
   }
 
   @Override
   public void append(List<DurableRecord> records, Supplier<List<DurableRecord>> checkpoint)
       throws IOException {
-    latch.write(() -> segments.append(records, checkpoint));
+    guard.write(() -> segments.append(records, checkpoint));
     for (DurableRecord durable : records) {
       ensemble = StoreRecovery.ensembleOf(durable).or(() -> ensemble);
     }
@@ -135,22 +135,22 @@ public final class SegmentedStore implements RecordStore {
 
   @Override
   public void sync() throws IOException {
-    latch.write(segments::sync);
+    guard.write(segments::sync);
   }
 
   @Override
-  public List<Entry> read(Position from, Position through, int most) throws IOException {
-    return segments.read(from, through, most);
+  public List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
+    return segments.read(from, through, maxBytes);
   }
 
   @Override
   public void truncate(Footing footing) throws IOException {
-    latch.write(() -> segments.truncate(footing.base().begin()));
+    guard.write(() -> segments.truncate(footing.base().begin()));
   }
 
   @Override
-  public void tidy() throws IOException {
-    latch.write(segments::tidy);
+  public void deleteObsoleteSegment() throws IOException {
+    guard.write(segments::deleteObsoleteSegment);
   }
 
   @Override
@@ -163,13 +163,13 @@ public final class SegmentedStore implements RecordStore {
     damage = Damage.lost(ensemble);
     survived = List.of();
     segments = Segments.none(home.current(), member, sizes);
-    latch.reset();
+    guard.reset();
   }
 
   @Override
   public void close() throws IOException {
     closed = true;
-    latch.refuse("is closed");
+    guard.refuse("is closed");
     try {
       segments.close();
     } finally {

@@ -49,7 +49,7 @@ final class Segments implements AutoCloseable {
   }
 
   /** Resumes at the end found by a scan, and makes all recovered records durable. */
-  static Segments goOn(
+  static Segments resume(
       Directory directory, StoreRecovery.Found found, MemberId member, SegmentSizes sizes)
       throws IOException {
     StoreRecovery recovery = found.recovery();
@@ -66,7 +66,7 @@ final class Segments implements AutoCloseable {
     segments.nextSequence = tail.nextSequence();
     segments.syncedThrough = tail.nextSequence() - 1;
     try {
-      last.syncAgain(tail.unproven());
+      last.rewriteAndSync(tail.unproven());
       if (!tail.isBlankBeyond()) {
         // Old unsynced frames must not reappear after the frames written next.
         last.clearBeyond();
@@ -121,17 +121,17 @@ final class Segments implements AutoCloseable {
   }
 
   private void write(SegmentWriter writer, List<DurableRecord> records) throws IOException {
-    long[] places = new long[records.size()];
-    for (int i = 0; i < places.length; i++) {
+    long[] offsets = new long[records.size()];
+    for (int i = 0; i < offsets.length; i++) {
       Bytes payload = RecordCodec.encode(records.get(i));
-      places[i] = writer.add(Frame.Kind.RECORD, nextSequence + i, syncedThrough, payload);
+      offsets[i] = writer.add(Frame.Kind.RECORD, nextSequence + i, syncedThrough, payload);
     }
     writer.flush();
     long segment = writer.header().number();
-    for (int i = 0; i < places.length; i++) {
-      index.note(new LocatedRecord(segment, places[i], nextSequence + i, records.get(i)));
+    for (int i = 0; i < offsets.length; i++) {
+      index.note(new LocatedRecord(segment, offsets[i], nextSequence + i, records.get(i)));
     }
-    nextSequence += places.length;
+    nextSequence += offsets.length;
   }
 
   /** Syncs the earlier records before writing the checkpoint, which depends on them. */
@@ -165,7 +165,7 @@ final class Segments implements AutoCloseable {
   }
 
   /** Deletes the oldest segment if it is obsolete. */
-  void tidy() throws IOException {
+  void deleteObsoleteSegment() throws IOException {
     if (first < firstNeeded) {
       directory.delete(SegmentName.of(first));
       // Sync after each deletion, so that a power loss leaves no gap.
@@ -175,9 +175,9 @@ final class Segments implements AutoCloseable {
   }
 
   /** See {@link RecordStore#read}. */
-  List<Entry> read(Position from, Position through, int most) throws IOException {
+  List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     try (EntryLoader reads = new EntryLoader(directory, index)) {
-      return reads.read(from, through, most);
+      return reads.read(from, through, maxBytes);
     }
   }
 

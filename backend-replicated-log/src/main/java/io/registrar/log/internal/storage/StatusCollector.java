@@ -59,8 +59,8 @@ final class StatusCollector implements LogScan.Visitor {
   }
 
   @Override
-  public void damaged(DamagedRegion place) {
-    damaged.add(place);
+  public void damaged(DamagedRegion region) {
+    damaged.add(region);
   }
 
   @Override
@@ -87,9 +87,9 @@ final class StatusCollector implements LogScan.Visitor {
     } else if (durable instanceof DurableRecord.ChosenThrough it) {
       chosenThrough(it.position());
     } else if (durable instanceof DurableRecord.Truncated it) {
-      standOn(it.footing());
+      applySnapshot(it.footing());
     } else if (durable instanceof DurableRecord.Installed it) {
-      standOn(it.footing());
+      applySnapshot(it.footing());
     } else if (durable instanceof DurableRecord.Retired it) {
       retired = Optional.of(it.reason());
     }
@@ -103,7 +103,7 @@ final class StatusCollector implements LogScan.Visitor {
     chosen = position.isAfter(chosen) ? position : chosen;
   }
 
-  private void standOn(Footing newFooting) {
+  private void applySnapshot(Footing newFooting) {
     footing = Optional.of(newFooting);
     chosenThrough(newFooting.through());
   }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Collects the state of a store during the scan on opening. */
 final class StoreRecovery implements LogScan.Visitor {
-  private static final int NAMED_PLACES = 100;
+  private static final int MAX_REPORTED_REGIONS = 100;
 
   final TreeMap<Long, SegmentHeader> segments = new TreeMap<>();
   final EntryIndex index = new EntryIndex();
@@ -57,9 +57,9 @@ final class StoreRecovery implements LogScan.Visitor {
   }
 
   @Override
-  public void damaged(DamagedRegion place) {
-    if (damaged.size() < NAMED_PLACES) {
-      damaged.add(place);
+  public void damaged(DamagedRegion region) {
+    if (damaged.size() < MAX_REPORTED_REGIONS) {
+      damaged.add(region);
     }
   }
 

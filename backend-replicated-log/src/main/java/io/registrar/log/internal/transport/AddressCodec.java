@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** Encodes addresses: a count, then each member's id, port and unresolved host. */
 final class AddressCodec {
   /** No host name is longer (RFC 1035, 2.3.4). */
-  private static final int LONGEST_HOST = 255;
+  private static final int MAX_HOST_BYTES = 255;
 
   /** Keeps a hello well below its size limit. */
   private static final int MOST_BYTES = 4096;
@@ -37,7 +37,7 @@ final class AddressCodec {
     for (Map.Entry<MemberId, InetSocketAddress> entry : new TreeMap<>(addresses).entrySet()) {
       byte[] host = entry.getValue().getHostString().getBytes(StandardCharsets.UTF_8);
       room -= host.length + 5;
-      if (host.length <= LONGEST_HOST && room >= 0 && lines.size() < AddressBook.MOST_LEARNED) {
+      if (host.length <= MAX_HOST_BYTES && room >= 0 && lines.size() < AddressBook.MAX_LEARNED) {
         lines.add(new Line(entry.getKey(), host, entry.getValue().getPort()));
       }
     }
@@ -89,19 +89,19 @@ final class AddressCodec {
   static Map<MemberId, InetSocketAddress> read(DataInputStream in) throws IOException {
     Map<MemberId, InetSocketAddress> addresses = new LinkedHashMap<>();
     int count = in.readUnsignedByte();
-    if (count > AddressBook.MOST_LEARNED) {
+    if (count > AddressBook.MAX_LEARNED) {
       throw new IOException(count + " addresses");
     }
     for (int i = 0; i < count; i++) {
-      int place = in.readUnsignedShort();
+      int id = in.readUnsignedShort();
       int port = in.readUnsignedShort();
       byte[] host = new byte[in.readUnsignedByte()];
       in.readFully(host);
-      if (place < 1 || host.length < 1) {
-        throw new IOException("an address of member " + place);
+      if (id < 1 || host.length < 1) {
+        throw new IOException("an address of member " + id);
       }
       addresses.put(
-          new MemberId(place),
+          new MemberId(id),
           InetSocketAddress.createUnresolved(new String(host, StandardCharsets.UTF_8), port));
     }
     return addresses;

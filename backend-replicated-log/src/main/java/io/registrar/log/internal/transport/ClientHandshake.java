@@ -21,23 +21,23 @@ final class ClientHandshake {
   private static final long IDLE_SECONDS = 10;
 
   private final ClientHandler requests;
-  private final ConnectionLimiter gate;
+  private final ConnectionLimiter limiter;
   private final NetworkMeter meter;
   private final ExecutorService threads;
   private final Set<ServedRequest> served = ConcurrentHashMap.newKeySet();
 
   ClientHandshake(
       ClientHandler requests,
-      ConnectionLimiter gate,
+      ConnectionLimiter limiter,
       NetworkMeter meter,
-      int most,
+      int maxRequests,
       ThreadFactory factory) {
     this.requests = requests;
-    this.gate = gate;
+    this.limiter = limiter;
     this.meter = meter;
     this.threads =
         new ThreadPoolExecutor(
-            0, most, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+            0, maxRequests, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
   }
 
   /**
@@ -55,7 +55,7 @@ final class ClientHandshake {
       throw new ConnectionRejectedException(
           RejectReason.MALFORMED, "a client's request: " + e.getMessage());
     }
-    ServedRequest answer = new ServedRequest(connection, () -> gate.dismiss(accepted));
+    ServedRequest answer = new ServedRequest(connection, () -> limiter.dismiss(accepted));
     try {
       threads.execute(() -> answer.run(requests, request));
     } catch (RejectedExecutionException e) {
@@ -63,10 +63,10 @@ final class ClientHandshake {
           RejectReason.TOO_MANY_REQUESTS,
           "too many requests at a time: try again, or another member");
     }
-    gate.admit(accepted);
+    limiter.admit(accepted);
     served.add(answer);
     try {
-      answer.hear();
+      answer.readKeepalives();
     } catch (ConnectionRejectedException e) {
       meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));
       throw new IOException("the client sent an unexpected packet", e);

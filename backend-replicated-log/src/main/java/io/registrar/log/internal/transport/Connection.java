@@ -26,7 +26,7 @@ final class Connection {
   static final int HEADER_BYTES = 13;
 
   /** The limit on unacknowledged bytes: half of what Linux allows by default. */
-  private static final long MOST_UNCONFIRMED = 200 << 10;
+  private static final long MAX_UNACKNOWLEDGED = 200 << 10;
 
   private static final int PACKET_WEIGHT = 2_304;
   private static final int BUFFER_BYTES = 32 << 10;
@@ -42,13 +42,13 @@ final class Connection {
   private volatile long sent;
   private volatile long confirmed;
   private volatile long received;
-  private volatile long told;
+  private volatile long lastAckSent;
 
   private Connection(Socket raw, Socket secured) throws IOException {
     this.raw = raw;
     this.in = new DataInputStream(new BufferedInputStream(secured.getInputStream(), BUFFER_BYTES));
     this.out = secured.getOutputStream();
-    this.window = Math.min(MOST_UNCONFIRMED, raw.getSendBufferSize() / 2);
+    this.window = Math.min(MAX_UNACKNOWLEDGED, raw.getSendBufferSize() / 2);
   }
 
   /**
@@ -75,16 +75,16 @@ final class Connection {
   /**
    * The next packet.
    *
-   * @param most the maximum content length; memory is allocated only as bytes arrive
+   * @param maxBytes the maximum content length; memory is allocated only as bytes arrive
    * @throws ConnectionRejectedException it is longer, or of no known kind
    * @throws EOFException the other end has ended the connection
    * @throws IOException the connection is lost or closed
    */
-  Packet read(int most) throws IOException, ConnectionRejectedException {
+  Packet read(int maxBytes) throws IOException, ConnectionRejectedException {
     int length = in.readInt();
     int kind = in.readUnsignedByte();
-    long taken = in.readLong();
-    if (length < 0 || length > most) {
+    long ack = in.readLong();
+    if (length < 0 || length > maxBytes) {
       throw new ConnectionRejectedException(
           RejectReason.OVERSIZED, "a packet of " + Integer.toUnsignedLong(length) + " bytes");
     }
@@ -94,36 +94,36 @@ final class Connection {
       throw new EOFException();
     }
     received += weight(length);
-    confirmed = Math.min(taken, sent);
+    confirmed = Math.min(ack, sent);
     return new Packet(known, Bytes.of(content));
   }
 
-  /** Writes a packet. Blocks only if {@link #takesAtOnce} is false. */
+  /** Writes a packet. Blocks only if {@link #canWriteWithoutBlocking} is false. */
   void write(Packet packet) throws IOException {
     int length = packet.content().size();
-    long taking = received;
-    told = taking;
+    long ack = received;
+    lastAckSent = ack;
     sent += weight(length);
     ByteBuffer bytes =
         HEADER_BYTES + length <= BUFFER_BYTES
             ? buffer.clear()
             : ByteBuffer.allocate(HEADER_BYTES + length);
-    bytes.putInt(length).put((byte) packet.kind().code()).putLong(taking);
+    bytes.putInt(length).put((byte) packet.kind().code()).putLong(ack);
     packet.content().copyTo(bytes.array(), HEADER_BYTES);
     // Use one write: a split packet costs the peer a second read.
     out.write(bytes.array(), 0, HEADER_BYTES + length);
   }
 
   /** Whether a packet can be written now without waiting for the other end. */
-  boolean takesAtOnce(Packet packet) {
+  boolean canWriteWithoutBlocking(Packet packet) {
     return sent - confirmed + weight(packet.content().size()) <= window;
   }
 
   /** Whether an acknowledgement is due. Called by the reader thread; returns true once for each. */
   boolean owesAcknowledgement() {
-    boolean owes = received - told > MOST_UNCONFIRMED / 4;
+    boolean owes = received - lastAckSent > MAX_UNACKNOWLEDGED / 4;
     if (owes) {
-      told = received;
+      lastAckSent = received;
     }
     return owes;
   }
@@ -141,7 +141,7 @@ final class Connection {
   }
 
   /** Sets the read timeout in milliseconds; 0 disables it. */
-  void setPatience(int millis) throws SocketException {
+  void setReadTimeout(int millis) throws SocketException {
     raw.setSoTimeout(millis);
   }
 

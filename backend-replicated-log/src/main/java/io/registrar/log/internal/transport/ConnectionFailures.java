@@ -8,7 +8,7 @@ import java.time.Duration;
 /** Describes and classifies connection failures. */
 final class ConnectionFailures {
   /** The maximum number of causes in a description. */
-  private static final int MOST_CAUSES = 5;
+  private static final int MAX_CAUSES = 5;
 
   /** No OS times out a connect before its first retransmission, which comes after a second. */
   private static final Duration FIRST_TIMEOUT = Duration.ofMillis(900);
@@ -32,11 +32,11 @@ final class ConnectionFailures {
     }
     StringBuilder text = new StringBuilder();
     Throwable cause = failure;
-    for (int i = 0; cause != null && i < MOST_CAUSES; i++) {
+    for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
       String message = cause.getMessage();
-      String said = message == null ? cause.getClass().getSimpleName() : message;
-      if (text.indexOf(said) < 0) {
-        text.append(text.isEmpty() ? "" : ": ").append(said);
+      String description = message == null ? cause.getClass().getSimpleName() : message;
+      if (text.indexOf(description) < 0) {
+        text.append(text.isEmpty() ? "" : ": ").append(description);
       }
       cause = cause.getCause();
     }

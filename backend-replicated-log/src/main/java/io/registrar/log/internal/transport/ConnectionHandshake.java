@@ -10,19 +10,19 @@ import java.util.concurrent.RejectedExecutionException;
 /** Routes an accepted connection to the peer or client handshake, depending on its first packet. */
 final class ConnectionHandshake {
   private final Transport transport;
-  private final ConnectionLimiter gate;
+  private final ConnectionLimiter limiter;
   private final NetworkMeter meter;
   private final PeerHandshake peers;
   private final Optional<ClientHandshake> clients;
 
   ConnectionHandshake(
       Transport transport,
-      ConnectionLimiter gate,
+      ConnectionLimiter limiter,
       NetworkMeter meter,
       PeerHandshake peers,
       Optional<ClientHandshake> clients) {
     this.transport = transport;
-    this.gate = gate;
+    this.limiter = limiter;
     this.meter = meter;
     this.peers = peers;
     this.clients = clients;
@@ -40,7 +40,7 @@ final class ConnectionHandshake {
     } catch (RejectedExecutionException e) {
       why = "this member is shutting down";
     } finally {
-      gate.left(accepted, why);
+      limiter.left(accepted, why);
     }
   }
 
@@ -50,7 +50,7 @@ final class ConnectionHandshake {
       Packet first = first(connection);
       Optional<Set<MemberId>> certified = transport.certified(secured);
       if (first.kind() == Packet.Kind.HELLO) {
-        peers.welcome(accepted, connection, first, certified);
+        peers.accept(accepted, connection, first, certified);
       } else if (first.kind() == Packet.Kind.REQUEST && clients.isPresent()) {
         clients.get().answer(accepted, connection, first);
       } else if (first.kind() == Packet.Kind.REQUEST) {
@@ -62,7 +62,7 @@ final class ConnectionHandshake {
       }
     } catch (ConnectionRejectedException e) {
       meter.refused(e.refusal(), connection.remote(), String.valueOf(e.getMessage()));
-      gate.dismiss(accepted);
+      limiter.dismiss(accepted);
       // FAILED tells the client that it may retry after an overload.
       Packet.Kind kind =
           e.refusal() == RejectReason.TOO_MANY_REQUESTS ? Packet.Kind.FAILED : Packet.Kind.REFUSED;

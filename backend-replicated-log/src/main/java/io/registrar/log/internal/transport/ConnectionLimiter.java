@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ConnectionLimiter {
   /** Time for a rejected peer to read the reason. */
-  private static final Duration FAREWELL = Duration.ofMillis(200);
+  private static final Duration CLOSE_DELAY = Duration.ofMillis(200);
 
   private static final class Stranger {
     final Socket socket;
@@ -38,7 +38,7 @@ final class ConnectionLimiter {
     }
   }
 
-  private final int mostStrangers;
+  private final int maxStrangers;
   private final long helloNanos;
   private final NetworkMeter meter;
   private final ScheduledExecutorService timer;
@@ -51,7 +51,7 @@ final class ConnectionLimiter {
       NetworkTiming timing,
       NetworkMeter meter,
       ScheduledExecutorService timer) {
-    this.mostStrangers = limits.strangers();
+    this.maxStrangers = limits.strangers();
     this.helloNanos = timing.hello().toNanos();
     this.meter = meter;
     this.timer = timer;
@@ -64,7 +64,7 @@ final class ConnectionLimiter {
     synchronized (this) {
       late = closed;
       if (!late) {
-        if (strangers.size() >= mostStrangers) {
+        if (strangers.size() >= maxStrangers) {
           Iterator<Stranger> inOrder = strangers.values().iterator();
           oldest = inOrder.next();
           inOrder.remove();
@@ -79,7 +79,7 @@ final class ConnectionLimiter {
       end(
           oldest,
           RejectReason.TOO_MANY_STRANGERS,
-          "more than " + mostStrangers + " connections have not completed the handshake");
+          "more than " + maxStrangers + " connections have not completed the handshake");
     }
   }
 
@@ -104,7 +104,7 @@ final class ConnectionLimiter {
       }
     }
     try {
-      timer.schedule(() -> Connection.close(socket), FAREWELL.toMillis(), TimeUnit.MILLISECONDS);
+      timer.schedule(() -> Connection.close(socket), CLOSE_DELAY.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closing) {
       Connection.close(socket);
     }

@@ -23,10 +23,10 @@ final class Connector {
    * @param attempt selects among the host's addresses, round-robin
    * @throws IOException there is no such host, or it may not be dialed; says why
    */
-  InetSocketAddress resolve(InetSocketAddress told, int attempt) throws IOException {
-    InetAddress[] hosts = InetAddress.getAllByName(told.getHostString());
+  InetSocketAddress resolve(InetSocketAddress configured, int attempt) throws IOException {
+    InetAddress[] hosts = InetAddress.getAllByName(configured.getHostString());
     InetSocketAddress address =
-        new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], told.getPort());
+        new InetSocketAddress(hosts[Math.floorMod(attempt, hosts.length)], configured.getPort());
     transport.checkDial(address);
     return address;
   }

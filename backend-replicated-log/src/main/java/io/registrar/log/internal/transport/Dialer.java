@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dialer {
   private final MemberId peer;
-  private final PeerConnections board;
+  private final PeerConnections connections;
   private final Connector connector;
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
@@ -36,12 +36,12 @@ final class Dialer {
 
   Dialer(
       MemberId peer,
-      PeerConnections board,
+      PeerConnections connections,
       Connector connector,
       ConnectionThreads threads,
       ScheduledExecutorService timer) {
     this.peer = peer;
-    this.board = board;
+    this.connections = connections;
     this.connector = connector;
     this.threads = threads;
     this.timer = timer;
@@ -73,12 +73,15 @@ final class Dialer {
     String why;
     try (Socket socket = Connection.unconnected()) {
       int attempt = begin(socket);
-      InetSocketAddress told =
-          board.book.find(peer).orElseThrow(() -> new IOException("its address is not known"));
-      InetSocketAddress address = connector.resolve(told, attempt);
-      why = dispatchByFirstPacket(socket, address);
+      InetSocketAddress configured =
+          connections
+              .book
+              .find(peer)
+              .orElseThrow(() -> new IOException("its address is not known"));
+      InetSocketAddress address = connector.resolve(configured, attempt);
+      why = connectAndServe(socket, address);
     } catch (ConnectionRejectedException e) {
-      board.meter.refused(e.refusal(), peer, String.valueOf(e.getMessage()));
+      connections.meter.refused(e.refusal(), peer, String.valueOf(e.getMessage()));
       why = String.valueOf(e.getMessage());
     } catch (IOException e) {
       why = peer + " cannot be reached: " + ConnectionFailures.describe(e);
@@ -98,43 +101,44 @@ final class Dialer {
     return attempts++;
   }
 
-  private String dispatchByFirstPacket(Socket socket, InetSocketAddress address)
+  private String connectAndServe(Socket socket, InetSocketAddress address)
       throws IOException, ConnectionRejectedException {
     long began = System.nanoTime();
     try {
       connector.connect(socket, address);
     } catch (IOException e) {
       if (ConnectionFailures.isRefused(e, Duration.ofNanos(System.nanoTime() - began))) {
-        nobodyListens(address);
+        reportExit(address);
       }
       throw e;
     }
-    SocketDeadline patience = SocketDeadline.of(socket, board.options.timing().hello(), timer);
+    SocketDeadline deadline =
+        SocketDeadline.of(socket, connections.options.timing().hello(), timer);
     Connection connection;
     Hello hello;
     try {
       connection = connector.secure(socket, Optional.of(peer));
-      connection.write(board.identity());
+      connection.write(connections.identity());
       hello = answer(connection.read(HelloCodec.MOST_BYTES));
     } catch (IOException e) {
-      throw patience.hasPassed() ? new IOException("no hello in time", e) : e;
+      throw deadline.hasPassed() ? new IOException("no hello in time", e) : e;
     } finally {
-      patience.meet();
+      deadline.meet();
     }
-    board.vet(hello, Optional.empty());
+    connections.validate(hello, Optional.empty());
     if (!hello.who().member().id().equals(peer)) {
       throw new ConnectionRejectedException(
           RejectReason.OTHER_MEMBER,
           hello.who().member() + " answered: check the address of member " + peer.value());
     }
-    PeerStream stream = board.stream(peer, connection, connection::close);
+    PeerStream stream = connections.stream(peer, connection, connection::close);
     opened(new Reached(hello.who().member(), address));
-    PeerLink link = board.link(peer);
+    PeerLink link = connections.link(peer);
     link.dialed(stream, hello.who().member());
-    if (!board.isForeign(hello)) {
-      board.learn(peer, hello.addresses());
+    if (!connections.isForeign(hello)) {
+      connections.learn(peer, hello.addresses());
     }
-    return new PeerReader(board, connection).follow(link, stream);
+    return new PeerReader(connections, connection).follow(link, stream);
   }
 
   /** The TLS handshake has already checked the peer's certificate. */
@@ -156,12 +160,12 @@ final class Dialer {
   }
 
   /** Reports, once, that the member last reached at this address has exited. */
-  private void nobodyListens(InetSocketAddress address) {
+  private void reportExit(InetSocketAddress address) {
     Optional<Reached> gone;
     synchronized (this) {
       gone = last.filter(reached -> reached.at().equals(address));
     }
-    if (gone.isPresent() && board.ended(gone.get().as())) {
+    if (gone.isPresent() && connections.ended(gone.get().as())) {
       synchronized (this) {
         last = last.filter(reached -> !reached.equals(gone.get()));
       }
@@ -173,7 +177,7 @@ final class Dialer {
     failure = Optional.of(why);
     Duration wait;
     synchronized (this) {
-      NetworkTiming timing = board.options.timing();
+      NetworkTiming timing = connections.options.timing();
       boolean lasted = opened != 0 && System.nanoTime() - opened > timing.longestRetry().toNanos();
       failures = lasted ? 0 : Math.min(failures + 1, 30);
       opened = 0;

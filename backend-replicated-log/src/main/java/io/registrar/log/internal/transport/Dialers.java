@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /** A dialer for each member whose address is known. Thread-safe. */
 final class Dialers {
-  private final PeerConnections board;
+  private final PeerConnections connections;
   private final Connector connector;
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
@@ -17,11 +17,11 @@ final class Dialers {
   private boolean stopped;
 
   Dialers(
-      PeerConnections board,
+      PeerConnections connections,
       Connector connector,
       ConnectionThreads threads,
       ScheduledExecutorService timer) {
-    this.board = board;
+    this.connections = connections;
     this.connector = connector;
     this.threads = threads;
     this.timer = timer;
@@ -29,9 +29,9 @@ final class Dialers {
 
   /** Begins to dial the members that have become known. */
   synchronized void dialKnown() {
-    for (MemberId peer : board.book.all().keySet()) {
-      if (!stopped && !peer.equals(board.options.self()) && !dialers.containsKey(peer)) {
-        Dialer dialer = new Dialer(peer, board, connector, threads, timer);
+    for (MemberId peer : connections.book.all().keySet()) {
+      if (!stopped && !peer.equals(connections.options.self()) && !dialers.containsKey(peer)) {
+        Dialer dialer = new Dialer(peer, connections, connector, threads, timer);
         dialers.put(peer, dialer);
         dialer.start();
       }

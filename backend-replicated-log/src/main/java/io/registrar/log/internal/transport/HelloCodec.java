@@ -57,11 +57,11 @@ final class HelloCodec {
         throw new IOException("it speaks another protocol");
       }
       int version = in.readUnsignedByte();
-      int place = in.readUnsignedShort();
-      if (version < VERSION || place < 1) {
-        throw new IOException("version " + version + ", member " + place);
+      int id = in.readUnsignedShort();
+      if (version < VERSION || id < 1) {
+        throw new IOException("version " + version + ", member " + id);
       }
-      Member member = new Member(new MemberId(place), new Incarnation(in.readLong()));
+      Member member = new Member(new MemberId(id), new Incarnation(in.readLong()));
       Optional<EnsembleId> ensemble =
           in.readBoolean()
               ? Optional.of(new EnsembleId(in.readLong(), in.readLong()))

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  */
 record Packet(Kind kind, Bytes content) {
   /** The longest text that is sent or shown. */
-  private static final int MOST_TEXT = 1_000;
+  private static final int MAX_TEXT = 1_000;
 
   private static final Packet A_PULSE = new Packet(Kind.PULSE, Bytes.EMPTY);
 
@@ -65,14 +65,14 @@ record Packet(Kind kind, Bytes content) {
   }
 
   static Packet text(Kind kind, String text) {
-    String shown = text.length() > MOST_TEXT ? text.substring(0, MOST_TEXT) : text;
+    String shown = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
     return new Packet(kind, Bytes.of(shown.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** The content as text, sanitized so that untrusted input is safe to display and log. */
   String text() {
-    String said = new String(content.toArray(), StandardCharsets.UTF_8);
-    String shown = said.length() > MOST_TEXT ? said.substring(0, MOST_TEXT) : said;
+    String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
+    String shown = decoded.length() > MAX_TEXT ? decoded.substring(0, MAX_TEXT) : decoded;
     return shown.replaceAll("\\p{Cntrl}", " ");
   }
 }

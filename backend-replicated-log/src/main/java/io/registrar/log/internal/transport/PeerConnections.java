@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Holds the links to all members and dispatches their incoming packets. Thread-safe. */
 final class PeerConnections {
   /** The maximum number of linked member ids; an ensemble has far fewer. */
-  private static final int MOST_LINKS = AddressBook.MOST_LEARNED;
+  private static final int MAX_LINKS = AddressBook.MAX_LEARNED;
 
   final NetworkOptions options;
   final AddressBook book;
@@ -56,14 +56,14 @@ final class PeerConnections {
   }
 
   /** Validates a peer's hello and enforces the limit on links. */
-  void vet(Hello hello, Optional<Set<MemberId>> certified) throws ConnectionRejectedException {
+  void validate(Hello hello, Optional<Set<MemberId>> certified) throws ConnectionRejectedException {
     helloCheck.check(hello, certified);
     MemberId claimed = hello.who().member().id();
     boolean known = links.containsKey(claimed) || book.find(claimed).isPresent();
-    if (!known && links.size() >= MOST_LINKS) {
+    if (!known && links.size() >= MAX_LINKS) {
       throw new ConnectionRejectedException(
           RejectReason.TOO_MANY_MEMBERS,
-          "connections with " + MOST_LINKS + " members are kept already");
+          "connections with " + MAX_LINKS + " members are kept already");
     }
   }
 
@@ -92,8 +92,8 @@ final class PeerConnections {
   }
 
   /** Records the addresses reported by a member of this ensemble. */
-  void learn(MemberId peer, Map<MemberId, InetSocketAddress> told) {
-    Map<MemberId, InetSocketAddress> others = new HashMap<>(told);
+  void learn(MemberId peer, Map<MemberId, InetSocketAddress> reported) {
+    Map<MemberId, InetSocketAddress> others = new HashMap<>(reported);
     others.remove(options.self());
     book.learn(peer, others);
   }
@@ -125,9 +125,9 @@ final class PeerConnections {
         }
       }
       case ADDRESSES -> {
-        Map<MemberId, InetSocketAddress> told = AddressCodec.readWhole(packet.content());
+        Map<MemberId, InetSocketAddress> reported = AddressCodec.readWhole(packet.content());
         if (link.isMember(stream)) {
-          learn(stream.peer(), told);
+          learn(stream.peer(), reported);
         }
       }
       default ->

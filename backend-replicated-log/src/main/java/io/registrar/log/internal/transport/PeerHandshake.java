@@ -10,13 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Performs the handshake for incoming member connections. Thread-safe. */
 final class PeerHandshake {
-  private final PeerConnections board;
-  private final ConnectionLimiter gate;
+  private final PeerConnections connections;
+  private final ConnectionLimiter limiter;
   private final ScheduledExecutorService timer;
 
-  PeerHandshake(PeerConnections board, ConnectionLimiter gate, ScheduledExecutorService timer) {
-    this.board = board;
-    this.gate = gate;
+  PeerHandshake(
+      PeerConnections connections, ConnectionLimiter limiter, ScheduledExecutorService timer) {
+    this.connections = connections;
+    this.limiter = limiter;
     this.timer = timer;
   }
 
@@ -27,25 +28,25 @@ final class PeerHandshake {
    * @throws ConnectionRejectedException the hello is rejected
    * @throws IOException the peer disconnected
    */
-  void welcome(
+  void accept(
       Socket accepted, Connection connection, Packet first, Optional<Set<MemberId>> certified)
       throws IOException, ConnectionRejectedException {
     Hello hello = HelloCodec.read(first.content().toArray());
-    board.vet(hello, certified);
+    connections.validate(hello, certified);
     MemberId peer = hello.who().member().id();
-    boolean foreign = board.isForeign(hello);
-    gate.admit(accepted);
+    boolean foreign = connections.isForeign(hello);
+    limiter.admit(accepted);
     // Send our hello first: a registered stream may be written to immediately.
-    connection.write(board.identity());
-    PeerStream stream = board.stream(peer, connection, () -> gate.dismiss(accepted));
-    PeerLink link = board.link(peer);
+    connection.write(connections.identity());
+    PeerStream stream = connections.stream(peer, connection, () -> limiter.dismiss(accepted));
+    PeerLink link = connections.link(peer);
     if (foreign) {
       visit(hello, link, stream, connection);
     } else {
       link.accepted(stream, hello.who().member());
-      board.learn(peer, hello.addresses());
+      connections.learn(peer, hello.addresses());
     }
-    new PeerReader(board, connection).follow(link, stream);
+    new PeerReader(connections, connection).follow(link, stream);
     // Lets the peer read our reason for closing; returns at once if the peer closed.
     connection.drain();
   }
@@ -58,9 +59,9 @@ final class PeerHandshake {
     String ensemble = hello.who().ensemble().map(Object::toString).orElse("none");
     String why = "it belongs to ensemble " + ensemble + ", and this member to another";
     String whom = hello.who().member() + " at " + connection.remote();
-    board.meter.refused(RejectReason.OTHER_ENSEMBLE, whom, why);
+    connections.meter.refused(RejectReason.OTHER_ENSEMBLE, whom, why);
     link.visited(stream);
-    long moment = board.options.timing().hello().toMillis();
+    long moment = connections.options.timing().hello().toMillis();
     timer.schedule(() -> stream.end(why), moment, TimeUnit.MILLISECONDS);
   }
 }

@@ -4,11 +4,11 @@ import java.io.IOException;
 
 /** The read loop of a member connection after the handshake. */
 final class PeerReader {
-  private final PeerConnections board;
+  private final PeerConnections connections;
   private final Connection connection;
 
-  PeerReader(PeerConnections board, Connection connection) {
-    this.board = board;
+  PeerReader(PeerConnections connections, Connection connection) {
+    this.connections = connections;
     this.connection = connection;
   }
 
@@ -16,15 +16,15 @@ final class PeerReader {
   String follow(PeerLink link, PeerStream stream) {
     try {
       while (stream.ending().isEmpty()) {
-        Packet packet = connection.read(board.options.limits().frameBytes());
+        Packet packet = connection.read(connections.options.limits().frameBytes());
         if (packet.kind() == Packet.Kind.REFUSED) {
           return "it has ended the connection: " + packet.text();
         }
-        board.received(link, stream, packet);
+        connections.received(link, stream, packet);
       }
       return stream.ending().orElseThrow();
     } catch (ConnectionRejectedException e) {
-      board.meter.refused(e.refusal(), stream.peer(), String.valueOf(e.getMessage()));
+      connections.meter.refused(e.refusal(), stream.peer(), String.valueOf(e.getMessage()));
       stream.end(e.refusal() + ": " + e.getMessage());
       return String.valueOf(e.getMessage());
     } catch (IOException e) {

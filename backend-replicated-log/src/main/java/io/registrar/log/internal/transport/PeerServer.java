@@ -15,18 +15,18 @@ final class PeerServer {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ServerSocket listening;
-  private final ConnectionLimiter gate;
+  private final ConnectionLimiter limiter;
   private final ConnectionHandshake handshake;
   private final ConnectionThreads threads;
   private final ThrottledLog log = new ThrottledLog();
 
   private PeerServer(
       ServerSocket listening,
-      ConnectionLimiter gate,
+      ConnectionLimiter limiter,
       ConnectionHandshake handshake,
       ConnectionThreads threads) {
     this.listening = listening;
-    this.gate = gate;
+    this.limiter = limiter;
     this.handshake = handshake;
     this.threads = threads;
   }
@@ -38,7 +38,7 @@ final class PeerServer {
    */
   static PeerServer start(
       NetworkOptions options,
-      ConnectionLimiter gate,
+      ConnectionLimiter limiter,
       ConnectionHandshake handshake,
       ConnectionThreads threads)
       throws IOException {
@@ -58,7 +58,7 @@ final class PeerServer {
               + e.getMessage(),
           e);
     }
-    PeerServer server = new PeerServer(socket, gate, handshake, threads);
+    PeerServer server = new PeerServer(socket, limiter, handshake, threads);
     if (!threads.start(server::accept)) {
       socket.close();
       throw new IOException("no thread can be started to listen at " + options.listen());
@@ -84,9 +84,9 @@ final class PeerServer {
   }
 
   private void admit(Socket socket) throws IOException {
-    gate.accepted(socket);
+    limiter.accepted(socket);
     if (!threads.start(() -> handshake.serve(socket))) {
-      gate.left(socket, "no thread can be started to serve it");
+      limiter.left(socket, "no thread can be started to serve it");
     }
   }
 

@@ -63,7 +63,7 @@ final class PeerStream {
       if (ending.isPresent()) {
         return false;
       }
-      atOnce = !writing && connection.takesAtOnce(packet);
+      atOnce = !writing && connection.canWriteWithoutBlocking(packet);
       if (!atOnce) {
         if (waiting.size() >= limits.queueFrames()
             || waitingBytes + sizeOf(packet) > limits.queueBytes()) {
@@ -98,12 +98,12 @@ final class PeerStream {
   }
 
   private void writeOnAnotherThread() {
-    if (!threads.start(this::writeWhatWaits)) {
+    if (!threads.start(this::drainQueue)) {
       end("no thread can be started to write to it");
     }
   }
 
-  private void writeWhatWaits() {
+  private void drainQueue() {
     for (Packet next = take(); next != null; next = take()) {
       write(next);
     }
@@ -172,7 +172,7 @@ final class PeerStream {
   /** Drops the queue, sends the reason if that cannot block, and closes. Idempotent. */
   void end(String why) {
     Packet last = Packet.text(Packet.Kind.REFUSED, why);
-    boolean says;
+    boolean sendReason;
     synchronized (this) {
       if (ending.isPresent()) {
         return;
@@ -180,10 +180,10 @@ final class PeerStream {
       ending = Optional.of(why);
       waiting.clear();
       waitingBytes = 0;
-      says = !writing && connection.takesAtOnce(last);
+      sendReason = !writing && connection.canWriteWithoutBlocking(last);
       writing = true;
     }
-    if (says) {
+    if (sendReason) {
       try {
         connection.write(last);
       } catch (IOException e) {

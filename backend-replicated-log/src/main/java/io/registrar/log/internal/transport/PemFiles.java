@@ -18,15 +18,15 @@ import java.util.Optional;
  * stay in use. Thread-safe.
  */
 final class PemFiles {
-  private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final Duration SOON = Duration.ofDays(14);
+  private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
   private final Security.MutualTls files;
   private final Optional<MemberId> self;
   private final ThrottledLog log = new ThrottledLog();
   private PemMaterial current;
-  private List<Object> marks;
-  private long looked = System.nanoTime();
+  private List<Object> fingerprints;
+  private long lastChecked = System.nanoTime();
 
   /**
    * Reads the files.
@@ -37,19 +37,19 @@ final class PemFiles {
   PemFiles(Security.MutualTls files, Optional<MemberId> self) throws IOException {
     this.files = files;
     this.self = self;
-    this.marks = marks(files);
+    this.fingerprints = fingerprints(files);
     this.current = read();
   }
 
   synchronized PemMaterial current() {
     long now = System.nanoTime();
-    if (now - looked >= LOOK_AGAIN_NANOS) {
-      looked = now;
+    if (now - lastChecked >= RECHECK_NANOS) {
+      lastChecked = now;
       try {
-        List<Object> found = marks(files);
-        if (!found.equals(marks)) {
+        List<Object> found = fingerprints(files);
+        if (!found.equals(fingerprints)) {
           current = read();
-          marks = found;
+          fingerprints = found;
         }
       } catch (IOException e) {
         log.warn("files", "Keeping the certificate and key read before: {}", e.toString());
@@ -66,7 +66,7 @@ final class PemFiles {
   private PemMaterial read() throws IOException {
     PemMaterial material = PemMaterial.read(files);
     Instant now = Instant.now();
-    if (material.left(now).compareTo(SOON) < 0) {
+    if (material.left(now).compareTo(EXPIRY_WARNING) < 0) {
       log.warn(
           "expiry",
           "The certificate in {} has expired, or soon will: {}; put a new one into the file, which is"
@@ -80,14 +80,14 @@ final class PemFiles {
     return material;
   }
 
-  private static List<Object> marks(Security.MutualTls files) throws IOException {
-    List<Object> marks = new ArrayList<>();
+  private static List<Object> fingerprints(Security.MutualTls files) throws IOException {
+    List<Object> fingerprints = new ArrayList<>();
     for (Path file : List.of(files.certificate(), files.key(), files.authority())) {
-      BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
-      marks.add(is.lastModifiedTime());
-      marks.add(is.size());
-      marks.add(String.valueOf(is.fileKey()));
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      fingerprints.add(attributes.lastModifiedTime());
+      fingerprints.add(attributes.size());
+      fingerprints.add(String.valueOf(attributes.fileKey()));
     }
-    return marks;
+    return fingerprints;
   }
 }

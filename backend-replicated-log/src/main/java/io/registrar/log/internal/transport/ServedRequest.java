@@ -17,15 +17,15 @@ import org.slf4j.LoggerFactory;
  */
 final class ServedRequest implements ClientHandler.Answer {
   private static final Logger LOG = LoggerFactory.getLogger(ServedRequest.class);
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long WRITE_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final Connection connection;
   private final Runnable leave;
   private final ReentrantLock writing = new ReentrantLock();
   private volatile long writingSince;
   private volatile long wrote = System.nanoTime();
-  private volatile boolean takesNothing;
-  private @Nullable Thread answering;
+  private volatile boolean writeTimedOut;
+  private @Nullable Thread handlerThread;
   private boolean gone;
 
   /**
@@ -61,18 +61,18 @@ final class ServedRequest implements ClientHandler.Answer {
     if (gone) {
       throw new InterruptedException("the client has disconnected");
     }
-    answering = Thread.currentThread();
+    handlerThread = Thread.currentThread();
   }
 
   private void finish(Packet end) {
-    boolean isThere;
+    boolean connected;
     synchronized (this) {
-      answering = null;
-      isThere = !gone;
+      handlerThread = null;
+      connected = !gone;
       // Clear a late interrupt so that it does not hit the thread's next task.
       Thread.interrupted();
     }
-    if (isThere) {
+    if (connected) {
       try {
         write(end);
       } catch (IOException e) {
@@ -97,7 +97,7 @@ final class ServedRequest implements ClientHandler.Answer {
       connection.write(packet);
       wrote = System.nanoTime();
     } catch (IOException e) {
-      throw takesNothing
+      throw writeTimedOut
           ? new IOException("the client has read nothing for 30 s", e)
           : new IOException("the client has disconnected", e);
     } finally {
@@ -110,12 +110,12 @@ final class ServedRequest implements ClientHandler.Answer {
   void beat() {
     long now = System.nanoTime();
     long since = writingSince;
-    if (since != 0 && now - since > PATIENCE_NANOS) {
-      takesNothing = true;
+    if (since != 0 && now - since > WRITE_TIMEOUT_NANOS) {
+      writeTimedOut = true;
       connection.close();
     } else if (now - wrote > ClientHandler.PULSE.toNanos() && writing.tryLock()) {
       try {
-        if (connection.takesAtOnce(Packet.pulse())) {
+        if (connection.canWriteWithoutBlocking(Packet.pulse())) {
           connection.write(Packet.pulse());
         }
         wrote = now;
@@ -133,9 +133,9 @@ final class ServedRequest implements ClientHandler.Answer {
    * @throws ConnectionRejectedException the client sent another kind of packet
    * @throws IOException the client disconnected or timed out
    */
-  void hear() throws IOException, ConnectionRejectedException {
+  void readKeepalives() throws IOException, ConnectionRejectedException {
     try {
-      connection.setPatience((int) ClientHandler.SILENCE.toMillis());
+      connection.setReadTimeout((int) ClientHandler.SILENCE.toMillis());
       while (true) {
         Packet packet = connection.read(0);
         if (packet.kind() != Packet.Kind.PULSE) {
@@ -150,8 +150,8 @@ final class ServedRequest implements ClientHandler.Answer {
 
   private synchronized void leave() {
     gone = true;
-    if (answering != null) {
-      answering.interrupt();
+    if (handlerThread != null) {
+      handlerThread.interrupt();
     }
   }
 }

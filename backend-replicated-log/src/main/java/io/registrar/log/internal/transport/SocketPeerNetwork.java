@@ -37,11 +37,11 @@ public final class SocketPeerNetwork implements PeerNetwork {
   private final NetworkMeter meter = new NetworkMeter();
   private final ConnectionThreads threads;
   private final ScheduledExecutorService timer;
-  private final ConnectionLimiter gate;
+  private final ConnectionLimiter limiter;
   private @Nullable ClientHandler requests;
   private volatile @Nullable ClientHandshake clients;
   private @Nullable PeerServer server;
-  private volatile @Nullable PeerConnections board;
+  private volatile @Nullable PeerConnections connections;
   private volatile @Nullable Dialers dialers;
   private volatile @Nullable Transport transport;
   private boolean closed;
@@ -60,7 +60,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
         new ScheduledThreadPoolExecutor(1, new ConnectionThreads.Factory(name + "-timer"));
     beats.setRemoveOnCancelPolicy(true);
     this.timer = beats;
-    this.gate = new ConnectionLimiter(options.limits(), options.timing(), meter, timer);
+    this.limiter = new ConnectionLimiter(options.limits(), options.timing(), meter, timer);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
    * @throws IllegalStateException it has been started
    */
   public synchronized void serve(ClientHandler answering) {
-    if (closed || board != null) {
+    if (closed || connections != null) {
       throw new IllegalStateException(
           "the client handler must be set before the network is started");
     }
@@ -78,7 +78,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
 
   @Override
   public synchronized void start(Receiver receiver) throws IOException {
-    if (closed || board != null) {
+    if (closed || connections != null) {
       throw new IllegalStateException("the network is already started or closed");
     }
     Transport secured = Transport.of(options.security(), Optional.of(options.self()));
@@ -91,7 +91,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
       clients =
           new ClientHandshake(
               answering,
-              gate,
+              limiter,
               meter,
               options.limits().clients(),
               new ConnectionThreads.Factory("log-net-m" + options.self().value() + "-client"));
@@ -99,33 +99,33 @@ public final class SocketPeerNetwork implements PeerNetwork {
     ConnectionHandshake handshake =
         new ConnectionHandshake(
             secured,
-            gate,
+            limiter,
             meter,
-            new PeerHandshake(peerConnections, gate, timer),
+            new PeerHandshake(peerConnections, limiter, timer),
             Optional.ofNullable(clients));
     try {
-      server = PeerServer.start(options, gate, handshake, threads);
+      server = PeerServer.start(options, limiter, handshake, threads);
     } catch (IOException e) {
       close();
       throw e;
     }
-    Connector ways = new Connector(secured, options.timing());
-    Dialers connector = new Dialers(peerConnections, ways, threads, timer);
-    board = peerConnections;
-    dialers = connector;
+    Connector connector = new Connector(secured, options.timing());
+    Dialers newDialers = new Dialers(peerConnections, connector, threads, timer);
+    connections = peerConnections;
+    dialers = newDialers;
     book.watch(
         () -> {
-          connector.dialKnown();
+          newDialers.dialKnown();
           peerConnections.gossip();
         });
     long beat = Math.max(1, options.timing().pulse().toMillis() / 2);
     timer.scheduleWithFixedDelay(this::beatOrLog, beat, beat, TimeUnit.MILLISECONDS);
-    connector.dialKnown();
+    newDialers.dialKnown();
   }
 
   @Override
   public void send(MemberId to, Bytes frame) {
-    PeerConnections connected = board;
+    PeerConnections connected = connections;
     Optional<PeerLink> link = connected == null ? Optional.empty() : connected.existing(to);
     if (frame.size() > options.limits().frameBytes()) {
       meter.tooLarge(to, frame.size(), options.limits().frameBytes());
@@ -158,7 +158,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
   /** A snapshot of the traffic counters and peer states. */
   public NetworkCounters counters() {
     SortedMap<MemberId, PeerState> peers = new TreeMap<>();
-    PeerConnections connected = board;
+    PeerConnections connected = connections;
     Dialers dialed = dialers;
     if (connected != null && dialed != null) {
       dialed.peers().forEach(connected::link);
@@ -173,8 +173,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
         meter.framesReceived.sum(),
         meter.bytesReceived.sum(),
         meter.framesDropped.sum(),
-        gate.strangers(),
-        gate.connections(),
+        limiter.strangers(),
+        limiter.connections(),
         Collections.unmodifiableSortedMap(peers));
   }
 
@@ -187,8 +187,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
     if (dialers != null) {
       dialers.stop();
     }
-    if (board != null) {
-      board.links().forEach(link -> link.end("this member is shutting down"));
+    if (connections != null) {
+      connections.links().forEach(link -> link.end("this member is shutting down"));
     }
     try {
       if (server != null) {
@@ -197,7 +197,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     } catch (IOException e) {
       LOG.warn("The log's port could not be closed: {}", e.toString());
     }
-    gate.close();
+    limiter.close();
     timer.shutdownNow();
     threads.close();
     try {
@@ -222,8 +222,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
   }
 
   private void beat() {
-    gate.sweep();
-    PeerConnections connected = board;
+    limiter.sweep();
+    PeerConnections connected = connections;
     if (connected != null) {
       connected.links().forEach(link -> link.beat(options.timing()));
     }

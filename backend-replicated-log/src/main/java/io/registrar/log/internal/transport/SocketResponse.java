@@ -57,8 +57,8 @@ public final class SocketResponse implements LogClient.Response {
     Event end;
     try {
       Connection open = ask(connector, address, request, timer);
-      open.setPatience((int) ClientHandler.SILENCE.toMillis());
-      end = takeIn(open);
+      open.setReadTimeout((int) ClientHandler.SILENCE.toMillis());
+      end = readParts(open);
     } catch (IOException e) {
       end = lost(e);
     } catch (ConnectionRejectedException | RejectedExecutionException e) {
@@ -75,7 +75,7 @@ public final class SocketResponse implements LogClient.Response {
       ScheduledExecutorService timer)
       throws IOException {
     connector.connect(socket, address);
-    SocketDeadline patience = SocketDeadline.of(socket, NetworkTiming.DEFAULT.hello(), timer);
+    SocketDeadline deadline = SocketDeadline.of(socket, NetworkTiming.DEFAULT.hello(), timer);
     try {
       Connection open = connector.secure(socket, Optional.empty());
       synchronized (this) {
@@ -84,11 +84,11 @@ public final class SocketResponse implements LogClient.Response {
       }
       return open;
     } finally {
-      patience.meet();
+      deadline.meet();
     }
   }
 
-  private Event takeIn(Connection open) throws IOException, ConnectionRejectedException {
+  private Event readParts(Connection open) throws IOException, ConnectionRejectedException {
     while (true) {
       Packet packet = open.read(NetworkLimits.DEFAULT.frameBytes());
       switch (packet.kind()) {

@@ -35,25 +35,26 @@ class AddressBookTest {
 
   @Test
   void aLaterWordCountsWhereverItComesFrom() {
-    book.say(ONE, HERE);
-    AddressBook.DatedAddress first = book.said().get(ONE);
+    book.announce(ONE, HERE);
+    AddressBook.DatedAddress first = book.announcements().get(ONE);
     book.learn(ONE, Map.of(ONE, THERE));
     assertThat(book.find(ONE)).as("what has no time is older").contains(HERE);
-    book.hear(ONE, new AddressBook.DatedAddress(THERE, first.since()));
+    book.merge(ONE, new AddressBook.DatedAddress(THERE, first.since()));
     assertThat(book.find(ONE)).as("no later").contains(HERE);
-    book.hear(ONE, new AddressBook.DatedAddress(THERE, first.since() + 1));
+    book.merge(ONE, new AddressBook.DatedAddress(THERE, first.since() + 1));
     assertThat(book.find(ONE)).contains(THERE);
-    book.say(ONE, HERE);
-    assertThat(book.said().get(ONE).since()).isGreaterThan(first.since() + 1);
+    book.announce(ONE, HERE);
+    assertThat(book.announcements().get(ONE).since()).isGreaterThan(first.since() + 1);
   }
 
   /** A clock that was ahead does not keep an operator from moving a member. */
   @Test
   void whatIsSaidIsLaterThanWhatWasKnown() {
     long ahead = System.currentTimeMillis() + 1_000_000_000;
-    book.hear(ONE, new AddressBook.DatedAddress(HERE, ahead));
-    book.say(ONE, THERE);
-    assertThat(book.said().get(ONE)).isEqualTo(new AddressBook.DatedAddress(THERE, ahead + 1));
+    book.merge(ONE, new AddressBook.DatedAddress(HERE, ahead));
+    book.announce(ONE, THERE);
+    assertThat(book.announcements().get(ONE))
+        .isEqualTo(new AddressBook.DatedAddress(THERE, ahead + 1));
   }
 
   @Test
@@ -61,7 +62,7 @@ class AddressBookTest {
     InetSocketAddress everywhere = InetSocketAddress.createUnresolved("0.0.0.0", 1);
     book.put(ONE, HERE);
     book.learn(ONE, Map.of(ONE, everywhere));
-    book.hear(ONE, new AddressBook.DatedAddress(everywhere, 9));
+    book.merge(ONE, new AddressBook.DatedAddress(everywhere, 9));
     assertThat(book.find(ONE)).contains(HERE);
   }
 
@@ -84,6 +85,6 @@ class AddressBookTest {
       many.put(new MemberId(i), HERE);
     }
     book.learn(ONE, many);
-    assertThat(book.all()).hasSize(AddressBook.MOST_LEARNED);
+    assertThat(book.all()).hasSize(AddressBook.MAX_LEARNED);
   }
 }

@@ -20,12 +20,12 @@ class IndifferentListener implements ReplicaListener {
   }
 
   @Override
-  public void told(Delivery delivery) {
+  public void onDelivery(Delivery delivery) {
     // As above.
   }
 
   @Override
-  public void noted(MemberId from, Bytes note) {
+  public void onNote(MemberId from, Bytes note) {
     // Nobody is there.
   }
 

@@ -35,13 +35,13 @@ class InitialAddressesTest {
   @Test
   void flagsThatStayInAUnitFileDoNotUndoAMove() throws Exception {
     AddressBook book = start(FLAGS, "10.0.0.1:51");
-    book.say(ONE, MemberAddress.read("10.9.0.1:51"));
-    book.say(TWO, MemberAddress.read("10.9.0.2:51"));
+    book.announce(ONE, MemberAddress.read("10.9.0.1:51"));
+    book.announce(TWO, MemberAddress.read("10.9.0.2:51"));
     end(book);
     AddressBook again = start(FLAGS, "10.0.0.1:51");
     assertThat(told(again, ONE)).isEqualTo("10.9.0.1:51");
     assertThat(told(again, TWO)).isEqualTo("10.9.0.2:51");
-    assertThat(again.said()).isEqualTo(book.said());
+    assertThat(again.announcements()).isEqualTo(book.announcements());
   }
 
   @Test
@@ -51,8 +51,11 @@ class InitialAddressesTest {
     AddressBook again = start("1@10.7.0.1:51,2@10.7.0.2:51", "10.7.0.1:51");
     assertThat(told(again, ONE)).isEqualTo("10.7.0.1:51");
     assertThat(told(again, TWO)).isEqualTo("10.7.0.2:51");
-    assertThat(again.said().get(ONE).since()).isGreaterThan(book.said().get(ONE).since());
-    assertThat(again.said()).as("where others are, they say themselves").doesNotContainKey(TWO);
+    assertThat(again.announcements().get(ONE).since())
+        .isGreaterThan(book.announcements().get(ONE).since());
+    assertThat(again.announcements())
+        .as("where others are, they say themselves")
+        .doesNotContainKey(TWO);
   }
 
   @Test
@@ -75,7 +78,7 @@ class InitialAddressesTest {
   void nobodyIsToldThatItIsEverywhere() throws Exception {
     AddressBook book = start("", "0.0.0.0:51");
     assertThat(book.all()).isEmpty();
-    book.say(ONE, MemberAddress.read("10.0.0.1:51"));
+    book.announce(ONE, MemberAddress.read("10.0.0.1:51"));
     end(book);
     assertThat(told(start("", "0.0.0.0:51"), ONE)).as("once it was told").isEqualTo("10.0.0.1:51");
   }

@@ -88,10 +88,10 @@ class MajorityWatchTest {
     public void chosen(Position position, Entry entry, Delivery.Effect effect) {}
 
     @Override
-    public void told(Delivery delivery) {}
+    public void onDelivery(Delivery delivery) {}
 
     @Override
-    public void noted(MemberId from, Bytes note) {}
+    public void onNote(MemberId from, Bytes note) {}
 
     @Override
     public void ended() {}

@@ -14,7 +14,7 @@ final class NoMemory implements EnsembleMemory {
   }
 
   @Override
-  public Damage meaningOfEmpty() {
+  public Damage damageIfEmpty() {
     return Damage.none();
   }
 

@@ -43,8 +43,8 @@ final class WatchedStore implements RecordStore {
   }
 
   @Override
-  public List<DamagedRegion> damagedPlaces() {
-    return store.damagedPlaces();
+  public List<DamagedRegion> damagedRegions() {
+    return store.damagedRegions();
   }
 
   @Override
@@ -72,8 +72,8 @@ final class WatchedStore implements RecordStore {
   }
 
   @Override
-  public void tidy() throws IOException {
-    store.tidy();
+  public void deleteObsoleteSegment() throws IOException {
+    store.deleteObsoleteSegment();
   }
 
   @Override

@@ -192,7 +192,7 @@ class DamageTest {
     }
     byte[] content = disk.content(FIRST);
     // The first of two is lost, the second is there: neither was synced.
-    Arrays.fill(content, begin, (int) Frame.place(begin) + Frame.HEADER, (byte) 0);
+    Arrays.fill(content, begin, (int) Frame.nextOffset(begin) + Frame.HEADER, (byte) 0);
     disk.put(FIRST, MemoryFile.of(content));
     try (SegmentedStore store = open(disk)) {
       assertThat(SampleRecords.all(store.survived())).isEqualTo(SampleRecords.founded());

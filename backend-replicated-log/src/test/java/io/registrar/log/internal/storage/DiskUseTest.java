@@ -24,7 +24,7 @@ class DiskUseTest {
         store.append(
             List.of(SampleRecords.learned(position, ENTRY)),
             () -> SampleRecords.checkpoint(SampleRecords.ballot(1), begin, now));
-        store.tidy();
+        store.deleteObsoleteSegment();
         if (position % LIVE == 0) {
           store.truncate(SampleRecords.footing(begin));
           assertThat(bytes(disk))

@@ -56,7 +56,7 @@ class FailingDiskTest {
   private static List<DurableRecord> survivedOn(MemoryDisk disk, long step) throws IOException {
     try (SegmentedStore store = SegmentedStore.open(disk, SampleRecords.ID, SMALL)) {
       assertThat(store.damage())
-          .as("step %s: %s", step, store.damagedPlaces())
+          .as("step %s: %s", step, store.damagedRegions())
           .isEqualTo(Damage.none());
       return SampleRecords.all(store.survived());
     }

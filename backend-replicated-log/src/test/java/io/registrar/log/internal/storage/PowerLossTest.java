@@ -83,7 +83,7 @@ class PowerLossTest {
    */
   private static void check(String where, SegmentedStore store, StoreWorkload workload)
       throws IOException {
-    assertThat(store.damage()).as("%s: %s", where, store.damagedPlaces()).isEqualTo(Damage.none());
+    assertThat(store.damage()).as("%s: %s", where, store.damagedRegions()).isEqualTo(Damage.none());
     List<DurableRecord> survived = SampleRecords.all(store.survived());
     List<DurableRecord> written = workload.handedOver();
     int from = survived.isEmpty() ? 0 : Collections.indexOfSubList(written, survived);

@@ -104,7 +104,7 @@ class SegmentedStoreTest {
       assertThat(before).isGreaterThan(3);
       store.truncate(SampleRecords.footing(50));
       assertThat(segments()).as("none goes before its turn").hasSize(before);
-      store.tidy();
+      store.deleteObsoleteSegment();
       assertThat(segments()).as("one at a time").hasSize(before - 1);
       tidyUp(store);
       assertThat(segments().size()).isLessThan(before - 1).isGreaterThan(1);
@@ -127,7 +127,7 @@ class SegmentedStoreTest {
       acceptSixty(store);
       store.append(List.of(new DurableRecord.Truncated(SampleRecords.footing(50))), List::of);
       store.truncate(SampleRecords.footing(50));
-      store.tidy();
+      store.deleteObsoleteSegment();
       before = segments().size();
     }
     try (SegmentedStore store = open()) {
@@ -152,7 +152,7 @@ class SegmentedStoreTest {
     int before;
     do {
       before = segments().size();
-      store.tidy();
+      store.deleteObsoleteSegment();
     } while (segments().size() < before);
   }
 
@@ -231,7 +231,7 @@ class SegmentedStoreTest {
     byte[] damaged = flipped(segment, 120);
     try (SegmentedStore store = open()) {
       assertThat(store.damage().kind()).isEqualTo(Damage.Kind.LOST);
-      assertThat(store.damagedPlaces().get(0).file()).isEqualTo(segment);
+      assertThat(store.damagedRegions().get(0).file()).isEqualTo(segment);
       assertThat(store.survived()).isEmpty();
       assertThatThrownBy(() -> store.append(SampleRecords.founded(), SegmentedStoreTest::none))
           .isInstanceOf(IOException.class)

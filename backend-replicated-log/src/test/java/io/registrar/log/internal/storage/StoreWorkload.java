@@ -136,7 +136,7 @@ final class StoreWorkload {
     }
     store.truncate(SampleRecords.footing(begin));
     for (int files = random.nextInt(4); files > 0; files--) {
-      store.tidy();
+      store.deleteObsoleteSegment();
     }
   }
 

@@ -77,7 +77,7 @@ class ConnectionTest {
   void whatIsTakenAtOnceNeedsNobodyWhoReads() throws Exception {
     for (int size : new int[] {0, 10, 1_000, 10_000, 100_000}) {
       int written = 0;
-      while (connection.takesAtOnce(frame(size))) {
+      while (connection.canWriteWithoutBlocking(frame(size))) {
         connection.write(frame(size));
         written++;
       }
@@ -90,19 +90,21 @@ class ConnectionTest {
   @Test
   void whoeverHasReadMakesRoomOnceItSaysSo() throws Exception {
     int written = 0;
-    while (connection.takesAtOnce(frame(1_000))) {
+    while (connection.canWriteWithoutBlocking(frame(1_000))) {
       connection.write(frame(1_000));
       written++;
     }
     for (int i = 0; i < written; i++) {
       other.read(1_000);
     }
-    assertThat(connection.takesAtOnce(frame(1_000))).as("nobody has said so yet").isFalse();
+    assertThat(connection.canWriteWithoutBlocking(frame(1_000)))
+        .as("nobody has said so yet")
+        .isFalse();
     assertThat(other.owesAcknowledgement()).isTrue();
     assertThat(other.owesAcknowledgement()).as("asked for once").isFalse();
     other.write(Packet.pulse());
     connection.read(0);
-    assertThat(connection.takesAtOnce(frame(100_000))).isTrue();
+    assertThat(connection.canWriteWithoutBlocking(frame(100_000))).isTrue();
   }
 
   @Test
@@ -110,7 +112,7 @@ class ConnectionTest {
     far.getOutputStream().write(new byte[] {0, 0, 0, 0, 4, 127, -1, -1, -1, -1, -1, -1, -1});
     connection.read(0);
     int written = 0;
-    while (connection.takesAtOnce(frame(1_000))) {
+    while (connection.canWriteWithoutBlocking(frame(1_000))) {
       connection.write(frame(1_000));
       written++;
     }

@@ -45,7 +45,7 @@ final class StrangeDialer {
     try (Socket socket = Connection.unconnected()) {
       connector.connect(socket, to);
       Connection connection = connector.secure(socket, Optional.empty());
-      connection.setPatience((int) PATIENCE.toMillis());
+      connection.setReadTimeout((int) PATIENCE.toMillis());
       for (Packet packet : packets) {
         connection.write(packet);
       }

@@ -96,7 +96,7 @@ class LogRecoveryTest {
         } else {
           assertThat(again.process().awaitExit()).isEqualTo(3);
           assertThat(again.process().errorText())
-              .contains("it has founded a log of its own, and another one names it");
+              .contains("it has created its own log, but is a member of another");
           assertThat(again.hasLed()).isFalse();
           masters.cluster().kill(LogMasters.name(1));
         }

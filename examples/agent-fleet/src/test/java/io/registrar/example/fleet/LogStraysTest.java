@@ -51,8 +51,8 @@ class LogStraysTest {
   @Test
   void aFourthMasterThatIsNoMemberOnlyLearns() throws Exception {
     try (ChildJvm fourth = masters.launch("stray", masters.flagsOf(4, 4))) {
-      awaitText(fourth, "it is no member of this log and does not vote");
-      assertThat(fourth.errorText()).contains("'registrar member promote 4' makes it one");
+      awaitText(fourth, "it is not a member of this log and does not vote");
+      assertThat(fourth.errorText()).contains("'registrar member promote 4' to make it one");
       assertThat(masters.voters()).containsExactly(1, 2, 3);
       allIsWell();
     }
@@ -63,7 +63,7 @@ class LogStraysTest {
     foundElsewhere(4);
     try (ChildJvm foreign = masters.launch("stray", masters.flagsOf(4, 4))) {
       Member leader = masters.cluster().awaitLeader();
-      awaitText(leader.process(), "member 4 is of another log, and is not heard");
+      awaitText(leader.process(), "member 4 belongs to another log and is ignored");
       assertThat(masters.voters()).containsExactly(1, 2, 3);
       allIsWell();
       assertThat(foreign.isAlive()).isTrue();
@@ -74,7 +74,7 @@ class LogStraysTest {
   void oneOfAnotherLogInAMembersPlaceStops() throws Exception {
     foundElsewhere(2);
     Member second = masters.cluster().suspend(LogMasters.name(2));
-    String why = "it has founded a log of its own, and another one names it";
+    String why = "it has created its own log, but is a member of another";
     int status = exitOf(masters.flagsOf(2, 3));
     if (!lastWords.contains(why)) {
       // It has led its own log for a moment, or was about to: started again, it says why it cannot.
@@ -97,7 +97,7 @@ class LogStraysTest {
     assertThat(lastWords)
         .containsAnyOf(
             "another process was started on a copy of its directory",
-            "its place is filled by another process that answers");
+            "its member id is in use by another running process");
     allIsWell();
   }
 
@@ -122,7 +122,7 @@ class LogStraysTest {
   private void refusesAnEmptyDirectoryUnder(int id) throws Exception {
     assertThat(exitOf(flagsAt(id, 5))).isEqualTo(CANNOT_START);
     assertThat(lastWords)
-        .contains("its place is filled by another process that answers; stop that first");
+        .contains("its member id is in use by another running process; stop that first");
     allIsWell();
   }
 
