@@ -6,33 +6,33 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Tells what is old enough to be given up: whatever decides by the age of a record asks here, and
- * never a single clock, for one that runs ahead makes everything old at once.
+ * Decides what is old enough to expire. Every decision by a record's age must use this instead of a
+ * single clock, because a clock that runs ahead expires everything at once.
  *
- * <p>{@link Registrar#ages} is old by two clocks: this machine's, and another's that the storage
- * knows, or an operator. Where there is no other, it is as old as this registrar has led: a time
- * that only grew. No method blocks, and any thread may call them.
+ * <p>{@link Registrar#ages} requires two clocks to agree: the local one, and a reference time from
+ * the storage or an operator. Without a reference, it uses the monotonic time for which this
+ * registrar has led. Thread-safe; no method blocks.
  */
 public interface Ages {
   /**
-   * The time before which things are older than this, beyond doubt.
+   * Returns the cutoff before which records are certainly older than the retention period.
    *
-   * @param kept how long they are to be kept
-   * @return {@link Instant#MIN} as long as there is doubt about all of them
+   * @param kept the retention period
+   * @return {@link Instant#MIN} while no record is certainly that old
    */
   Instant oldBefore(Duration kept);
 
-  /** By how much this machine's clock is ahead of the other; empty if no other is known. */
+  /** How far the local clock is ahead of the reference clock; empty if there is none. */
   Optional<Duration> ahead();
 
   /**
-   * An operator says what time it is. That counts from then on, before any other clock.
+   * Sets the reference time on behalf of an operator. It overrides any other reference clock.
    *
-   * @param now by a clock that is not this machine's
+   * @param now the time according to another machine's clock
    */
   void confirm(Instant now);
 
-  /** Ages by a clock that somebody else keeps right, or a test sets. */
+  /** Measures ages with a single clock that is externally synchronized or set by a test. */
   static Ages by(Clock trusted) {
     return new Ages() {
       @Override

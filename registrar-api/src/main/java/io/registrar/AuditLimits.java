@@ -1,12 +1,12 @@
 package io.registrar;
 
 /**
- * How much history is kept: the oldest entries go when either bound is passed, a few with each
- * operation. So many large entries after thousands of small ones take more for some hundred
- * operations.
+ * Bounds on the audit history. When either is exceeded, each operation evicts a few of the oldest
+ * entries. Many large entries after thousands of small ones can therefore exceed the byte limit for
+ * some hundred operations.
  *
- * @param entries the most entries, 1 or more
- * @param bytes the most bytes that their values take together, 1 KiB or more
+ * @param entries the maximum number of entries, at least 1
+ * @param bytes the maximum total size of their values, at least 1 KiB
  */
 public record AuditLimits(int entries, long bytes) {
   /** Ten thousand entries, in at most 4 MiB. */
@@ -18,7 +18,10 @@ public record AuditLimits(int entries, long bytes) {
   public AuditLimits {
     if (entries < 1 || bytes < 1024) {
       throw new IllegalArgumentException(
-          "the history keeps at least 1 entry and 1024 bytes; got " + entries + " and " + bytes);
+          "the history must keep at least 1 entry and 1024 bytes; got "
+              + entries
+              + " and "
+              + bytes);
     }
   }
 }

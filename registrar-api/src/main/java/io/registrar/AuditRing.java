@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The history as records: entries are numbered, the newest is put, and the oldest are removed when
- * there are too many or they take too much.
+ * The audit history as a ring of numbered records. The oldest entries are evicted when the count or
+ * size limit is exceeded.
  *
  * <p>Immutable, so that a batch that fails leaves no trace.
  */
@@ -18,8 +18,8 @@ final class AuditRing {
   private static final int MAX_DETAIL = 1024;
 
   /**
-   * How many more old entries an operation may push out than it adds: after the limits were
-   * lowered, the ring shrinks step by step, and no batch outgrows what a storage accepts.
+   * How many more entries an operation may evict than it adds. After the limits are lowered, the
+   * ring shrinks gradually, so no batch exceeds the storage's limits.
    */
   private static final int MAX_REMOVED = 16;
 
@@ -41,10 +41,10 @@ final class AuditRing {
   }
 
   /**
-   * The ring that these records hold.
+   * Rebuilds the ring from stored records.
    *
-   * @param decisionsKept how long decisions are kept at least
-   * @param ages tells which decisions are older than that
+   * @param decisionsKept the minimum retention of decisions
+   * @param ages decides which decisions have expired
    */
   static AuditRing of(Records records, AuditLimits limits, Duration decisionsKept, Ages ages) {
     long oldest = 1;
@@ -60,7 +60,7 @@ final class AuditRing {
     return new AuditRing(limits, ages, DecisionPruner.of(decisionsKept), oldest, last + 1, bytes);
   }
 
-  /** The edit's records with what it wants remembered, and the keys that changed by it. */
+  /** Appends the edit's audit notes to its records. */
   Added with(RegistryEdit edit) {
     if (edit.notes().isEmpty()) {
       return new Added(this, edit.records(), Set.of());
@@ -104,11 +104,11 @@ final class AuditRing {
         note.action(),
         note.kind(),
         note.subjects(),
-        cut(note.detail()));
+        truncate(note.detail()));
   }
 
-  /** Not within a surrogate pair, half of which cannot be stored. */
-  private static String cut(String detail) {
+  /** Never splits a surrogate pair, because half of one cannot be stored. */
+  private static String truncate(String detail) {
     if (detail.length() <= MAX_DETAIL) {
       return detail;
     }
@@ -123,7 +123,7 @@ final class AuditRing {
   /**
    * @param ring the ring afterwards
    * @param records the records with the new entries, and without the oldest
-   * @param changed the keys of the entries that came or went
+   * @param changed the keys of the added and evicted entries
    */
   record Added(AuditRing ring, Records records, Set<RecordKey> changed) {}
 }

@@ -3,8 +3,7 @@ package io.registrar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As many operations wait as the registrar lets queue; this one was not accepted and has no effect.
- * Back off, then try again.
+ * The registrar's queue is full. The operation was rejected and has no effect. Back off and retry.
  */
 public final class BusyException extends RegistrarException {
   private static final long serialVersionUID = 1L;

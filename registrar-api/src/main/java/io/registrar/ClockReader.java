@@ -47,7 +47,7 @@ final class ClockReader {
     try {
       storage.clockElsewhere(timeout).ifPresent(clocks::read);
     } catch (StorageException | RuntimeException e) {
-      LOG.debug("no other machine's clock can be read now", e);
+      LOG.debug("cannot read the reference clock from the storage", e);
     }
   }
 

@@ -23,32 +23,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writer: drives the session, one turn at a time. A turn takes all that waits, decides it in
- * order, commits what changed as one batch, publishes the new view, and has the callers told.
+ * The single writer of the storage session. Each round drains the queue, runs the operations in
+ * order, commits their changes as one batch, publishes the new view and notifies the callers.
  *
- * <p>Turns are taken by the writer's own thread; by a caller's for its own operation alone, if
- * nothing else waits ({@link #tryCommitOnCallerThread}). Callers are told on another thread, in
- * order, so that nothing of theirs delays a commit.
+ * <p>Rounds run on the writer thread. If nothing else is queued, a caller may commit its own
+ * operation instead ({@link #tryCommitOnCallerThread}). Futures complete in order on a separate
+ * thread, so callbacks never delay a commit.
  */
 final class CommitLoop implements Runnable {
-  /** Whose writer this is. Called by the thread whose turn it is. */
+  /** Callbacks to the registrar, made by the thread that holds the writer lock. */
   interface Owner {
-    /** There is a new state, durable. */
+    /** A new state is durable. */
     void published(Registry registry);
 
-    /** The registry is active at another place now. */
+    /** The registry is now active in another storage. */
     void moved(RegistrySuccessor there);
 
-    /** The writer ends; whatever is offered from now on must be refused. */
+    /** The writer is terminating; further submissions must be rejected. */
     void ending(Termination termination);
 
-    /** The writer has told all that waited, and let go of the session. */
+    /** The writer has failed all pending submissions and makes no more calls on the session. */
     void ended(Termination termination);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(CommitLoop.class);
 
-  /** How much longer than its timeout a call may take before the storage is given up. */
+  /** How long a call may exceed its timeout before the storage is abandoned. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final StorageSession session;
@@ -61,25 +61,25 @@ final class CommitLoop implements Runnable {
   private final OutcomeNotifier outcomeNotifier;
   private final Owner owner;
 
-  // Held by whoever drives the session; guards what follows, but for what says otherwise.
-  private final ReentrantLock turn = new ReentrantLock();
+  // Held while driving the session. Guards the fields below unless noted otherwise.
+  private final ReentrantLock writerLock = new ReentrantLock();
 
   private final PendingOperations pendingOperations = new PendingOperations();
 
-  // The batch that is being made or answered, and whether the storage has been given it: for
-  // whoever waits, if all breaks.
-  private List<Submission.OfOperation<?>> inHand = List.of();
+  // The batch in progress, and whether it was sent to the storage. Needed to fail its callers after
+  // an unexpected exception.
+  private List<Submission.OfOperation<?>> currentBatch = List.of();
   private boolean sent;
 
-  // The call that the storage has now; the fields above do not change while there is one.
+  // The storage call in progress. The fields above do not change while it is set.
   private volatile @Nullable InFlightCall inFlightCall;
   private final Duration overdueAfter;
 
-  // Written by whose turn it is, read by any.
+  // Written under the writer lock, read by any thread.
   private volatile RegistryHeader header;
 
   // Guarded by this.
-  private boolean over;
+  private boolean terminated;
 
   private Registry registry;
   private AuditRing ring;
@@ -113,9 +113,9 @@ final class CommitLoop implements Runnable {
   @Override
   public void run() {
     try {
-      boolean goesOn = true;
-      while (goesOn) {
-        goesOn = queue.await() && takeTurn();
+      boolean running = true;
+      while (running) {
+        running = queue.await() && commitPending();
       }
       closed();
     } finally {
@@ -125,34 +125,34 @@ final class CommitLoop implements Runnable {
 
   /**
    * Performs an operation on the calling thread: its future is complete on return, or will be soon
-   * if the registrar ends by it. Takes as long as the storage does.
+   * if the commit terminates the registrar. Blocks for the storage call.
    *
-   * @return false, with nothing done, if something else waits, or the storage cannot be driven by a
-   *     thread that may be interrupted
+   * @return false, with nothing done, if other submissions are pending, or the storage cannot be
+   *     driven by a thread that may be interrupted
    */
   boolean tryCommitOnCallerThread(Submission.OfOperation<?> operation) {
-    if (!session.ignoresInterrupts() || queue.size() > 0 || !turn.tryLock()) {
+    if (!session.ignoresInterrupts() || queue.size() > 0 || !writerLock.tryLock()) {
       return false;
     }
     try {
-      if (isOver() || !pendingOperations.isEmpty()) {
+      if (isTerminated() || !pendingOperations.isEmpty()) {
         return false;
       }
       pendingOperations.add(List.of(operation));
-      outcomeNotifier.tellHere(); // nobody else has seen its future: nothing of theirs is run
+      outcomeNotifier.notifyInline(); // the future is unpublished, so it has no callbacks
       step();
-      if (isOver()) {
-        queue.close(); // the writer's thread ends
+      if (isTerminated()) {
+        queue.close(); // stops the writer thread
       }
       return true;
     } finally {
-      outcomeNotifier.tellElsewhere();
-      turn.unlock();
+      outcomeNotifier.notifyAsync();
+      writerLock.unlock();
     }
   }
 
-  /** The header as it stands over the records of this state. */
-  Header headerOver(Registry now) {
+  /** The header that describes the given state. */
+  Header headerFor(Registry now) {
     return header.over(now.records()).write(carried);
   }
 
@@ -161,16 +161,16 @@ final class CommitLoop implements Runnable {
     return header.level();
   }
 
-  /** How many operations were taken from the queue, and had no room in the latest batch. */
+  /** The number of dequeued operations that did not fit into the latest batch. */
   int leftOver() {
     return pendingOperations.leftOver();
   }
 
-  /** Until nothing waits; false if the registrar has ended. */
-  private boolean takeTurn() {
-    turn.lock();
+  /** Commits until nothing is pending. Returns false if the registrar has terminated. */
+  private boolean commitPending() {
+    writerLock.lock();
     try {
-      while (!isOver()) { // looked at first: what is taken from the queue has to be told
+      while (!isTerminated()) { // checked first: every dequeued submission must be answered
         awaitMoreOperations();
         pendingOperations.add(
             queue.drain(options.queueCapacity() - pendingOperations.operations()));
@@ -181,64 +181,65 @@ final class CommitLoop implements Runnable {
       }
       return false;
     } finally {
-      turn.unlock();
+      writerLock.unlock();
     }
   }
 
   /**
-   * The callers of one batch come back within moments of each other. If the first were taken alone,
-   * the others would have to wait for a commit of one operation, and every round would cost two.
+   * The callers of one batch submit again almost simultaneously. Committing the first alone would
+   * make the others wait for it, so every round would cost two commits.
    */
   private void awaitMoreOperations() {
-    if (pendingOperations.company() > 1 && pendingOperations.operations() == 0) {
-      queue.awaitAtLeast(pendingOperations.company(), patience.moment());
+    if (pendingOperations.lastBatchSize() > 1 && pendingOperations.operations() == 0) {
+      queue.awaitAtLeast(pendingOperations.lastBatchSize(), patience.moment());
     }
   }
 
   private void closed() {
-    turn.lock();
+    writerLock.lock();
     try {
       finish(Termination.CLOSED, List.of());
     } finally {
-      turn.unlock();
+      writerLock.unlock();
     }
   }
 
-  private synchronized boolean isOver() {
-    return over;
+  private synchronized boolean isTerminated() {
+    return terminated;
   }
 
-  /** One batch, or what confirms if there is none. */
+  /** Commits one batch, or confirms leadership if no operation is pending. */
   private void step() {
     try {
       Optional<Termination> end = pendingOperations.operations() == 0 ? confirm() : commit();
       end.ifPresent(termination -> finish(termination, List.of()));
     } catch (RuntimeException | Error fault) {
-      LOG.error("the registrar ends because of a fault in it or in its storage", fault);
-      endBy(fault);
+      LOG.error(
+          "the registrar is terminating after an unexpected error in it or in its storage", fault);
+      terminateOnError(fault);
     } finally {
-      inHand = List.of();
+      currentBatch = List.of();
       sent = false;
     }
   }
 
-  /** Ends the registrar, unless the storage was given up, and all were told, before it threw. */
-  private synchronized void endBy(Throwable fault) {
-    if (over) {
+  /** Terminates the registrar, unless the overdue check already did before the call threw. */
+  private synchronized void terminateOnError(Throwable fault) {
+    if (terminated) {
       return;
     }
     if (sent) {
       SessionFailure end = SessionFailure.faultDuringCommit(fault);
-      outcomeNotifier.failed(inHand, end.told(), end.failure());
+      outcomeNotifier.failed(currentBatch, end.exception(), end.failure());
       finish(end.termination(), List.of());
     } else {
-      finish(SessionFailure.fault(fault), inHand);
+      finish(SessionFailure.fault(fault), currentBatch);
     }
   }
 
   /**
-   * Ends the registrar if the storage has not come back from a call for so long that it breaks its
-   * own contract: those who wait must not wait for ever. Called by another thread.
+   * Terminates the registrar if a storage call has overrun its timeout in violation of the
+   * contract, so that callers do not wait forever. Called by the timer thread.
    */
   void endIfOverdue() {
     InFlightCall stuck = inFlightCall;
@@ -246,29 +247,28 @@ final class CommitLoop implements Runnable {
       return;
     }
     synchronized (this) {
-      if (inFlightCall != stuck || over) {
+      if (inFlightCall != stuck || terminated) {
         return;
       }
       SessionFailure end = stuck.overdue(overdueAfter, options.storeTimeout());
-      LOG.error("{}; this registrar ends", end.termination().explanation());
-      outcomeNotifier.failed(stuck.taken(), end.told(), end.failure());
+      LOG.error("{}; the registrar is terminating", end.termination().explanation());
+      outcomeNotifier.failed(stuck.taken(), end.exception(), end.failure());
       finish(end.termination(), List.of());
     }
   }
 
-  /** Refuses what is new, tells all that waits, and lets the owner know. Once. */
-  private synchronized void finish(
-      Termination termination, List<? extends Submission> alsoUntouched) {
-    if (over) {
+  /** Rejects new submissions, fails pending ones and notifies the owner. Idempotent. */
+  private synchronized void finish(Termination termination, List<? extends Submission> alsoUnsent) {
+    if (terminated) {
       return;
     }
-    over = true;
+    terminated = true;
     RegistrarEndedException why = new RegistrarEndedException(termination);
-    List<Submission> untouched = new ArrayList<>(alsoUntouched);
-    untouched.addAll(pendingOperations.end());
+    List<Submission> unsent = new ArrayList<>(alsoUnsent);
+    unsent.addAll(pendingOperations.end());
     owner.ending(termination); // from here on nothing new is accepted
-    untouched.addAll(queue.drain());
-    outcomeNotifier.failed(untouched, why, Failure.ENDED);
+    unsent.addAll(queue.drain());
+    outcomeNotifier.failed(unsent, why, Failure.ENDED);
     owner.ended(termination);
   }
 
@@ -276,11 +276,11 @@ final class CommitLoop implements Runnable {
     inFlightCall = InFlightCall.toConfirm();
     try {
       session.confirm(options.storeTimeout());
-      return whileWanted(this::confirmed);
+      return unlessAbandoned(this::confirmed);
     } catch (UnavailableException e) {
-      return whileWanted(() -> unconfirmed(e));
+      return unlessAbandoned(() -> unconfirmed(e));
     } catch (StorageException e) {
-      return whileWanted(() -> Optional.of(end(pendingOperations.takeConfirmations(), e)));
+      return unlessAbandoned(() -> Optional.of(end(pendingOperations.takeConfirmations(), e)));
     }
   }
 
@@ -296,76 +296,76 @@ final class CommitLoop implements Runnable {
   }
 
   private Optional<Termination> commit() {
-    PendingBatch pending = gather();
+    PendingBatch pending = buildBatch();
     List<Submission.OfOperation<?>> taken = pending.taken();
     if (pending.keys() == 0) {
       outcomeNotifier.answered(pending, registry.version(), Optional.empty());
-      inHand = List.of();
-      // Such operations may come without end, and nothing else would ask the storage.
+      currentBatch = List.of();
+      // A steady stream of no-op operations must not starve leadership confirmations.
       return pendingOperations.hasConfirmations() ? confirm() : Optional.empty();
     }
     RegistryHeader next = header.raisedTo(pending.level()).over(pending.records());
-    MoveCommit moveCommit = pending.departure();
+    MoveCommit moveCommit = pending.moveCommit();
     if (moveCommit != null) {
       next = next.movedTo(moveCommit.successor(), moveCommit.note());
     }
     Batch batch = pending.build(next.write(carried));
-    InFlightCall mine = InFlightCall.toCommit(taken);
-    inFlightCall = mine;
+    InFlightCall call = InFlightCall.toCommit(taken);
+    inFlightCall = call;
     sent = true;
     try {
       long version = SharedArrays.commit(session, batch, options.storeTimeout());
-      return whileWanted(() -> committed(pending, version, mine));
+      return unlessAbandoned(() -> committed(pending, version, call));
     } catch (LimitExceededException e) {
-      return whileWanted(() -> splitOrRefuse(taken, e));
+      return unlessAbandoned(() -> splitOrRefuse(taken, e));
     } catch (UnavailableException e) {
-      return whileWanted(() -> stillLeads(taken, e));
+      return unlessAbandoned(() -> failAsUnreachable(taken, e));
     } catch (StorageException e) {
-      return whileWanted(() -> Optional.of(end(taken, e)));
+      return unlessAbandoned(() -> Optional.of(end(taken, e)));
     }
   }
 
-  /** Does what follows a call, unless those who waited for it have been sent away meanwhile. */
-  private synchronized Optional<Termination> whileWanted(Supplier<Optional<Termination>> next) {
+  /** Handles a call's result, unless the overdue check has already failed its callers. */
+  private synchronized Optional<Termination> unlessAbandoned(Supplier<Optional<Termination>> next) {
     inFlightCall = null;
-    if (over) {
+    if (terminated) {
       return Optional.of(
           new Termination(Termination.Reason.OUTCOME_UNKNOWN, "overdue", Optional.empty()));
     }
     return next.get();
   }
 
-  private Optional<Termination> committed(PendingBatch pending, long version, InFlightCall made) {
-    Duration took = made.age();
+  private Optional<Termination> committed(PendingBatch pending, long version, InFlightCall call) {
+    Duration took = call.age();
     patience.took(took.toNanos());
     registry = new Registry(version, session.epoch(), pending.records());
     ring = pending.ring();
     header = header.raisedTo(pending.level());
     owner.published(registry);
     Optional<Termination> end =
-        Optional.ofNullable(pending.departure()).map(last -> last.arrive(version, owner));
+        Optional.ofNullable(pending.moveCommit()).map(last -> last.activateTarget(version, owner));
     outcomeNotifier.answered(pending, version, Optional.of(took));
-    // A commit that counts says that this session leads.
+    // A successful commit proves that this session still leads.
     outcomeNotifier.confirmed(pendingOperations.takeConfirmations());
     return end;
   }
 
-  private Optional<Termination> stillLeads(
+  private Optional<Termination> failAsUnreachable(
       List<Submission.OfOperation<?>> taken, UnavailableException e) {
     outcomeNotifier.failed(taken, unreachable(e), Failure.UNREACHABLE);
     return Optional.empty();
   }
 
-  private PendingBatch gather() {
+  private PendingBatch buildBatch() {
     PendingBatch pending = new PendingBatch(registry, ring, limits, usual);
-    inHand = pending.taken();
+    currentBatch = pending.taken();
     pendingOperations.fill(pending, options.clock());
     return pending;
   }
 
   /**
-   * A storage may find a batch too large that is within the limits it stated: find the one to
-   * blame.
+   * A storage may reject a batch that is within its stated limits. Retries the operations one by
+   * one to find the one that is too large.
    */
   private Optional<Termination> splitOrRefuse(
       List<Submission.OfOperation<?>> taken, LimitExceededException limit) {
@@ -380,8 +380,8 @@ final class CommitLoop implements Runnable {
 
   private Termination end(List<? extends Submission> inFlight, StorageException e) {
     SessionFailure end = SessionFailure.of(e);
-    LOG.error("{}; this registrar ends", end.termination().explanation(), e);
-    outcomeNotifier.failed(inFlight, end.told(), end.failure());
+    LOG.error("{}; the registrar is terminating", end.termination().explanation(), e);
+    outcomeNotifier.failed(inFlight, end.exception(), end.failure());
     return end.termination();
   }
 

@@ -4,10 +4,10 @@ import io.registrar.record.Digest;
 import io.registrar.spi.StoredRecord;
 
 /**
- * So many records, with this digest: two sets of records with the same tally are the same.
+ * The fingerprint of a set of records: sets with equal count and digest are equal.
  *
- * @param records how many there are
- * @param digest the digest of all of them
+ * @param records the number of records
+ * @param digest their digest
  */
 record CountAndDigest(long records, Digest digest) {
   static final CountAndDigest NONE = new CountAndDigest(0, Digest.EMPTY);

@@ -10,58 +10,58 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Removes decisions that are old enough, and whose subjects are gone: a few with each operation
- * that adds to the history, from where the one before has stopped. Immutable, as the history is.
+ * Removes expired decisions whose subjects no longer exist. Each audited operation scans a few,
+ * resuming where the previous one stopped. Immutable, like {@link AuditRing}.
  */
 final class DecisionPruner {
-  private static final int LOOKED_AT = 16;
+  private static final int SCAN_LIMIT = 16;
 
-  private final Duration kept;
+  private final Duration retention;
   private final String after;
 
-  private DecisionPruner(Duration kept, String after) {
-    this.kept = kept;
+  private DecisionPruner(Duration retention, String after) {
+    this.retention = retention;
     this.after = after;
   }
 
-  static DecisionPruner of(Duration kept) {
-    return new DecisionPruner(kept, AuditEntry.idOf(0));
+  static DecisionPruner of(Duration retention) {
+    return new DecisionPruner(retention, AuditEntry.idOf(0));
   }
 
   /**
-   * @param next goes on from here
-   * @param records without what was removed
-   * @param keys of what was removed
+   * @param next the pruner that resumes the scan
+   * @param records the remaining records
+   * @param keys the removed keys
    */
   record Removed(DecisionPruner next, Records records, List<RecordKey> keys) {}
 
   Removed remove(Records records, Ages ages) {
-    Instant old = ages.oldBefore(kept);
+    Instant old = ages.oldBefore(retention);
     Records left = records;
     List<RecordKey> removed = new ArrayList<>();
     String last = after;
     Iterator<AuditEntry> each = records.after(AuditEntry.DECISION, after).iterator();
-    for (int looked = 0; looked < LOOKED_AT; looked++) {
+    for (int scanned = 0; scanned < SCAN_LIMIT; scanned++) {
       AuditEntry entry = each.hasNext() ? each.next() : null;
       if (entry == null || entry.at().isAfter(old)) {
-        last = AuditEntry.idOf(0); // all that come are younger: begin anew
+        last = AuditEntry.idOf(0); // the rest are newer: restart the scan
         break;
       }
       last = AuditEntry.idOf(entry.sequence());
-      if (entry.subjects().stream().noneMatch(id -> isThere(records, entry.subjectKind(), id))) {
+      if (entry.subjects().stream().noneMatch(id -> exists(records, entry.subjectKind(), id))) {
         RecordKey key = AuditEntry.DECISION.keyOf(entry);
         left = left.without(key);
         removed.add(key);
       }
     }
-    return new Removed(new DecisionPruner(kept, last), left, removed);
+    return new Removed(new DecisionPruner(retention, last), left, removed);
   }
 
-  private static boolean isThere(Records records, String kind, String id) {
+  private static boolean exists(Records records, String kind, String id) {
     try {
       return records.valueBytes(new RecordKey(kind, id)) >= 0;
     } catch (IllegalArgumentException e) {
-      return false; // a subject need not be a record, and then its name is any text
+      return false; // a subject need not be a valid record key
     }
   }
 }

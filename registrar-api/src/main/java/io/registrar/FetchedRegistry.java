@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A registry as a storage had it, verified.
+ * A registry that was read from a storage and verified.
  *
- * @param header what the header says
- * @param carried what later headers carry over from the stored one
+ * @param header the decoded header
+ * @param carried the stored header, if it has unknown fields to preserve
  * @param records all records
- * @param unread those of them that this program cannot read, and may set aside
+ * @param unread the keys of undecodable records that may be set aside
  */
 record FetchedRegistry(
     RegistryHeader header, Header carried, Records records, List<RecordKey> unread) {
   /**
-   * Reads a snapshot to its end, and compares what it holds with its header.
+   * Reads a whole snapshot and verifies its records against its header.
    *
    * @throws RecoveryException if this program may not lead that registry, or it is damaged
    */
@@ -44,7 +44,7 @@ record FetchedRegistry(
         header, RegistryHeader.carried(snapshot.header()), records, loader.unread());
   }
 
-  /** The records as this program can read them: without those that it sets aside. */
+  /** The records, with the undecodable ones set aside. */
   Records readable() {
     Records readable = records;
     for (RecordKey key : unread) {
@@ -55,8 +55,8 @@ record FetchedRegistry(
   }
 
   /**
-   * Takes records that are known already, if they are those that the snapshot's header speaks of;
-   * nothing of it is read.
+   * Uses cached records if they match the snapshot's header, without reading the snapshot's
+   * records.
    *
    * @throws RecoveryException if this program may not lead that registry
    */
@@ -77,10 +77,10 @@ record FetchedRegistry(
       return loader.finish();
     } catch (IllegalArgumentException e) {
       throw new RecoveryException(
-          "the registry holds what this program cannot read: "
+          "the registry holds records that this program cannot read: "
               + e.getMessage()
-              + "; use the program that wrote it, or set aside what this one can do without, by"
-              + " RegistrarOptions.Builder.setAside: it is kept as it is, and nothing reads it",
+              + "; use the program that wrote them, or list dispensable records in"
+              + " RegistrarOptions.Builder.setAside, which preserves them unread",
           e);
     }
   }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a storage take up the format that belongs to the registry's feature level, and remembers what
- * keeps it from that. Nothing fails for it: the older format is read and written as before.
+ * Upgrades the storage's format to match the registry's feature level, and records what blocks
+ * that. A blocked upgrade is not an error: the older format stays in use.
  */
 final class FormatUpgrader {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
@@ -47,7 +47,7 @@ final class FormatUpgrader {
             Refusal.Cause.CONFLICT,
             "the upgrade is not finished: "
                 + String.join("; ", older)
-                + "; upgrade them, or remove those that do not come back");
+                + "; upgrade them, or remove those that are permanently down");
       }
       edit.raiseLevel(newest);
       edit.decision("upgrade finished", MasterInfo.TYPE, MasterInfo.LEADING, "level " + newest);

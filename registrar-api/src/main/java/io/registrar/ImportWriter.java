@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Commits the records of an import, in their order, each batch with a header that says how far it
- * has come. Used by one thread.
+ * Commits an import's records in order. Each batch's header records the progress. Not thread-safe.
  */
 final class ImportWriter {
   private final StorageSession session;
-  private final RegistryHeader begun;
+  private final RegistryHeader startHeader;
   private final Header carried;
   private final BatchSize usual;
   private final Duration timeout;
@@ -30,33 +29,33 @@ final class ImportWriter {
   private long batchBytes;
 
   /**
-   * @param begun the header to go on from, with what is there already
-   * @param carried what every header carries over from the source's
+   * @param startHeader the header to resume from, which describes the records already imported
+   * @param carried the source's header, if it has unknown fields to preserve
    */
   ImportWriter(
       StorageSession session,
-      RegistryHeader begun,
+      RegistryHeader startHeader,
       Header carried,
       Storage target,
       Duration timeout) {
     this.session = session;
-    this.begun = begun;
+    this.startHeader = startHeader;
     this.carried = carried;
     this.usual = target.usualBatch();
     this.timeout = timeout;
   }
 
   /**
-   * Writes those records that are not there yet.
+   * Writes the records that the target still lacks.
    *
-   * @throws IncompatibleException if those that are there are others
+   * @throws IncompatibleException if the records already imported differ from the source's
    */
   void fill(Snapshot records, long all, Progress progress) throws StorageException {
-    while (written.records() < begun.records()) {
-      written = written.with(records.next().orElseThrow(ImportWriter::others));
+    while (written.records() < startHeader.records()) {
+      written = written.with(records.next().orElseThrow(ImportWriter::sourceMismatch));
     }
-    if (!written.equals(new CountAndDigest(begun.records(), begun.digest()))) {
-      throw others();
+    if (!written.equals(new CountAndDigest(startHeader.records(), startHeader.digest()))) {
+      throw sourceMismatch();
     }
     for (Optional<StoredRecord> next = records.next(); next.isPresent(); next = records.next()) {
       StoredRecord record = next.get();
@@ -78,22 +77,22 @@ final class ImportWriter {
     for (StoredRecord record : batch) {
       written = written.with(record);
     }
-    Batch.Builder builder = Batch.of(begun.over(written).write(carried));
+    Batch.Builder builder = Batch.of(startHeader.over(written).write(carried));
     batch.forEach(record -> builder.put(record.key(), record.value()));
     session.commit(builder.build(), timeout);
     batch = new ArrayList<>();
     batchBytes = 0;
   }
 
-  /** Commits a header alone; answers the version. */
+  /** Commits only a header and returns the new version. */
   long finish(RegistryHeader active) throws StorageException {
     return session.commit(
         Batch.of(active.write(carried)).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 
-  private static IncompatibleException others() {
+  private static IncompatibleException sourceMismatch() {
     return new IncompatibleException(
-        "the target is half full with other records than these: begin again with the source that it"
-            + " was begun with, or fill an empty one");
+        "the target holds a partial import of different records: retry with the"
+            + " original source, or use an empty target");
   }
 }

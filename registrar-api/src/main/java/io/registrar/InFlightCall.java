@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A call that the storage has not come back from.
+ * A storage call that has not returned yet.
  *
  * @param taken the operations in the batch; none if it is a confirmation
  * @param startNanos when the storage was called
@@ -22,7 +22,7 @@ record InFlightCall(List<Submission.OfOperation<?>> taken, long startNanos) {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
-  /** How the session ends if the storage is given up after this time, having been given less. */
+  /** The failure to report when this call is abandoned for overrunning its timeout. */
   SessionFailure overdue(Duration waited, Duration given) {
     return taken.isEmpty()
         ? SessionFailure.overdueConfirmation(waited, given)

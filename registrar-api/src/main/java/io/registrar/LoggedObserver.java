@@ -4,35 +4,35 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An observer whose faults are logged, and are no fault of the registrar. */
+/** Logs an observer's exceptions so that they cannot affect the registrar. */
 record LoggedObserver(RegistrarObserver inner) implements RegistrarObserver {
   private static final Logger LOG = LoggerFactory.getLogger(LoggedObserver.class);
 
-  /** The observer with its faults logged. */
+  /** Wraps the observer unless it is already wrapped. */
   static RegistrarObserver of(RegistrarObserver observer) {
     return observer instanceof LoggedObserver ? observer : new LoggedObserver(observer);
   }
 
   @Override
   public void recovered(Duration fetch, long records, long bytes) {
-    tell(() -> inner.recovered(fetch, records, bytes));
+    callSafely(() -> inner.recovered(fetch, records, bytes));
   }
 
   @Override
   public void answered(BatchReport report) {
-    tell(() -> inner.answered(report));
+    callSafely(() -> inner.answered(report));
   }
 
   @Override
   public void failed(Failure failure, int operations) {
-    tell(() -> inner.failed(failure, operations));
+    callSafely(() -> inner.failed(failure, operations));
   }
 
-  private void tell(Runnable telling) {
+  private void callSafely(Runnable callback) {
     try {
-      telling.run();
+      callback.run();
     } catch (RuntimeException | Error fault) {
-      LOG.error("the observer {} failed; the registrar goes on", inner, fault);
+      LOG.error("the observer {} failed; the registrar continues", inner, fault);
     }
   }
 }

@@ -5,18 +5,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A registry's last commit: it says where the registry has moved to.
+ * The final commit in a move's source storage, which points to the target.
  *
- * @param note where that is, for people
- * @param successor where that is, for programs
- * @param arrival makes the registry active there
+ * @param note the target's location, human-readable
+ * @param successor the target's identity, machine-readable
+ * @param activation activates the registry in the target
  */
-record MoveCommit(String note, RegistrySuccessor successor, Arrival arrival) {
+record MoveCommit(String note, RegistrySuccessor successor, Activation activation) {
   private static final Logger LOG = LoggerFactory.getLogger(MoveCommit.class);
 
   /** Runs right after the commit, before callers are notified. */
   @FunctionalInterface
-  interface Arrival {
+  interface Activation {
     /**
      * @param version of the last commit
      */
@@ -28,15 +28,15 @@ record MoveCommit(String note, RegistrySuccessor successor, Arrival arrival) {
    *
    * @param version of the last commit
    */
-  Termination arrive(long version, CommitLoop.Owner owner) {
+  Termination activateTarget(long version, CommitLoop.Owner owner) {
     String moved = "the registry has moved " + note;
     try {
-      arrival.at(version);
+      activation.at(version);
       owner.moved(successor);
-      LOG.info("{}; its registrar ends", moved);
+      LOG.info("{}; its registrar is terminating", moved);
       return SessionFailure.moved(moved);
     } catch (StorageException e) {
-      String broken = moved + ", and could not be made active there: begin the move again";
+      String broken = moved + ", but could not be activated there: run the move again";
       LOG.error("{}", broken, e);
       return SessionFailure.moved(broken + " (" + e.getMessage() + ")");
     }

@@ -21,8 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The storage that a registry moves to, while it is filled: it follows the registry until both have
- * the same records. Used by one thread at a time.
+ * The target storage of a move while it catches up with the source. Used by one thread at a time.
  */
 final class MoveTarget implements AutoCloseable {
   private static final String OWNER = "a move of a registry";
@@ -36,7 +35,7 @@ final class MoveTarget implements AutoCloseable {
   private final Header carried;
   private final String id;
   private final Duration timeout;
-  private Records there;
+  private Records copied;
 
   private MoveTarget(
       Storage storage,
@@ -44,7 +43,7 @@ final class MoveTarget implements AutoCloseable {
       Floor floor,
       Snapshot source,
       String id,
-      Records there,
+      Records copied,
       Duration timeout) {
     this.storage = storage;
     this.session = session;
@@ -52,27 +51,27 @@ final class MoveTarget implements AutoCloseable {
     this.source = RegistryHeader.read(source.header());
     this.carried = RegistryHeader.carried(source.header());
     this.id = id;
-    this.there = there;
+    this.copied = copied;
     this.timeout = timeout;
   }
 
   /**
-   * Takes an empty storage, or one that an earlier move of the same registry has begun to fill.
+   * Acquires a storage that is empty or was partly filled by an earlier move of the same registry.
    *
    * @param source the registry that moves; closed by the caller
-   * @throws IncompatibleException if something else is there; nothing was changed
+   * @throws IncompatibleException if the storage holds anything else; nothing was changed
    */
   static MoveTarget take(Storage storage, Snapshot source, Duration timeout)
       throws StorageException {
     RegistryHead moving = RegistryHead.of(source);
     try (Snapshot before = storage.read(timeout)) {
-      begun(before, moving);
+      earlierAttemptId(before, moving);
     }
     Floor floor =
         new Floor(source.epoch() + RegistryImport.AHEAD, source.version() + RegistryImport.AHEAD);
     StorageSession session = storage.acquire(OWNER, floor, timeout);
     try (Snapshot atFence = session.snapshot()) {
-      String id = begun(atFence, moving).orElseGet(() -> UUID.randomUUID().toString());
+      String id = earlierAttemptId(atFence, moving).orElseGet(() -> UUID.randomUUID().toString());
       return new MoveTarget(storage, session, floor, source, id, read(atFence), timeout);
     } catch (StorageException | RuntimeException e) {
       session.close();
@@ -80,8 +79,8 @@ final class MoveTarget implements AutoCloseable {
     }
   }
 
-  /** The id of the registry that an earlier try has begun there; empty if nothing is there. */
-  private static Optional<String> begun(Snapshot found, RegistryHead moving)
+  /** The registry id that an earlier attempt assigned; empty if the storage is empty. */
+  private static Optional<String> earlierAttemptId(Snapshot found, RegistryHead moving)
       throws IncompatibleException {
     if (found.version() == 0 && found.header().isEmpty()) {
       return Optional.empty();
@@ -102,7 +101,7 @@ final class MoveTarget implements AutoCloseable {
             + head.state()
             + ", with "
             + head.records()
-            + " records; give another --registry_name, or another place");
+            + " records; use another --registry_name or another location");
   }
 
   static Records read(Snapshot snapshot) throws StorageException {
@@ -113,7 +112,7 @@ final class MoveTarget implements AutoCloseable {
     return loader.finish();
   }
 
-  /** The id that the registry has here. */
+  /** The registry's id in the target. */
   String id() {
     return id;
   }
@@ -122,7 +121,7 @@ final class MoveTarget implements AutoCloseable {
    * Writes the differences to the target and returns their number. After a failure its contents are
    * unknown, so call {@link #take} again.
    */
-  long follow(Records records, Progress progress) throws StorageException {
+  long catchUp(Records records, Progress progress) throws StorageException {
     Header header =
         header(new RegistryOrigin(source.registry(), 0, 0, RegistryOrigin.Role.MOVED))
             .as(RegistryState.IMPORTING, NOTE)
@@ -133,7 +132,7 @@ final class MoveTarget implements AutoCloseable {
     long bytes = 0;
     int keys = 0;
     Batch.Builder batch = Batch.of(header);
-    for (Iterator<RecordKey> each = records.differences(there); each.hasNext(); ) {
+    for (Iterator<RecordKey> each = records.differences(copied); each.hasNext(); ) {
       RecordKey key = each.next();
       Optional<byte[]> value = records.bytes(key);
       int size = StoredRecord.countedBytes(key) + value.map(stored -> stored.length).orElse(0);
@@ -157,42 +156,42 @@ final class MoveTarget implements AutoCloseable {
       session.commit(batch.build(), timeout);
       progress.reached(changed, records.size());
     }
-    there = records;
+    copied = records;
     return changed;
   }
 
   /**
    * Reads the target back and compares it with what was written.
    *
-   * @throws DamagedException if it is something else
+   * @throws DamagedException if they differ
    */
-  void prove() throws StorageException {
+  void verify() throws StorageException {
     try (Snapshot back = storage.read(timeout)) {
       Records found = read(back);
-      if (found.size() != there.size() || !found.digest().equals(there.digest())) {
+      if (found.size() != copied.size() || !found.digest().equals(copied.digest())) {
         throw new DamagedException(
-            "the target gives back other records than it was given: "
+            "the records read back from the target differ from those written: "
                 + found.size()
                 + " with digest "
                 + found.digest()
                 + " instead of "
-                + there.size()
+                + copied.size()
                 + " with "
-                + there.digest());
+                + copied.digest());
       }
     }
   }
 
   /**
-   * Makes the registry active here.
+   * Activates the registry in the target.
    *
-   * @param epoch of the last commit at its old place
+   * @param epoch of the source's final commit
    * @param version of that commit
    */
   void activate(long epoch, long version) throws StorageException {
     RegistryOrigin origin =
         new RegistryOrigin(source.registry(), epoch, version, RegistryOrigin.Role.MOVED);
-    Header header = header(origin).as(RegistryState.ACTIVE, "").over(there).write(carried);
+    Header header = header(origin).as(RegistryState.ACTIVE, "").over(copied).write(carried);
     session.commit(Batch.of(header).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 
@@ -200,7 +199,7 @@ final class MoveTarget implements AutoCloseable {
     return source.copiedTo(id, origin);
   }
 
-  /** The registry as it will be known here. */
+  /** The registry's identity in the target. */
   RegistrySuccessor successor(String backend) {
     return new RegistrySuccessor(backend, id, session.epoch(), floor.version());
   }

@@ -25,9 +25,9 @@ public final class MovedRegistry {
   private final Duration timeout;
 
   /**
-   * @param old where the registry was, open
-   * @param target where it has moved to, open
-   * @param timeout how long one call may take, more than zero
+   * @param old the open source storage
+   * @param target the open target storage
+   * @param timeout the positive timeout for each storage call
    */
   public MovedRegistry(Storage old, Storage target, Duration timeout) {
     this.old = old;
@@ -35,9 +35,7 @@ public final class MovedRegistry {
     this.timeout = timeout;
   }
 
-  /**
-   * Whether the registry has left its old place; before that, a move is begun again by a leader.
-   */
+  /** Whether the source has committed the move. If not, a leader must restart the move. */
   public static boolean hasLeft(Storage old, Duration timeout) throws StorageException {
     try (Snapshot snapshot = old.read(timeout)) {
       return !snapshot.header().isEmpty()
@@ -46,43 +44,43 @@ public final class MovedRegistry {
   }
 
   /**
-   * Makes the registry active at its new place, unless it is.
+   * Activates the registry in the target unless it is already active.
    *
-   * @throws IncompatibleException if these two places are not those of one move
-   * @throws DamagedException if not all of its records are there
+   * @throws IncompatibleException if the storages are not the source and target of one move
+   * @throws DamagedException if the target lacks records
    */
   public RegistryHead finish() throws StorageException {
-    RegistryHeader left;
+    RegistryHeader source;
     RegistryOrigin origin;
     try (Snapshot before = old.read(timeout)) {
-      left = left(before);
+      source = readSourceHeader(before);
       origin =
           new RegistryOrigin(
-              left.registry(), before.epoch(), before.version(), RegistryOrigin.Role.MOVED);
+              source.registry(), before.epoch(), before.version(), RegistryOrigin.Role.MOVED);
     }
     try (StorageSession session = target.acquire(OWNER, Floor.NONE, timeout)) {
       RegistryHeader there;
       Header carried;
       Records records;
       try (Snapshot atFence = session.snapshot()) {
-        there = arrived(atFence, left);
+        there = readTargetHeader(atFence, source);
         carried = RegistryHeader.carried(atFence.header());
         if (there.state() == RegistryState.ACTIVE) {
           return RegistryHead.of(there);
         }
         records = MoveTarget.read(atFence);
       }
-      if (!left.describes(records)) {
+      if (!source.describes(records)) {
         throw new DamagedException(
             "the target has "
                 + records.size()
                 + " records with digest "
                 + records.digest()
-                + ", and the registry left with "
-                + left.records()
+                + ", but the source had "
+                + source.records()
                 + " with digest "
-                + left.digest()
-                + ": take the move back, and begin anew with an empty target");
+                + source.digest()
+                + ": take the move back and retry with an empty target");
       }
       RegistryHeader active = there.from(origin).as(RegistryState.ACTIVE, "").over(records);
       write(session, active, carried);
@@ -91,36 +89,38 @@ public final class MovedRegistry {
   }
 
   /**
-   * Makes the registry active at its old place again.
+   * Reactivates the registry in the source.
    *
-   * @param place how masters find it there
-   * @throws IncompatibleException if a master has led it at its new place, or these two places are
-   *     not those of one move; nothing was changed
+   * @param place the source's location
+   * @throws IncompatibleException if a master has led the registry in the target, or the storages
+   *     are not the source and target of one move; nothing was changed
    */
   public RegistryHead takeBack(RegistryMove.Place place) throws StorageException {
-    RegistryHeader left;
+    RegistryHeader source;
     RegistrySuccessor back;
     try (Snapshot before = old.read(timeout)) {
-      left = left(before);
+      source = readSourceHeader(before);
       back =
-          new RegistrySuccessor(place.backend(), left.registry(), before.epoch(), before.version());
+          new RegistrySuccessor(
+              place.backend(), source.registry(), before.epoch(), before.version());
     }
     RegistryOrigin there =
         change(
             target,
             found -> found.movedTo(back, "back to " + place.redactedFlags()),
-            found -> requireNotLed(arrived(found, left), left));
-    // So machines that were told of the new place know the old one again.
-    UnaryOperator<RegistryHeader> again = found -> found.from(there).as(RegistryState.ACTIVE, "");
-    change(old, again, MovedRegistry::left);
-    return RegistryHead.of(again.apply(left));
+            found -> requireNotLed(readTargetHeader(found, source), source));
+    // This origin lets machines whose witness points to the target accept the source again.
+    UnaryOperator<RegistryHeader> reactivate =
+        found -> found.from(there).as(RegistryState.ACTIVE, "");
+    change(old, reactivate, MovedRegistry::readSourceHeader);
+    return RegistryHead.of(reactivate.apply(source));
   }
 
   /** Changes a header and returns the origin that refers to that commit. */
   private RegistryOrigin change(Storage storage, UnaryOperator<RegistryHeader> how, Check check)
       throws StorageException {
     try (Snapshot before = storage.read(timeout)) {
-      check.accept(before); // so that a leader there is not fenced for nothing
+      check.accept(before); // avoids fencing a leader needlessly
     }
     try (StorageSession session = storage.acquire(OWNER, Floor.NONE, timeout)) {
       RegistryHeader changed;
@@ -142,30 +142,30 @@ public final class MovedRegistry {
         Batch.of(header.write(carried)).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 
-  private static RegistryHeader left(Snapshot found) throws IncompatibleException {
+  private static RegistryHeader readSourceHeader(Snapshot found) throws IncompatibleException {
     RegistryHead head = RegistryHead.of(found);
     RegistryHeader header = RegistryHeader.read(found.header());
     if (header.state() != RegistryState.MOVED || header.successor() == null) {
       throw new IncompatibleException(
           "the registry "
               + head.registry()
-              + " has not left its old place: it is "
+              + " has not moved from the source: it is "
               + head.state()
               + " there");
     }
     return header;
   }
 
-  private static RegistryHeader arrived(Snapshot found, RegistryHeader left)
+  private static RegistryHeader readTargetHeader(Snapshot found, RegistryHeader source)
       throws IncompatibleException {
     RegistryHead head = RegistryHead.of(found);
-    RegistrySuccessor successor = left.successor();
+    RegistrySuccessor successor = source.successor();
     if (successor == null || !successor.registry().equals(head.registry())) {
       throw new IncompatibleException(
           "the registry "
-              + left.registry()
+              + source.registry()
               + " has moved "
-              + left.note()
+              + source.note()
               + ", and not to the registry "
               + head.registry()
               + " that is at the target");
@@ -178,23 +178,23 @@ public final class MovedRegistry {
    * continued after its own move changes it with its first write. A target marked as moved was led,
    * unless this undo marked it.
    */
-  private static void requireNotLed(RegistryHeader there, RegistryHeader left)
+  private static void requireNotLed(RegistryHeader there, RegistryHeader source)
       throws IncompatibleException {
     RegistrySuccessor further = there.successor();
     boolean led =
         switch (there.state()) {
           case IMPORTING -> false;
-          case ACTIVE -> !there.digest().equals(left.digest());
-          case MOVED -> further == null || !further.registry().equals(left.registry());
+          case ACTIVE -> !there.digest().equals(source.digest());
+          case MOVED -> further == null || !further.registry().equals(source.registry());
         };
     if (led) {
       throw new IncompatibleException(
-          "a master has led the registry at its new place: what it has acknowledged there would be"
-              + " lost; move it back as it was moved there");
+          "a master has led the registry in the target, so acknowledged changes would be"
+              + " lost; run a normal move in the opposite direction instead");
     }
   }
 
-  /** Looks at a registry before it is changed. */
+  /** Validates a registry before it is changed. */
   @FunctionalInterface
   private interface Check {
     void accept(Snapshot found) throws StorageException;

@@ -1,22 +1,22 @@
 package io.registrar;
 
 /**
- * A change to the registry, as a pure decision: it looks at the records as they are at its turn,
- * and puts and removes some, or refuses.
+ * A change to the registry as a pure function: it reads the current records, then puts and removes
+ * some, or refuses.
  *
- * <p>It may run more than once, on different states (when the batch that it was in has to be cut),
- * and only the last run counts: so it has no effect but on the edit, blocks on nothing, and takes
- * times and random numbers from outside. It runs on the registrar's writer thread, or on that of a
- * caller who waits for it alone.
+ * <p>It may run more than once, on different states, if its batch is split; only the last run
+ * counts. It must therefore have no side effects beyond the edit, must not block, and must take
+ * times and random numbers as inputs. It runs on the registrar's writer thread, or on the caller's
+ * thread in {@link Registrar#applyAndWait}.
  *
- * @param <R> what it tells its caller; never null
+ * @param <R> the type of the result, which is never null
  */
 @FunctionalInterface
 public interface Operation<R> {
   /**
    * Decides and edits.
    *
-   * @throws Refusal if it does not apply; whatever it has edited before is undone
+   * @throws Refusal if it does not apply; its edits are discarded
    */
   R perform(RegistryEdit edit) throws Refusal;
 }

@@ -1,32 +1,32 @@
 package io.registrar;
 
 /**
- * What became of an operation. Given only once it is durable, so far as it is to be.
+ * The result of an operation, delivered only once any change is durable.
  *
- * @param <R> what the operation tells its caller
+ * @param <R> the operation's result type
  */
 public sealed interface Outcome<R> {
   /**
    * The operation changed records, and they are as durable as the storage promises.
    *
-   * @param result what the operation answered
+   * @param result the operation's return value
    * @param version the commit that carries the change
    */
   record Applied<R>(R result, long version) implements Outcome<R> {}
 
   /**
-   * The operation found all as it should be and changed nothing.
+   * The operation succeeded without changing anything.
    *
-   * @param result what the operation answered
-   * @param version a durable version at which that was so
+   * @param result the operation's return value
+   * @param version a durable version at which no change was needed
    */
   record Unchanged<R>(R result, long version) implements Outcome<R> {}
 
   /**
    * The operation does not apply; nothing was changed.
    *
-   * @param cause what sort of refusal it is
-   * @param reason why, in a sentence
+   * @param cause the category of the refusal
+   * @param reason a one-sentence explanation
    */
   record Refused<R>(Refusal.Cause cause, String reason) implements Outcome<R> {}
 }

@@ -8,11 +8,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future that tells a caller who waits in {@code get} or {@code join} as soon as the writer
- * knows, and completes, with all that was chained to it, on the thread that tells callers.
+ * A future whose value is visible to {@code get} and {@code join} as soon as the writer sets it. It
+ * completes, and runs its dependent stages, later on the notification thread.
  *
- * <p>So what is chained never delays the writer, and one who just waits does not pay for two
- * threads to wake up.
+ * <p>Callbacks thus never delay the writer, and a blocked caller avoids two thread wake-ups.
  */
 final class OutcomeFuture<T> extends CompletableFuture<T> {
   private final Patience patience;
@@ -22,35 +21,33 @@ final class OutcomeFuture<T> extends CompletableFuture<T> {
     this.patience = patience;
   }
 
-  /**
-   * The writer knows; {@link #complete} follows on another thread. Wakes nobody, and costs nothing.
-   */
+  /** Publishes the value without waking any thread; {@link #complete} follows on another thread. */
   void settle(T value) {
     early = value;
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
-    T value = soon();
+    T value = awaitEarlyValue();
     return value != null ? value : super.get();
   }
 
   @Override
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
-    T value = unit.toNanos(timeout) > Patience.MOST_NANOS ? soon() : known();
+    T value = unit.toNanos(timeout) > Patience.MOST_NANOS ? awaitEarlyValue() : earlyValue();
     return value != null ? value : super.get(timeout, unit);
   }
 
   @Override
   public T getNow(T absent) {
-    T value = known();
+    T value = earlyValue();
     return value != null ? value : super.getNow(absent);
   }
 
   @Override
   public T join() {
-    T value = soon();
+    T value = awaitEarlyValue();
     return value != null ? value : super.join();
   }
 
@@ -59,22 +56,22 @@ final class OutcomeFuture<T> extends CompletableFuture<T> {
     return early != null || super.isDone();
   }
 
-  /** What is chained to this future is an ordinary one. */
+  /** Dependent stages are ordinary futures. */
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
     return new CompletableFuture<>();
   }
 
-  private @Nullable T soon() {
+  private @Nullable T awaitEarlyValue() {
     if (super.isDone()) {
       return null;
     }
     patience.await(() -> isDone() || Thread.currentThread().isInterrupted());
-    return Thread.currentThread().isInterrupted() ? null : known();
+    return Thread.currentThread().isInterrupted() ? null : earlyValue();
   }
 
-  /** What the writer has settled; null once it is complete: it may have been cancelled first. */
-  private @Nullable T known() {
+  /** The early value; null once the future is complete, as it may have been cancelled first. */
+  private @Nullable T earlyValue() {
     return super.isDone() ? null : early;
   }
 }

@@ -9,39 +9,39 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Those who wait for the writer, and the observer that counts them. They are told in order and on
- * another thread, so that nothing of theirs delays a commit; but see {@link #tellHere}. Called by
- * the thread whose turn it is, or by the one that gives up an overdue storage.
+ * Notifies callers and the observer. Futures complete in order on a separate thread, so callbacks
+ * never delay a commit; but see {@link #notifyInline}. Called under the writer lock, or by the
+ * thread that abandons an overdue storage call.
  */
 final class OutcomeNotifier {
-  private final Executor elsewhere;
+  private final Executor asyncExecutor;
   private final RegistrarObserver observer;
 
-  // Written by the thread whose turn it is.
-  private volatile Executor telling;
+  // Written under the writer lock.
+  private volatile Executor currentExecutor;
 
-  OutcomeNotifier(Executor elsewhere, RegistrarObserver observer) {
-    this.elsewhere = elsewhere;
-    this.telling = elsewhere;
+  OutcomeNotifier(Executor asyncExecutor, RegistrarObserver observer) {
+    this.asyncExecutor = asyncExecutor;
+    this.currentExecutor = asyncExecutor;
     this.observer = observer;
   }
 
-  /** From now on the outcomes of operations are told at once: the only caller is this thread. */
-  void tellHere() {
-    telling = Runnable::run;
+  /** Completes operations inline from now on, because the current thread is the only caller. */
+  void notifyInline() {
+    currentExecutor = Runnable::run;
   }
 
-  /** From now on the outcomes of operations are told on the callers' thread again. */
-  void tellElsewhere() {
-    telling = elsewhere;
+  /** Completes operations on the notification thread again. */
+  void notifyAsync() {
+    currentExecutor = asyncExecutor;
   }
 
-  /** The batch stands at this version. */
+  /** Completes the batch's operations at this version. */
   void answered(PendingBatch pending, long version, Optional<Duration> store) {
     List<Submission.OfOperation<?>> taken = pending.taken();
-    List<Runnable> tellings = new ArrayList<>(taken.size());
-    taken.forEach(operation -> tellings.add(operation.settle(version)));
-    telling.execute(() -> tellings.forEach(Runnable::run));
+    List<Runnable> completions = new ArrayList<>(taken.size());
+    taken.forEach(operation -> completions.add(operation.settle(version)));
+    currentExecutor.execute(() -> completions.forEach(Runnable::run));
     observer.answered(
         new BatchReport(
             taken.size(),
@@ -52,23 +52,23 @@ final class OutcomeNotifier {
             store));
   }
 
-  /** This operation is refused, by what its verdict says, at this version. */
+  /** Completes a refused operation at this version. */
   void refused(Submission.OfOperation<?> operation, long version) {
-    telling.execute(operation.settle(version));
+    currentExecutor.execute(operation.settle(version));
   }
 
-  /** This registrar was the latest at some moment after these had asked. */
-  void confirmed(List<Submission.OfConfirmation> asked) {
-    if (!asked.isEmpty()) {
-      elsewhere.execute(() -> asked.forEach(Submission.OfConfirmation::confirmed));
+  /** Reports that this registrar was the leader at some point after these requests were made. */
+  void confirmed(List<Submission.OfConfirmation> requests) {
+    if (!requests.isEmpty()) {
+      asyncExecutor.execute(() -> requests.forEach(Submission.OfConfirmation::confirmed));
     }
   }
 
-  /** These have failed, and why. */
+  /** Completes the submissions exceptionally. */
   void failed(List<? extends Submission> failed, RegistrarException why, Failure failure) {
-    List<? extends Submission> told = List.copyOf(failed);
-    elsewhere.execute(() -> told.forEach(submission -> submission.fail(why)));
-    int operations = told.stream().mapToInt(Submission::operations).sum();
+    List<? extends Submission> submissions = List.copyOf(failed);
+    asyncExecutor.execute(() -> submissions.forEach(submission -> submission.fail(why)));
+    int operations = submissions.stream().mapToInt(Submission::operations).sum();
     if (operations > 0) {
       observer.failed(failure, operations);
     }

@@ -44,12 +44,10 @@ final class PendingBatch {
     this.records = base.records();
   }
 
-  /** Whether an operation has found its place in this batch. */
+  /** Whether an operation was added to this batch. */
   enum Fit {
     TAKEN,
-    /**
-     * It would make the batch larger than one of several operations gets: it goes into the next.
-     */
+    /** It would exceed the size limit for group commits and goes into the next batch. */
     FULL
   }
 
@@ -67,7 +65,7 @@ final class PendingBatch {
     try {
       audited = ring.with(edit);
     } catch (RuntimeException fault) {
-      // What it wants remembered cannot be: the fault is this operation's alone.
+      // Its audit notes cannot be stored. Only this operation fails.
       submission.fault(fault);
       taken.add(submission);
       refused++;
@@ -105,7 +103,7 @@ final class PendingBatch {
     records = audited.records();
     values.putAll(valuesNow);
     level = Math.max(level, edit.level());
-    moveCommit = edit.departure();
+    moveCommit = edit.moveCommit();
     countedBytes = bytesNow;
     return Fit.TAKEN;
   }
@@ -177,8 +175,8 @@ final class PendingBatch {
     return level;
   }
 
-  /** Where the registry moves to by it; nothing may come after that. */
-  @Nullable MoveCommit departure() {
+  /** The move that this batch commits, if any. No commit may follow it. */
+  @Nullable MoveCommit moveCommit() {
     return moveCommit;
   }
 

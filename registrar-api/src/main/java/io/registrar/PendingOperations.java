@@ -7,14 +7,14 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What was taken from the queue and is not decided for good: operations in their order, and who
- * asks whether this registrar leads. Used by the thread whose turn it is; {@link #leftOver} by any.
+ * Dequeued submissions that have no final outcome yet: operations in order, and leadership
+ * confirmations. Guarded by the writer lock, except for {@link #leftOver}.
  */
 final class PendingOperations {
   private final Deque<Submission.OfOperation<?>> operations = new ArrayDeque<>();
   private final List<Submission.OfConfirmation> confirmations = new ArrayList<>();
   private boolean oneByOne;
-  private int company;
+  private int lastBatchSize;
   private volatile int leftOver;
 
   void add(List<Submission> waiting) {
@@ -35,14 +35,14 @@ final class PendingOperations {
     return !confirmations.isEmpty();
   }
 
-  /** How many operations wait. */
+  /** The number of pending operations. */
   int operations() {
     return operations.size();
   }
 
   /** How many operations the latest batch had. */
-  int company() {
-    return company;
+  int lastBatchSize() {
+    return lastBatchSize;
   }
 
   /** How many operations the latest batch had no room for; 0 once the registrar has ended. */
@@ -57,15 +57,15 @@ final class PendingOperations {
       full = batch.offer(operations.getFirst(), clock.instant()) == PendingBatch.Fit.FULL;
       if (!full) {
         operations.removeFirst();
-        full = batch.departure() != null; // there is no commit after that one
+        full = batch.moveCommit() != null; // a move is the final commit
       }
     }
     oneByOne = oneByOne && !operations.isEmpty();
-    company = batch.taken().size();
+    lastBatchSize = batch.taken().size();
     leftOver = operations.size();
   }
 
-  /** Takes operations back to the begin, to be tried one by one until all that wait have been. */
+  /** Requeues operations at the front, and commits one at a time until none is pending. */
   void putBack(List<Submission.OfOperation<?>> taken) {
     for (int i = taken.size() - 1; i >= 0; i--) {
       operations.addFirst(taken.get(i));
@@ -79,7 +79,7 @@ final class PendingOperations {
     return asked;
   }
 
-  /** All that waits, for whoever ends the registrar. */
+  /** Returns all pending submissions so that they can be failed on termination. */
   List<Submission> end() {
     leftOver = 0;
     List<Submission> all = new ArrayList<>(confirmations);

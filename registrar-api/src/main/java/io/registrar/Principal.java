@@ -1,7 +1,7 @@
 package io.registrar;
 
 /**
- * Who asks for a change; kept in the audit entries.
+ * The requester of a change, as recorded in audit entries.
  *
  * @param name 1 to 256 characters
  */
@@ -14,7 +14,7 @@ public record Principal(String name) {
    */
   public Principal {
     if (name == null || name.isEmpty() || name.length() > 256) {
-      throw new IllegalArgumentException("a principal's name is 1 to 256 characters");
+      throw new IllegalArgumentException("a principal's name must be 1 to 256 characters");
     }
   }
 

@@ -1,16 +1,16 @@
 package io.registrar;
 
-/** Is told how far a long work on many records has come. */
+/** Receives progress reports from a long task over many records. */
 @FunctionalInterface
 public interface Progress {
-  /** Tells nobody. */
+  /** Ignores all reports. */
   Progress NONE = (done, all) -> {};
 
   /**
-   * Called for every record, by the thread that does the work: it should return at once.
+   * Called on the working thread, as often as once per record. Must not block.
    *
    * @param done how many records are done
-   * @param all how many there are
+   * @param all the total number of records
    */
   void reached(long done, long all);
 }

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes over a registry: looks before it fences, acquires, reads and verifies every record, and
- * commits who leads now. Each refusal says what was found, and what to do.
+ * Takes over a registry: validates the header before fencing, acquires a session, reads and
+ * verifies every record, and commits the new leader's identity. Each error states what was found
+ * and what to do.
  */
 final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -49,7 +50,7 @@ final class Recovery {
     Recovery recovery = new Recovery(storage, options, warm);
     try {
       long start = System.nanoTime();
-      recovery.look();
+      recovery.validateBeforeFencing();
       return recovery.takeOver(recovery.acquire(), start);
     } catch (StorageException e) {
       throw notRecovered(e);
@@ -57,8 +58,8 @@ final class Recovery {
   }
 
   /**
-   * Does not look first: this master has just written the header, and on ZooKeeper a look reads all
-   * records.
+   * Skips validation before the fence: this master has just written the header, and on ZooKeeper
+   * that read fetches all records.
    */
   static Recovered afterMove(Storage storage, RegistrarOptions options, Records moved)
       throws RecoveryException {
@@ -79,8 +80,8 @@ final class Recovery {
     return storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout());
   }
 
-  /** A master that must not lead should not have fenced the one that does. */
-  private void look() throws StorageException, RecoveryException {
+  /** A master that may not lead must not fence the current leader. */
+  private void validateBeforeFencing() throws StorageException, RecoveryException {
     try (Snapshot current = storage.read(options.fetchTimeout())) {
       registryValidation.check(current);
     }
@@ -103,7 +104,7 @@ final class Recovery {
     } catch (CommitUnknownException e) {
       session.close();
       throw new RecoveryException(
-          "it is not known whether the first commit took effect; start again to find out: "
+          "it is not known whether the first commit took effect; restart to find out: "
               + e.getMessage(),
           e);
     } catch (StorageException e) {
@@ -115,17 +116,16 @@ final class Recovery {
     }
   }
 
-  /** What is known already is verified by the header, as what is read is. */
+  /** Cached records are verified against the header, just like fetched ones. */
   private FetchedRegistry fetch(Snapshot snapshot) throws StorageException, RecoveryException {
     Optional<Records> known = warm.apply(snapshot.version());
     Optional<FetchedRegistry> fetched =
         known.isPresent()
             ? FetchedRegistry.known(snapshot, registryValidation, known.get())
             : Optional.empty();
-    boolean isFounded =
-        snapshot.version() > 0; // before that there is no header to believe a copy by
-    if (known.isPresent() && fetched.isEmpty() && isFounded) {
-      LOG.warn("the copy that was kept warm is not the registry; all of it is read");
+    boolean hasHeader = snapshot.version() > 0; // version 0 has no header to verify a copy
+    if (known.isPresent() && fetched.isEmpty() && hasHeader) {
+      LOG.warn("the warm copy does not match the registry; reading all records");
     }
     return fetched.isPresent()
         ? fetched.get()
@@ -142,7 +142,7 @@ final class Recovery {
         session, new Registry(version, session.epoch(), led), fetched.header(), fetched.carried());
   }
 
-  /** Each by a commit of its own, so that no number of them is too much for the storage. */
+  /** Uses one commit per record, so that no batch exceeds the storage's limits. */
   private Records setUnreadAside(StorageSession session, FetchedRegistry fetched)
       throws StorageException {
     Records records = fetched.records();
@@ -163,8 +163,8 @@ final class Recovery {
    *
    * @param session to commit with
    * @param registry the state, with this master in it
-   * @param header what does not change about the registry
-   * @param carried what later headers carry over from the stored one
+   * @param header the registry's metadata
+   * @param carried the stored header, if it has unknown fields to preserve
    */
   record Recovered(
       StorageSession session, Registry registry, RegistryHeader header, Header carried) {}

@@ -2,37 +2,37 @@ package io.registrar;
 
 /**
  * Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest of its batch is
- * not disturbed, and its caller gets {@link Outcome.Refused} with this reason.
+ * unaffected, and its caller gets {@link Outcome.Refused} with this reason.
  */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final Cause reason;
 
-  /** What sort of refusal it is, for programs; the message is for people. */
+  /** The machine-readable category of a refusal. */
   public enum Cause {
-    /** The record that it is about does not exist. */
+    /** The target record does not exist. */
     UNKNOWN,
-    /** The record is in a state in which this cannot be done. */
+    /** The record's state does not allow the operation. */
     CONFLICT,
-    /** Whoever asks may not have this, whatever the state of things. */
+    /** The request is not permitted, regardless of state. */
     FORBIDDEN,
-    /** What was given is malformed or out of range. */
+    /** An argument is malformed or out of range. */
     INVALID,
-    /** It is larger than the storage accepts. */
+    /** The change exceeds a storage limit. */
     LIMIT
   }
 
   /**
-   * @param reason what sort of refusal it is
+   * @param reason the category of the refusal
    * @param message one sentence: what was refused and why
    */
   public Refusal(Cause reason, String message) {
-    super(message, null, false, false); // a decision, not a fault: no stack trace to pay for
+    super(message, null, false, false); // an expected outcome: skip the costly stack trace
     this.reason = reason;
   }
 
-  /** What sort of refusal it is. */
+  /** The category of the refusal. */
   public Cause reason() {
     return reason;
   }

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keeper of a cluster master's official records: the place to start.
+ * Stores a cluster master's records. This is the library's entry point.
  *
  * <p>A master that is to lead opens a {@link Storage} and calls {@link #recover}: that fences every
- * earlier leader, reads and verifies all records, and gives a registrar. From then on {@link
+ * earlier leader, reads and verifies all records, and returns a registrar. From then on {@link
  * #registry} is the state, and {@link #apply} changes it by an {@link Operation}, such as {@code
- * AdmitAgent} or a lambda over {@link RegistryEdit}. Each answer is an {@link Outcome}, given when
- * it is durable.
+ * AdmitAgent} or a lambda over {@link RegistryEdit}. Each result is an {@link Outcome}, delivered
+ * once it is durable.
  *
  * <pre>{@code
  * RegistrarOptions options = RegistrarOptions.leading(me).build();
@@ -37,16 +37,16 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>It fails fast.</b> When another leader has taken over, or the outcome of a commit cannot be
- * known, the registrar ends for good: everything that waits is told which of the two, {@link
- * #terminated} completes, and the master should stop itself and start anew.
+ * known, the registrar terminates permanently: pending operations fail with the reason, {@link
+ * #terminated} completes, and the master should restart.
  *
- * <p>Operations wait in a bounded queue while a commit is in flight; all that wait go into the next
- * commit (group commit), cut only where the storage's limits demand it. A commit carries the
- * records that changed, so its cost does not grow with the registry.
+ * <p>Operations wait in a bounded queue while a commit is in flight; all of them go into the next
+ * commit (group commit), which is split only where the storage's limits demand it. A commit carries
+ * the records that changed, so its cost does not grow with the registry.
  *
- * <p>All methods may be called by any thread. What is chained to a future that is given out here
- * runs, unless it is chained with a method in {@code ...Async}, on a thread of the registrar that
- * tells all callers: it must not block.
+ * <p>All methods may be called by any thread. Callbacks on the returned futures run on the
+ * registrar's single notification thread and must not block, unless they are registered with an
+ * {@code ...Async} method.
  */
 public final class Registrar implements AutoCloseable {
   private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
@@ -105,15 +105,15 @@ public final class Registrar implements AutoCloseable {
   }
 
   /**
-   * Takes over the registry in this storage, or founds one in an empty storage, and leads it. The
-   * first commit, which says who leads, is durable on return.
+   * Takes over the registry in this storage, or creates one in an empty storage, and leads it. The
+   * first commit, which records the leader, is durable on return.
    *
-   * <p>Blocks for at most the fetch timeout, as long as the records keep coming, and the store
-   * timeout. The storage stays open when the registrar ends or is closed; whoever opened it closes
-   * it.
+   * <p>Blocks. The fetch timeout bounds each wait for records, and the store timeout bounds the
+   * commit. The storage stays open when the registrar ends or is closed; the caller must close it.
    *
-   * @throws RecoveryException if the registry may not be led (another machine's, set back, damaged,
-   *     of a newer program, not active), or could not be reached; the message says what to do
+   * @throws RecoveryException if the registry may not be led (not the expected one, rolled back,
+   *     damaged, written by a newer release, or inactive), or could not be reached; the message
+   *     says what to do
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
@@ -121,9 +121,8 @@ public final class Registrar implements AutoCloseable {
   }
 
   /**
-   * As {@link #recover(Storage, RegistrarOptions)}, with a copy that this process has kept warm
-   * while it stood by: if it is the registry, which its digest tells, nothing more is read. The
-   * copy is closed.
+   * As {@link #recover(Storage, RegistrarOptions)}, but uses a standby's warm copy. If its digest
+   * matches the registry's, no records are read. Closes the copy.
    */
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
@@ -163,7 +162,7 @@ public final class Registrar implements AutoCloseable {
    * Cancelling it has no effect on the operation.
    *
    * @param operation what to do
-   * @param principal who asks for it
+   * @param principal the requester
    */
   public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation, Principal principal) {
     Submission.OfOperation<R> submission =
@@ -175,12 +174,12 @@ public final class Registrar implements AutoCloseable {
   /**
    * As {@link #apply}, for a caller that waits for the outcome anyway: blocks until it is durable.
    *
-   * <p>If nothing else waits, and the storage allows it ({@link
+   * <p>If nothing else is queued, and the storage allows it ({@link
    * io.registrar.spi.StorageSession#ignoresInterrupts}), the calling thread itself performs the
-   * operation and writes the commit, which spares it two changes of thread. It then takes as long
-   * as the disk does, and is not interrupted.
+   * operation and writes the commit, which saves two context switches. It then takes as long as the
+   * disk does, and ignores interrupts.
    *
-   * @throws RegistrarException as the future of {@link #apply} completes
+   * @throws RegistrarException for the same failures as {@link #apply}
    * @throws InterruptedException if interrupted before or while it waits; the operation may still
    *     be performed
    */
@@ -220,7 +219,7 @@ public final class Registrar implements AutoCloseable {
    */
   public Snapshot snapshot() {
     Registry now = registry;
-    return new InMemorySnapshot(now, loop.headerOver(now));
+    return new InMemorySnapshot(now, loop.headerFor(now));
   }
 
   /** The master that this registrar leads for. */
@@ -228,7 +227,7 @@ public final class Registrar implements AutoCloseable {
     return options.master();
   }
 
-  /** Tells which records are old enough to be given up; nothing may decide that by one clock. */
+  /** Decides which records have expired. Never decide that with a single clock. */
   public Ages ages() {
     return ages;
   }
@@ -238,8 +237,9 @@ public final class Registrar implements AutoCloseable {
    * #registry}, read after it, is no older than the call.
    *
    * @param timeout how long to wait; the storage's own limit is the store timeout
-   * @throws UnreachableException if that could not be found out in time
-   * @throws RegistrarEndedException if another leads, or the registrar has ended for another reason
+   * @throws UnreachableException if that could not be confirmed in time
+   * @throws RegistrarEndedException if another master leads, or the registrar has ended for another
+   *     reason
    */
   public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
     Submission.OfConfirmation confirmation = new Submission.OfConfirmation();
@@ -247,8 +247,7 @@ public final class Registrar implements AutoCloseable {
     try {
       confirmation.promise().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new UnreachableException(
-          "whether this registrar still leads could not be found out within " + timeout, e);
+      throw new UnreachableException("leadership could not be confirmed within " + timeout, e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RegistrarException cause) {
         throw cause;
@@ -267,14 +266,14 @@ public final class Registrar implements AutoCloseable {
    * Switches the registry to the newest formats, which older releases refuse. Call it once no older
    * release will run again. Blocks.
    *
-   * <p>Refused if the storage knows of an older program that still takes part. Masters that stand
-   * by elsewhere cannot be known: they end at their next start. If the storage cannot take up its
-   * new format now, {@link UpgradeStatus#waitsFor} says why; that is tried again by the next call,
-   * and by the next leader.
+   * <p>Refused if the storage knows of an older program that still takes part. Other standby
+   * masters cannot be detected: they fail at their next start. If the storage cannot switch to its
+   * new format now, {@link UpgradeStatus#waitsFor} says why; the switch is retried by the next
+   * call, and by the next leader.
    *
-   * @param principal who says so
+   * @param principal the requester
    * @param timeout how long the storage may take
-   * @throws RegistrarException as the future of {@link #apply} completes
+   * @throws RegistrarException for the same failures as {@link #apply}
    */
   public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
       throws RegistrarException, InterruptedException {
@@ -301,8 +300,8 @@ public final class Registrar implements AutoCloseable {
   }
 
   /**
-   * Ends the registrar: what was submitted before is still committed and answered, what comes after
-   * is refused. Blocks until that is done, for at most the store timeout a batch. Idempotent.
+   * Terminates the registrar. Earlier submissions are still committed and answered; later ones are
+   * rejected. Blocks until done, for at most the store timeout per batch. Idempotent.
    */
   @Override
   public void close() {
@@ -325,9 +324,9 @@ public final class Registrar implements AutoCloseable {
   }
 
   private void submit(Submission submission) {
-    Termination over = termination;
-    if (over != null || closing) {
-      refuse(submission, over != null ? over : Termination.CLOSED);
+    Termination reason = termination;
+    if (reason != null || closing) {
+      refuse(submission, reason != null ? reason : Termination.CLOSED);
     } else if (!queue.offer(submission)) {
       options.observer().failed(Failure.BUSY, submission.operations());
       submission.fail(
@@ -335,18 +334,18 @@ public final class Registrar implements AutoCloseable {
               "the registrar's queue is full with " + options.queueCapacity() + " operations",
               null));
     } else {
-      over = termination;
-      if (over != null) { // it ended meanwhile, and may have looked at the queue for the last time
+      reason = termination;
+      if (reason != null) { // terminated concurrently, possibly after its final drain
         for (Submission late : queue.drain()) {
-          refuse(late, over);
+          refuse(late, reason);
         }
       }
     }
   }
 
-  private void refuse(Submission submission, Termination over) {
+  private void refuse(Submission submission, Termination reason) {
     options.observer().failed(Failure.ENDED, submission.operations());
-    submission.fail(new RegistrarEndedException(over));
+    submission.fail(new RegistrarEndedException(reason));
   }
 
   private static Thread daemon(Runnable task, String name) {
@@ -376,13 +375,13 @@ public final class Registrar implements AutoCloseable {
     public void ended(Termination why) {
       timer.shutdown();
       witness.end();
-      outcomes.execute(() -> tell(why));
+      outcomes.execute(() -> completeTermination(why));
       outcomes.shutdown();
       ended.countDown();
     }
 
     /** Waits briefly for the witness first, because a listener may exit the process. */
-    private void tell(Termination why) {
+    private void completeTermination(Termination why) {
       try {
         witness.awaitEnd(WITNESS_BEFORE_END_MILLIS);
       } catch (InterruptedException e) {

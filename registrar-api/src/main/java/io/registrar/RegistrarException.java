@@ -3,8 +3,8 @@ package io.registrar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a call on a registrar failed: one class for each thing that the caller should do. A refusal
- * is no failure; see {@link Outcome.Refused}.
+ * A failed registrar call. Each subclass calls for a different reaction. A refusal is not a
+ * failure; see {@link Outcome.Refused}.
  */
 public abstract sealed class RegistrarException extends Exception
     permits BusyException,

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Is told what a registrar does, for metrics. Called on the registrar's own threads and on those of
- * callers that wait: it must return at once. What it throws is logged, and has no other effect.
+ * Receives a registrar's events, for metrics. Called on the registrar's threads and on callers'
+ * threads, so it must not block. Its exceptions are logged and otherwise ignored.
  */
 public interface RegistrarObserver {
-  /** Watches nothing. */
+  /** Ignores all events. */
   RegistrarObserver NONE = new RegistrarObserver() {};
 
   /**
@@ -27,7 +27,7 @@ public interface RegistrarObserver {
   default void failed(Failure failure, int operations) {}
 
   /**
-   * What became of one batch.
+   * Statistics of one batch.
    *
    * @param operations how many operations were in it
    * @param unchanged how many of them changed nothing
@@ -54,11 +54,11 @@ public interface RegistrarObserver {
     FENCED,
     /** It cannot be known whether they took effect. */
     OUTCOME_UNKNOWN,
-    /** The storage refuses to go on. */
+    /** The storage failed permanently. */
     STORAGE_FAILED,
     /** The registrar had ended before. */
     ENDED,
-    /** An operation or the registrar threw what it should not. */
+    /** An operation or the registrar threw an unexpected exception. */
     FAULT
   }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How a registrar is to work; see {@link #leading} for the defaults. Immutable. */
+/** A registrar's configuration; see {@link #leading} for the defaults. Immutable. */
 public final class RegistrarOptions {
   /** The types of records that every registrar knows. */
   public static final List<RecordType<?>> BUILT_IN =
@@ -38,12 +38,12 @@ public final class RegistrarOptions {
           Reservation.TYPE,
           ResourceProvider.TYPE);
 
-  private final Builder set;
+  private final Builder settings;
   private final List<RecordType<?>> types;
 
-  private RegistrarOptions(Builder set) {
-    this.set = set.copy();
-    this.types = List.copyOf(set.types.values());
+  private RegistrarOptions(Builder settings) {
+    this.settings = settings.copy();
+    this.types = List.copyOf(settings.types.values());
   }
 
   /**
@@ -57,32 +57,32 @@ public final class RegistrarOptions {
 
   /** The master that this registrar leads for. */
   public MasterInfo master() {
-    return set.master;
+    return settings.master;
   }
 
-  /** How long recovery may take to acquire the registry and read all of it without progress. */
+  /** How long recovery may go without progress while it acquires and reads the registry. */
   public Duration fetchTimeout() {
-    return set.fetchTimeout;
+    return settings.fetchTimeout;
   }
 
   /** How long one commit may take. */
   public Duration storeTimeout() {
-    return set.storeTimeout;
+    return settings.storeTimeout;
   }
 
-  /** The most operations that wait for a commit; more are refused as busy. */
+  /** The maximum number of queued operations; more are rejected as busy. */
   public int queueCapacity() {
-    return set.queueCapacity;
+    return settings.queueCapacity;
   }
 
   /** How much history is kept. */
   public AuditLimits auditLimits() {
-    return set.auditLimits;
+    return settings.auditLimits;
   }
 
-  /** How long decisions of people and policies are kept in the history at least. */
+  /** The minimum retention of operator and policy decisions in the audit history. */
   public Duration decisionsKept() {
-    return set.decisionsKept;
+    return settings.decisionsKept;
   }
 
   /** The types of records that this program knows. */
@@ -92,39 +92,39 @@ public final class RegistrarOptions {
 
   /** The records that are set aside if this program cannot read them. */
   public Set<RecordKey> setAside() {
-    return set.setAside;
+    return settings.setAside;
   }
 
-  /** Where this machine remembers what it has seen, if anywhere. */
+  /** The file that records the latest registry state seen by this machine, if any. */
   public Optional<Witness> witness() {
-    return Optional.ofNullable(set.witness);
+    return Optional.ofNullable(settings.witness);
   }
 
   /** These options for a registry that has moved to the named storage provider. */
   public RegistrarOptions movedTo(String backend) {
-    Builder moved = set.copy();
+    Builder moved = settings.copy();
     witness().ifPresent(old -> moved.witness(old.forBackend(backend)));
     return moved.build();
   }
 
-  /** Tells the time of decisions; durations never rest on it. */
+  /** The source of operation timestamps; never used to measure durations. */
   public Clock clock() {
-    return set.clock;
+    return settings.clock;
   }
 
-  /** Whether what is old by that clock alone is old. */
+  /** Whether that clock alone may decide expiry. */
   boolean isClockTrusted() {
-    return set.clockTrusted;
+    return settings.clockTrusted;
   }
 
-  /** Who is told what the registrar does. */
+  /** The receiver of the registrar's events. */
   public RegistrarObserver observer() {
-    return set.observer;
+    return settings.observer;
   }
 
-  /** The newest feature level that is known. */
+  /** The highest supported feature level. */
   int newestLevel() {
-    return set.newestLevel;
+    return settings.newestLevel;
   }
 
   /** Collects options. Not thread-safe. */
@@ -160,17 +160,18 @@ public final class RegistrarOptions {
       return this;
     }
 
-    /** The most operations that wait for a commit; 1 or more. */
+    /** The maximum number of queued operations; at least 1. */
     public Builder queueCapacity(int operations) {
       if (operations < 1) {
-        throw new IllegalArgumentException("a queue holds 1 operation or more; got " + operations);
+        throw new IllegalArgumentException(
+            "the queue capacity must be at least 1; got " + operations);
       }
       queueCapacity = operations;
       return this;
     }
 
     /**
-     * Types of records beside the built-in ones.
+     * Adds record types to the built-in ones.
      *
      * @throws IllegalArgumentException if there is another type of one of these kinds
      */
@@ -185,10 +186,10 @@ public final class RegistrarOptions {
     }
 
     /**
-     * Which records this program can do without, should it not be able to read them: the recovery
-     * then moves each, with every byte that it has, to a kind that nothing reads ({@link
-     * io.registrar.record.SetAside}). One that it can read stays where it is. {@link
-     * RecoveryException#unreadable} names those that keep a recovery from its end.
+     * Names records that are dispensable if this program cannot decode them. Recovery then moves
+     * each, byte for byte, to a kind that is never decoded ({@link io.registrar.record.SetAside}).
+     * Readable records stay in place. {@link RecoveryException#unreadable} lists the records that
+     * made a recovery fail.
      */
     public Builder setAside(Collection<RecordKey> keys) {
       setAside = Set.copyOf(keys);
@@ -202,23 +203,23 @@ public final class RegistrarOptions {
     }
 
     /**
-     * How long decisions of people and policies are kept in the history at least; more than zero.
-     * They are kept longer while a record that they are about is there. 90 days unless said.
+     * The minimum retention of operator and policy decisions in the audit history; positive, 90
+     * days by default. A decision is kept longer while any of its subjects exists.
      */
     public Builder decisionsKept(Duration atLeast) {
-      decisionsKept = positive(atLeast, "time for which decisions are kept");
+      decisionsKept = positive(atLeast, "retention period for decisions");
       return this;
     }
 
-    /** Where this machine remembers what it has seen of the registry. */
+    /** Sets the file that records the latest registry state seen by this machine. */
     public Builder witness(Witness where) {
       witness = where;
       return this;
     }
 
     /**
-     * Tells the time of decisions. What is given up by its age must be old by another clock too:
-     * see {@link Ages}.
+     * Sets the source of operation timestamps. Expiry also requires a second clock; see {@link
+     * Ages}.
      */
     public Builder clock(Clock source) {
       clock = source;
@@ -226,20 +227,23 @@ public final class RegistrarOptions {
       return this;
     }
 
-    /** As {@link #clock}, for one that somebody else keeps right, or a test sets: it is enough. */
+    /**
+     * As {@link #clock}, but this clock alone decides expiry. Use it if the clock is externally
+     * synchronized or set by a test.
+     */
     public Builder trustedClock(Clock source) {
       clock = source;
       clockTrusted = true;
       return this;
     }
 
-    /** Who is told what the registrar does. */
+    /** Sets the receiver of the registrar's events. */
     public Builder observer(RegistrarObserver told) {
       observer = LoggedObserver.of(told);
       return this;
     }
 
-    /** As a later program would know it. */
+    /** Simulates a later release. */
     Builder newestLevel(int level) {
       newestLevel = level;
       return this;
@@ -268,7 +272,7 @@ public final class RegistrarOptions {
 
     private static Duration positive(Duration timeout, String name) {
       if (timeout.isNegative() || timeout.isZero()) {
-        throw new IllegalArgumentException("a " + name + " is more than zero; got " + timeout);
+        throw new IllegalArgumentException("a " + name + " must be positive; got " + timeout);
       }
       return timeout;
     }

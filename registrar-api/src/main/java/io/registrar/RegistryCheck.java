@@ -11,16 +11,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads all of a registry and names what is damaged in it, without leading it. */
+/** Reads a whole registry and reports any damage, without leading it. */
 public final class RegistryCheck {
   private RegistryCheck() {}
 
   /**
-   * Holds the records against the registry's header, and reads each of a known type.
+   * Verifies the records against the header and decodes those of known types.
    *
    * @param types the types that are known; records of other kinds are only counted
-   * @return a sentence for each thing that is not as it must be; none if all is well
-   * @throws StorageException if the records cannot be read; {@code DamagedException} names a place
+   * @return one sentence per problem; empty if there is none
+   * @throws StorageException if the records cannot be read; {@code DamagedException} gives the
+   *     location
    */
   public static List<String> run(Snapshot snapshot, Collection<RecordType<?>> types)
       throws StorageException {
@@ -54,7 +55,7 @@ public final class RegistryCheck {
     try {
       V value = type.codec().decode(record.value());
       if (!type.keyOf(value).equals(record.key())) {
-        findings.add("the record " + record.key() + " says that it is " + type.keyOf(value));
+        findings.add("the record " + record.key() + " contains the value for " + type.keyOf(value));
       }
     } catch (IllegalArgumentException e) {
       findings.add("the record " + record.key() + " cannot be read: " + e.getMessage());

@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry as one operation sees and changes it: with what the operations before it in the
- * batch have done, and with its own changes so far. Used by one thread, and only while the
- * operation runs.
+ * One operation's mutable view of the registry. It includes the changes of earlier operations in
+ * the batch and its own changes so far. Not thread-safe, and valid only while the operation runs.
  */
 public final class RegistryEdit {
   private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
@@ -28,7 +27,7 @@ public final class RegistryEdit {
   private final List<AuditNote> notes = new ArrayList<>();
   private final List<AuditNote> decided = new ArrayList<>();
   private Records records;
-  private boolean notesAlone;
+  private boolean forceAudit;
   private int level;
   private @Nullable MoveCommit moveCommit;
 
@@ -73,8 +72,7 @@ public final class RegistryEdit {
   }
 
   /**
-   * Puts a record in place of the one of its id, if there is one. If that one is equal, nothing
-   * changes.
+   * Inserts or replaces a record. Does nothing if the existing record is equal.
    *
    * @throws Refusal if the value cannot be stored as it is
    */
@@ -106,11 +104,12 @@ public final class RegistryEdit {
   }
 
   /**
-   * Puts a record that was set aside, because a program could not read it, back in its place.
+   * Restores a record that was set aside as unreadable.
    *
-   * @param type the type that it is of
+   * @param type the record's type
    * @param id its id among those of the kind {@link SetAside#KIND}
-   * @throws Refusal if there is none, its place is taken, or this program cannot read it either
+   * @throws Refusal if there is no such record, its original key is in use, or it is still
+   *     unreadable
    */
   public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
     try {
@@ -120,7 +119,8 @@ public final class RegistryEdit {
               .bytes(aside)
               .filter(kept -> id.startsWith(type.kind() + "/"))
               .orElseThrow(
-                  () -> new IllegalArgumentException("none of this type and id was set aside"));
+                  () ->
+                      new IllegalArgumentException("no record of this type and id was set aside"));
       RecordKey place = type.keyOf(type.codec().decode(value));
       if (records.bytes(place).isPresent()) {
         throw new IllegalArgumentException("there is a record " + place + " already");
@@ -135,26 +135,25 @@ public final class RegistryEdit {
   }
 
   /**
-   * Notes for the history that this operation did something worth remembering to a record; who and
-   * when are added. Written in the same commit, and only if the operation changes something.
+   * Adds an audit entry about one record, with the principal and time filled in. It is written in
+   * the same commit, and only if the operation changes something.
    *
    * @param action what was done, such as {@code agent removed}
    * @param type the type of the record
    * @param id the id of the record
-   * @param detail more about it, cut at 1,024 characters; may be empty
+   * @param detail further information, truncated to 1,024 characters; may be empty
    */
   public void audit(String action, RecordType<?> type, String id, String detail) {
     auditAll(action, type, List.of(id), detail);
   }
 
   /**
-   * Notes for the history that this operation did one thing to many records: a few entries that
-   * name all of them.
+   * Audits one action on many records, in a few entries that together list all of them.
    *
    * @param action what was done, such as {@code agents pruned}
    * @param type the type of the records
    * @param ids the ids of the records
-   * @param detail more about it, cut at 1,024 characters; may be empty
+   * @param detail further information, truncated to 1,024 characters; may be empty
    */
   public void auditAll(String action, RecordType<?> type, Collection<String> ids, String detail) {
     List<String> subjects = new ArrayList<>();
@@ -173,44 +172,44 @@ public final class RegistryEdit {
     }
   }
 
-  /** Has the notes for the history written even if no record changes. */
+  /** Writes the audit entries even if no record changes. */
   public void keepNotes() {
-    notesAlone = !notes.isEmpty();
+    forceAudit = !notes.isEmpty();
   }
 
   /**
-   * As {@link #audit}, of what a person or a policy has decided: it is kept much longer than what
-   * is routine.
+   * As {@link #audit}, for an operator or policy decision, which is retained much longer than
+   * routine entries.
    */
   public void decision(String action, RecordType<?> type, String id, String detail) {
     decisions(action, type, List.of(id), detail);
   }
 
-  /** As {@link #auditAll}, of what a person or a policy has decided. */
+  /** As {@link #auditAll}, for an operator or policy decision. */
   public void decisions(String action, RecordType<?> type, Collection<String> ids, String detail) {
     int before = notes.size();
     auditAll(action, type, ids, detail);
     decided.addAll(notes.subList(before, notes.size()));
   }
 
-  /** Those of the notes that are of decisions. */
+  /** The audit notes that are decisions. */
   List<AuditNote> decided() {
     return decided;
   }
 
-  /** Has the registry's feature level raised by the commit that carries this operation. */
+  /** Raises the registry's feature level in this operation's commit. */
   void raiseLevel(int wanted) {
     level = wanted;
   }
 
-  /** Makes the commit that carries this operation the registry's last one at its place. */
-  void depart(MoveCommit where) {
+  /** Makes this operation's commit the final one in the current storage. */
+  void commitMove(MoveCommit where) {
     moveCommit = where;
-    changed.add(RegistryHeader.NO_RECORD); // every batch has a change
+    changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
   }
 
-  /** Where the registry moves to by this operation, if it does. */
-  @Nullable MoveCommit departure() {
+  /** The move that this operation commits, if any. */
+  @Nullable MoveCommit moveCommit() {
     return moveCommit;
   }
 
@@ -220,7 +219,7 @@ public final class RegistryEdit {
   }
 
   boolean isChanged() {
-    return !changed.isEmpty() || notesAlone || level > 0;
+    return !changed.isEmpty() || forceAudit || level > 0;
   }
 
   Set<RecordKey> changed() {
@@ -235,6 +234,6 @@ public final class RegistryEdit {
     return notes;
   }
 
-  /** What an operation wants remembered. */
+  /** An audit entry that has no sequence number yet. */
   record AuditNote(String action, String kind, List<String> subjects, String detail) {}
 }

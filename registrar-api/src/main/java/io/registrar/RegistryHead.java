@@ -6,9 +6,9 @@ import io.registrar.spi.Snapshot;
 import java.util.Optional;
 
 /**
- * What the head of a registry says of all of it, known before any record is read.
+ * A registry's metadata, available without reading any record.
  *
- * @param registry which registry this is
+ * @param registry the registry's id
  * @param level the feature level: programs that do not know it must not lead
  * @param state whether it may be led
  * @param note more about the state, such as where the registry has moved to; may be empty
@@ -25,22 +25,22 @@ public record RegistryHead(
     Digest digest,
     Optional<RegistryOrigin> origin) {
   /**
-   * The head of a registry that was written once at least.
+   * Reads the metadata of a registry that has at least one commit.
    *
-   * @throws IncompatibleException if nothing was ever written there, or by another program
+   * @throws IncompatibleException if the storage is empty or was written by another program
    */
   public static RegistryHead of(Snapshot snapshot) throws IncompatibleException {
     if (snapshot.header().isEmpty()) {
       throw new IncompatibleException(
-          "there is no registry: nothing was ever written there; look at --registry, its options,"
-              + " --registry_name and --work_dir");
+          "there is no registry: nothing was ever written there; check --registry, its"
+              + " options, --registry_name and --work_dir");
     }
     RegistryHeader header;
     try {
       header = RegistryHeader.read(snapshot.header());
     } catch (IllegalArgumentException e) {
       throw new IncompatibleException(
-          "what is stored there is no registry of this program: its header cannot be read ("
+          "the stored data is not a registry of this program: its header cannot be read ("
               + e.getMessage()
               + ")",
           e);

@@ -9,17 +9,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the registrar keeps in the head of every storage, as JSON, and moves with each commit.
+ * The metadata that the registrar stores as JSON in the storage's header and updates with each
+ * commit.
  *
- * @param registry which registry this is, drawn when it was founded
+ * @param registry the registry's id, generated randomly at creation
  * @param format how the header and the records are laid out; another format cannot be read at all
  * @param level the feature level: a program that does not know it must not lead
  * @param state whether the registry may be led
  * @param note more about the state, such as where the registry has moved to; may be empty
  * @param records how many records there are
  * @param digest the digest of all records
- * @param locator what tells, with the digest, which record was changed behind the registrar's back
- * @param origin where it was copied from; absent in a registry that was founded
+ * @param locator a weighted digest that, with the digest, identifies an externally modified record
+ * @param origin where it was copied from; absent if it was created empty
  * @param successor where it has moved to, if it has
  */
 record RegistryHeader(
@@ -37,17 +38,17 @@ record RegistryHeader(
   static final int FORMAT = 1;
 
   /**
-   * The newest feature level that this program knows. The one number by which everything stored
-   * grows: a new format anywhere raises it, and is written where the registry's level says so.
+   * The highest feature level that this program supports. It versions all stored data: any new
+   * format raises it, and is written only once the registry's level allows it.
    */
   static final int NEWEST_LEVEL = 1;
 
-  /** There never is such a record: its deletion is a commit that changes the header alone. */
+  /** A key that never exists. Deleting it makes a commit that changes only the header. */
   static final RecordKey NO_RECORD = new RecordKey("registrar-no-record", "none");
 
   private static final JsonCodec<RegistryHeader> CODEC = JsonCodec.of(RegistryHeader.class);
 
-  /** The header of a registry that is founded now at this level, before its first record. */
+  /** The header of a new, empty registry at this level. */
   static RegistryHeader founding(int level) {
     return new RegistryHeader(
         UUID.randomUUID().toString(),
@@ -63,7 +64,7 @@ record RegistryHeader(
   }
 
   /**
-   * @throws IllegalArgumentException if the bytes are no such header
+   * @throws IllegalArgumentException if the bytes are not a valid header
    */
   static RegistryHeader read(Header header) {
     RegistryHeader read = CODEC.decode(header.bytes());
@@ -76,12 +77,12 @@ record RegistryHeader(
     return read;
   }
 
-  /** Whether these are the records that it speaks of. */
+  /** Whether the records match this header's count and digest. */
   boolean describes(Records found) {
     return records == found.size() && digest.equals(found.digest());
   }
 
-  /** This header at a level, unless it is there or beyond it already. */
+  /** A copy with at least the given level. */
   RegistryHeader raisedTo(int wanted) {
     return new RegistryHeader(
         registry,
@@ -96,7 +97,7 @@ record RegistryHeader(
         successor);
   }
 
-  /** This header over these records. */
+  /** A copy that describes these records. */
   RegistryHeader over(Records now) {
     return new RegistryHeader(
         registry,
@@ -111,19 +112,19 @@ record RegistryHeader(
         successor);
   }
 
-  /** This header in another state, at its own place. */
+  /** A copy with another state and no successor. */
   RegistryHeader as(RegistryState now, String why) {
     return new RegistryHeader(
         registry, format, level, now, why, records, digest, locator, origin, null);
   }
 
-  /** This header of a registry that has moved elsewhere. */
+  /** A copy that marks the registry as moved. */
   RegistryHeader movedTo(RegistrySuccessor there, String why) {
     return new RegistryHeader(
         registry, format, level, RegistryState.MOVED, why, records, digest, locator, origin, there);
   }
 
-  /** This header over so many records with this digest. */
+  /** A copy with the given count and digest. */
   RegistryHeader over(CountAndDigest countAndDigest) {
     return new RegistryHeader(
         registry,
@@ -138,7 +139,7 @@ record RegistryHeader(
         successor);
   }
 
-  /** The header of a registry that is filled from this one: without a record yet. */
+  /** The header of a still empty copy of this registry. */
   RegistryHeader copiedTo(String id, RegistryOrigin from) {
     return new RegistryHeader(id, format, level, state, note, 0, Digest.EMPTY, locator, from, null);
   }
@@ -150,15 +151,15 @@ record RegistryHeader(
   }
 
   /**
-   * What is to be carried from a stored header into those written after it: the header itself if a
-   * later program has put something there that this one does not know, else nothing.
+   * Returns the stored header if it has unknown fields from a later release, which subsequent
+   * headers must preserve; otherwise the empty header.
    */
   static Header carried(Header stored) {
     boolean known = stored.isEmpty() || read(stored).write(Header.EMPTY).equals(stored);
     return known ? Header.EMPTY : stored;
   }
 
-  /** This header as bytes, with what is to be carried over from an earlier one. */
+  /** Encodes this header, preserving the unknown fields of {@code carried}. */
   Header write(Header carried) {
     return Header.of(CODEC.encode(this, carried.isEmpty() ? null : carried.bytes()));
   }

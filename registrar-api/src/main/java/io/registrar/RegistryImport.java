@@ -20,16 +20,16 @@ import java.util.UUID;
 /**
  * Fills an empty storage with the records of another registry, such as a saved one.
  *
- * <p>The new registry has an id of its own, and says where it comes from. It goes on {@value
- * #AHEAD} epochs and versions further, for nobody knows what followed the copy: so no number ever
- * means two states. Until all records are there, and were read back, it is {@link
- * RegistryState#IMPORTING}, and no master leads it.
+ * <p>The new registry gets its own id and records its origin. It skips {@value #AHEAD} epochs and
+ * versions, because the source may have advanced after the copy and no number may denote two
+ * states. Until all records are written and read back, it is {@link RegistryState#IMPORTING}, and
+ * no master leads it.
  *
- * <p>What is cut off can be begun again: the same records go on where they stopped. Nothing else
- * takes a storage that is half full for an empty one.
+ * <p>An interrupted import resumes when it is rerun with the same records. A partly filled storage
+ * is never mistaken for an empty one.
  */
 public final class RegistryImport {
-  /** How much further the epochs and versions of the new registry go on. */
+  /** The number of epochs and versions that the new registry skips. */
   public static final long AHEAD = 1L << 32;
 
   private static final String OWNER = "an import of records";
@@ -45,7 +45,7 @@ public final class RegistryImport {
    * @param source where the records are
    * @param target where they go; it stays open
    * @param role what the new registry is for
-   * @param progress is told of each record that is in the target
+   * @param progress receives the number of records written
    * @param timeout how long one call to the target may take, more than zero
    */
   public RegistryImport(
@@ -61,53 +61,55 @@ public final class RegistryImport {
     this.timeout = timeout;
   }
 
-  /** Where the records are: each snapshot has the same ones, in the same order. */
+  /** Supplies the records. Every snapshot must yield the same ones in the same order. */
   @FunctionalInterface
   public interface Source {
     Snapshot open() throws StorageException;
   }
 
   /**
-   * What came of it.
+   * The result of an import.
    *
    * @param head of the new registry
-   * @param epoch that it is at
-   * @param version that it is at
+   * @param epoch its current epoch
+   * @param version its current version
    */
   public record Imported(RegistryHead head, long epoch, long version) {}
 
   /**
-   * Fills the target. Everything is checked before anything is written: all of the source, whether
-   * the target takes each record, and whether it is empty. Blocks.
+   * Fills the target. Before writing, verifies the whole source, that each record is within the
+   * target's limits, and that the target is empty. Blocks.
    *
-   * @throws IncompatibleException if the target is not empty, or the source of a newer program
+   * @throws IncompatibleException if the target is not empty, or a newer release wrote the source
    * @throws LimitExceededException if a record is too large for the target
-   * @throws DamagedException if the source is not whole, or the target gives back something else
-   * @throws StorageException if either fails; begin again to go on
+   * @throws DamagedException if the source is incomplete, or the target returns different records
+   * @throws StorageException if either side fails; run again to resume
    */
   public Imported run() throws StorageException {
-    Whole whole = check();
+    SourceSummary summary = check();
     try (Snapshot before = target.read(timeout)) {
-      begin(before, whole);
+      begin(before, summary);
     }
-    Floor floor = new Floor(whole.epoch() + AHEAD, whole.version() + AHEAD);
+    Floor floor = new Floor(summary.epoch() + AHEAD, summary.version() + AHEAD);
     try (StorageSession session = target.acquire(OWNER, floor, timeout)) {
-      RegistryHeader begun;
+      RegistryHeader startHeader;
       try (Snapshot atFence = session.snapshot()) {
-        begun = begin(atFence, whole);
+        startHeader = begin(atFence, summary);
       }
-      ImportWriter writer = new ImportWriter(session, begun, whole.carried(), target, timeout);
+      ImportWriter writer =
+          new ImportWriter(session, startHeader, summary.carried(), target, timeout);
       try (Snapshot records = source.open()) {
-        writer.fill(records, whole.header().records(), progress);
+        writer.fill(records, summary.header().records(), progress);
       }
-      requireSame(whole.tally());
-      RegistryHeader active = begun.as(RegistryState.ACTIVE, "").over(whole.tally());
+      requireSame(summary.countAndDigest());
+      RegistryHeader active =
+          startHeader.as(RegistryState.ACTIVE, "").over(summary.countAndDigest());
       return new Imported(RegistryHead.of(active), session.epoch(), writer.finish(active));
     }
   }
 
   /** Reads all of the source once, before anything is written. */
-  private Whole check() throws StorageException {
+  private SourceSummary check() throws StorageException {
     try (Snapshot all = source.open()) {
       RegistryHead head = RegistryHead.of(all);
       if (head.level() > RegistryHeader.NEWEST_LEVEL) {
@@ -127,23 +129,23 @@ public final class RegistryImport {
       }
       if (!countAndDigest.equals(new CountAndDigest(head.records(), head.digest()))) {
         throw new DamagedException(
-            "the records are not those that their header speaks of: it counts "
+            "the records do not match their header: it counts "
                 + head.records()
                 + ", and there are "
                 + countAndDigest.records());
       }
       Header stored = all.header();
-      return new Whole(
+      return new SourceSummary(
           RegistryHeader.read(stored), RegistryHeader.carried(stored), all.epoch(), all.version());
     }
   }
 
-  /** The header to go on from: a new one, or that of the same import, which was cut off. */
-  private RegistryHeader begin(Snapshot found, Whole whole) throws IncompatibleException {
+  /** The header to start from: a new one, or that of an interrupted run of the same import. */
+  private RegistryHeader begin(Snapshot found, SourceSummary summary) throws IncompatibleException {
     RegistryOrigin origin =
-        new RegistryOrigin(whole.header().registry(), whole.epoch(), whole.version(), role);
+        new RegistryOrigin(summary.header().registry(), summary.epoch(), summary.version(), role);
     if (found.version() == 0 && found.header().isEmpty()) {
-      return whole.header().copiedTo(UUID.randomUUID().toString(), origin).as(IMPORTING, NOTE);
+      return summary.header().copiedTo(UUID.randomUUID().toString(), origin).as(IMPORTING, NOTE);
     }
     RegistryHead head = RegistryHead.of(found);
     if (head.state() == IMPORTING && head.origin().filter(origin::isOfSameRecords).isPresent()) {
@@ -156,35 +158,35 @@ public final class RegistryImport {
             + head.records()
             + " records, "
             + (head.state() == IMPORTING
-                ? "which is being filled from another source: begin that again"
+                ? "which is being filled from another source: rerun that import"
                 : "at version " + found.version())
-            + "; to fill an empty one, give another --registry_name, or another place");
+            + "; for an empty target, use another --registry_name or another location");
   }
 
-  private void requireSame(CountAndDigest whole) throws StorageException {
+  private void requireSame(CountAndDigest summary) throws StorageException {
     CountAndDigest countAndDigest = CountAndDigest.NONE;
     try (Snapshot back = target.read(timeout)) {
       for (Optional<StoredRecord> next = back.next(); next.isPresent(); next = back.next()) {
         countAndDigest = countAndDigest.with(next.get());
       }
     }
-    if (!countAndDigest.equals(whole)) {
+    if (!countAndDigest.equals(summary)) {
       throw new DamagedException(
-          "the target gives back other records than it was given: "
+          "the records read back from the target differ from those written: "
               + countAndDigest.records()
               + " with digest "
               + countAndDigest.digest()
               + " instead of "
-              + whole.records()
+              + summary.records()
               + " with "
-              + whole.digest()
-              + "; it was not made active");
+              + summary.digest()
+              + "; it was not activated");
     }
   }
 
-  /** All that is known of the source once it was read. */
-  private record Whole(RegistryHeader header, Header carried, long epoch, long version) {
-    CountAndDigest tally() {
+  /** The metadata of the verified source. */
+  private record SourceSummary(RegistryHeader header, Header carried, long epoch, long version) {
+    CountAndDigest countAndDigest() {
       return new CountAndDigest(header.records(), header.digest());
     }
   }

@@ -10,19 +10,19 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Moves a registry to another storage, of any kind, while it is led.
  *
- * <p>The target is filled while commits go on. Then changes are held: the target gets the last of
- * them, the registry's last commit at its old place says that it has moved and where to, and the
- * target becomes active. So at any moment one of the two can be led at most. The registrar ends by
- * it; what waited is told that nothing was changed.
+ * <p>The target is filled while commits continue. Then writes are paused: the target receives the
+ * remaining changes, the source's final commit points to the target, and the target becomes active.
+ * At most one of the two can be led at any time. The registrar then terminates, and queued
+ * operations fail without effect.
  *
- * <p>Repeat an interrupted move to finish it, or call {@link MovedRegistry#finish()} if the
- * registry says already that it has moved.
+ * <p>Repeat an interrupted move to finish it, or call {@link MovedRegistry#finish()} if the source
+ * is already marked as moved.
  */
 public final class RegistryMove {
   /** The largest backlog at which changes are held for the final copy. */
-  private static final int FEW = 500;
+  private static final int MAX_FINAL_BACKLOG = 500;
 
-  private static final int MOST_ROUNDS = 20;
+  private static final int MAX_ROUNDS = 20;
 
   private final Storage target;
   private final Place place;
@@ -30,9 +30,9 @@ public final class RegistryMove {
   private final Duration timeout;
 
   /**
-   * @param target where the registry goes, open
-   * @param place how masters find it there
-   * @param progress is told how far the target is filled
+   * @param target the open target storage
+   * @param place the target's location
+   * @param progress receives the number of records copied
    * @param timeout how long one call to the target may take, more than zero
    */
   public RegistryMove(Storage target, Place place, Progress progress, Duration timeout) {
@@ -43,10 +43,10 @@ public final class RegistryMove {
   }
 
   /**
-   * How masters find a registry.
+   * A registry's location.
    *
    * @param backend the name of the storage provider
-   * @param flags for people, all that a master is to be started with
+   * @param flags the flags that a master needs to use it, for display to operators
    */
   public record Place(String backend, String flags) {
     /**
@@ -60,16 +60,16 @@ public final class RegistryMove {
   /**
    * The result of a move.
    *
-   * @param registry the id that the registry has at its new place
+   * @param registry the registry's id in the target
    * @param records how many records it has
-   * @param held how long changes were held: from then on no master led
+   * @param held how long writes were paused; no master led after that
    */
   public record Moved(String registry, long records, Duration held) {}
 
   /**
    * Moves a registry that is led by this process. Blocks; the registrar has ended on return.
    *
-   * @throws StorageException if the target fails or is not empty; the registrar leads on
+   * @throws StorageException if the target fails or is not empty; the registrar keeps leading
    * @throws RegistrarException if the last commit failed; {@link OutcomeUnknownException} if it is
    *     not known whether the registry has moved
    */
@@ -78,40 +78,41 @@ public final class RegistryMove {
     try (Snapshot source = registrar.snapshot();
         MoveTarget filled = MoveTarget.take(target, source, timeout)) {
       int rounds = 0;
-      while (filled.follow(registrar.registry().records(), progress) > FEW) {
-        if (++rounds == MOST_ROUNDS) {
+      while (filled.catchUp(registrar.registry().records(), progress) > MAX_FINAL_BACKLOG) {
+        if (++rounds == MAX_ROUNDS) {
           throw new IncompatibleException(
-              "the target is slower than the changes that come in; move when there are fewer");
+              "the target cannot keep up with incoming changes; retry the move under lower"
+                  + " load");
         }
       }
-      filled.prove();
-      return depart(registrar, filled);
+      filled.verify();
+      return commitMove(registrar, filled);
     }
   }
 
-  private Moved depart(Registrar registrar, MoveTarget filled)
+  private Moved commitMove(Registrar registrar, MoveTarget filled)
       throws StorageException, RegistrarException, InterruptedException {
     AtomicLong held = new AtomicLong();
-    AtomicLong arrived = new AtomicLong();
+    AtomicLong activated = new AtomicLong();
     long epoch = registrar.registry().epoch();
     Outcome<Integer> outcome =
         registrar.applyAndWait(
             edit -> {
               held.compareAndSet(0, System.nanoTime());
               try {
-                filled.follow(edit.records(), Progress.NONE);
+                filled.catchUp(edit.records(), Progress.NONE);
               } catch (StorageException e) {
                 throw new Refusal(
                     Refusal.Cause.CONFLICT,
-                    "the registry stays where it is, for the target fails: " + e.getMessage());
+                    "the registry was not moved because the target failed: " + e.getMessage());
               }
-              edit.depart(
+              edit.commitMove(
                   new MoveCommit(
                       "to " + place.redactedFlags(),
                       filled.successor(place.backend()),
                       version -> {
                         filled.activate(epoch, version);
-                        arrived.set(System.nanoTime());
+                        activated.set(System.nanoTime());
                       }));
               return edit.records().size();
             },
@@ -119,14 +120,14 @@ public final class RegistryMove {
     if (outcome instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());
     }
-    if (arrived.get() == 0) {
+    if (activated.get() == 0) {
       throw new IncompatibleException(
-          "the registry has left its old place, and the target could not be made active: begin the"
-              + " move again to finish it");
+          "the source has committed the move, but the target could not be activated: run"
+              + " the move again to finish it");
     }
-    registrar.terminated().join(); // whoever asks now is told why, and not that it was closed
+    registrar.terminated().join(); // so callers see the move as the reason, not a close
     registrar.close();
     return new Moved(
-        filled.id(), registrar.registry().size(), Duration.ofNanos(arrived.get() - held.get()));
+        filled.id(), registrar.registry().size(), Duration.ofNanos(activated.get() - held.get()));
   }
 }

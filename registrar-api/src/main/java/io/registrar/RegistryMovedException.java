@@ -11,7 +11,7 @@ public final class RegistryMovedException extends Exception {
     super(message);
   }
 
-  /** The move among the causes of a failure, if it is there. */
+  /** Finds this exception in a failure's cause chain. */
   public static Optional<RegistryMovedException> in(@Nullable Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof RegistryMovedException moved) {

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Objects;
 
 /**
- * Where a registry was copied from. It has an id of its own, so that nobody takes the copy for the
- * registry that it was made of, unless it is told to take that one's place.
+ * The source of a copied registry. A copy has its own id, so masters accept it in place of the
+ * source only if its role says so.
  *
  * @param registry the id of the registry that was copied
  * @param epoch the epoch that the copy was made at
- * @param version the version that was copied: what followed it is not in the copy
+ * @param version the version that was copied; later commits are not in the copy
  * @param role what the copy is for
  */
 public record RegistryOrigin(String registry, long epoch, long version, Role role) {
@@ -19,7 +19,7 @@ public record RegistryOrigin(String registry, long epoch, long version, Role rol
     Objects.requireNonNull(role, "role");
   }
 
-  /** Whether both were copied from the same version of one registry, whatever they are for. */
+  /** Whether both were copied from the same version of one registry, regardless of role. */
   boolean isOfSameRecords(RegistryOrigin other) {
     return registry.equals(other.registry) && epoch == other.epoch && version == other.version;
   }
@@ -27,16 +27,16 @@ public record RegistryOrigin(String registry, long epoch, long version, Role rol
   /** What a copy of a registry is for. */
   public enum Role {
     /**
-     * It stands beside the other, as in a drill: masters that know that one refuse it. What a later
-     * program may call a role is read as this one, which opens nothing.
+     * An independent copy, as for a restore drill: masters that know the source refuse it. Unknown
+     * roles from later releases are read as this one, the most restrictive.
      */
     @JsonEnumDefaultValue
     @JsonProperty("COPY")
     COPY,
-    /** It takes the other's place: masters that know that one accept it. */
+    /** A replacement for the source: masters that know the source accept it. */
     @JsonProperty("SUCCESSOR")
     SUCCESSOR,
-    /** It is the other itself, which has moved here: masters that know that one accept it. */
+    /** The source itself after a move: masters that know the source accept it. */
     @JsonProperty("MOVED")
     MOVED
   }

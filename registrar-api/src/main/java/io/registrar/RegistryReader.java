@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Reads a registry without leading it, as a standby does: whole, and verified as a recovery
- * verifies it. Thread-safe.
+ * Reads a whole registry without leading it, as a standby does, with the same verification as
+ * recovery. Thread-safe.
  */
 public final class RegistryReader {
   private final Storage storage;
@@ -26,45 +26,42 @@ public final class RegistryReader {
   }
 
   /**
-   * The registry with every commit that was acknowledged before the call, by any process. Fences
-   * nobody, and writes nothing; a registry that was never written is empty, at version 0.
+   * The registry with every commit that was acknowledged before the call, by any process. Neither
+   * fences nor writes; a registry that was never written is empty, at version 0.
    *
-   * <p>Blocks for at most the fetch timeout, as long as the records keep coming.
+   * <p>Blocks; the fetch timeout bounds each wait for records.
    *
-   * @throws StorageException if it could not be read; {@code UnavailableException} may pass
+   * @throws StorageException if it could not be read; {@code UnavailableException} may be transient
    * @throws RecoveryException if what was read must not be served: another registry than this
-   *     machine has seen, an older state of it, a damaged one, or one of a newer program
+   *     machine has seen, an older state of it, a damaged one, or one written by a newer release
    */
   public Registry read() throws StorageException, RecoveryException {
     return read(options.fetchTimeout());
   }
 
-  /**
-   * As {@link #read()}, but of the storage only the head is read if nothing was committed since
-   * this copy was.
-   */
+  /** As {@link #read()}, but reads only the header if the given copy is still current. */
   public Registry readAfter(Registry known) throws StorageException, RecoveryException {
     return read(
         options.fetchTimeout(),
         version -> Optional.of(known).filter(copy -> copy.version() == version));
   }
 
-  /** As {@link #read()}, within another time than the fetch timeout. */
+  /** As {@link #read()}, with the given timeout instead of the fetch timeout. */
   Registry read(Duration timeout) throws StorageException, RecoveryException {
     return read(timeout, version -> Optional.empty());
   }
 
   /**
-   * The same.
+   * Reads the registry unless a cached copy is current.
    *
-   * @param known gives a copy of this version or a later one, if there is any
+   * @param known returns a copy at the given version or later, if there is one
    */
   Registry read(Duration timeout, LongFunction<Optional<Registry>> known)
       throws StorageException, RecoveryException {
     RegistryValidation registryValidation = RegistryValidation.of(storage, options);
     try (Snapshot snapshot = storage.read(timeout)) {
       Optional<Registry> copy = known.apply(snapshot.version());
-      if (copy.isPresent() && isBelieved(copy.get(), snapshot, registryValidation)) {
+      if (copy.isPresent() && isValidCopy(copy.get(), snapshot, registryValidation)) {
         return copy.get();
       }
       FetchedRegistry fetched = FetchedRegistry.read(snapshot, registryValidation, options);
@@ -72,8 +69,8 @@ public final class RegistryReader {
     }
   }
 
-  /** A later copy has been read before, and was followed since: this header is not its own. */
-  private static boolean isBelieved(
+  /** A newer copy cannot match this header, but was verified earlier and followed since. */
+  private static boolean isValidCopy(
       Registry copy, Snapshot snapshot, RegistryValidation registryValidation)
       throws RecoveryException {
     if (copy.version() > snapshot.version()) {

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** Whether a registry may be led. */
 public enum RegistryState {
-  /** It is the official one. */
+  /** It is the authoritative registry. */
   @JsonProperty("ACTIVE")
   ACTIVE,
-  /** It is being filled from elsewhere, and not whole yet. */
+  /** An import or move into it is incomplete. */
   @JsonProperty("IMPORTING")
   IMPORTING,
   /** It has moved elsewhere. */

@@ -1,7 +1,7 @@
 package io.registrar;
 
 /**
- * Where a registry has moved to, for the machines that remember where it was.
+ * The target of a move, used to update witness files that still point to the source.
  *
  * @param backend the storage provider that it is in now
  * @param registry the id that it has there

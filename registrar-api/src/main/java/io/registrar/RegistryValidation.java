@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether this program may lead the registry that it has found: the one that this machine has seen
- * before, whole, active, of a feature level that it knows (rules 7.1 and 7.2 of the storage
+ * Checks that this program may lead a registry: it must be the one that this machine has seen
+ * before, complete, active, and at a supported feature level (rules 7.1 and 7.2 of the storage
  * contract).
  */
 final class RegistryValidation {
@@ -32,31 +32,31 @@ final class RegistryValidation {
       return new RegistryValidation(null, null, options.newestLevel());
     }
     Witness witness = options.witness().get();
-    Optional<Witness.Sighting> seen = witness.lastAnywhere();
-    seen.filter(witness::isHere).ifPresent(last -> storage.recall(last.remembered()));
+    Optional<Witness.Sighting> seen = witness.lastInAnyBackend();
+    seen.filter(witness::isSameBackend).ifPresent(last -> storage.recall(last.remembered()));
     return new RegistryValidation(witness, seen.orElse(null), options.newestLevel());
   }
 
   /**
-   * Judges a registry by its head.
+   * Validates a registry's header.
    *
-   * @return its header, or empty if the registry has never been written and may be founded
+   * @return its header, or empty if the registry has never been written and may be created
    */
   Optional<RegistryHeader> check(Snapshot snapshot) throws RecoveryException {
     return check(snapshot.header(), snapshot.epoch(), snapshot.version());
   }
 
-  /** The same, of a head that is known without a snapshot. */
+  /** Validates a header that was obtained without a snapshot. */
   Optional<RegistryHeader> check(Header head, long epoch, long version) throws RecoveryException {
     if (version == 0 && head.isEmpty()) {
-      requireHere();
+      requireSameBackend();
       if (seen != null) {
         throw new RecoveryException(
             "the registry storage is empty, but this machine has seen registry "
                 + seen.registry()
                 + " in it at version "
                 + seen.version()
-                + "; bring the storage back, or, to begin anew with nothing, move aside "
+                + "; restore the storage, or, to start with an empty registry, move aside "
                 + file(),
             null);
       }
@@ -69,11 +69,12 @@ final class RegistryValidation {
   }
 
   /**
-   * What was never seen in this storage is only known here by a registry that has come from there.
+   * Rejects a backend other than the witness's. Only a successor of the witnessed registry is
+   * exempt.
    */
-  private void requireHere() throws RecoveryException {
-    if (witness != null && seen != null && !witness.isHere(seen)) {
-      throw witness.elsewhere(seen);
+  private void requireSameBackend() throws RecoveryException {
+    if (witness != null && seen != null && !witness.isSameBackend(seen)) {
+      throw witness.backendMismatch(seen);
     }
   }
 
@@ -84,7 +85,7 @@ final class RegistryValidation {
       throw new RecoveryException(
           "the storage holds something, but not a registry of this program: its header cannot be read ("
               + e.getMessage()
-              + "); give another registry name or place",
+              + "); use another registry name or location",
           e);
     }
   }
@@ -114,15 +115,15 @@ final class RegistryValidation {
               + header.state()
               + (header.note() == null || header.note().isEmpty() ? "" : " (" + header.note() + ")")
               + ": it must not be led"
-              + follow(header);
+              + recordMove(header);
       throw new RecoveryException(
           refusal,
           header.state() == RegistryState.MOVED ? new RegistryMovedException(refusal) : null);
     }
   }
 
-  /** So that this machine accepts the registry at its new place, and nothing else there. */
-  private String follow(RegistryHeader header) throws RecoveryException {
+  /** Updates the witness so that this machine accepts only the moved registry in the target. */
+  private String recordMove(RegistryHeader header) throws RecoveryException {
     RegistrySuccessor there = header.successor();
     if (there == null) {
       return "";
@@ -133,14 +134,14 @@ final class RegistryValidation {
     }
     try {
       witness.write(Witness.Sighting.of(there));
-      return advice + ": " + file() + " says now that it is there";
+      return advice + ": " + file() + " now points to the new location";
     } catch (IOException e) {
       throw new RecoveryException(
           "the registry has moved "
               + header.note()
               + ", and "
               + file()
-              + " cannot be written to say so: "
+              + " cannot be updated: "
               + e.getMessage(),
           e);
     }
@@ -158,20 +159,20 @@ final class RegistryValidation {
       checkSuccessor(header, origin, seen);
       return;
     }
-    requireHere();
+    requireSameBackend();
     if (!seen.registry().equals(header.registry())) {
       throw new RecoveryException(
           "the storage holds registry "
               + header.registry()
               + ", but this machine has seen registry "
               + seen.registry()
-              + "; point it to the right storage, or, to take up this one, move aside "
+              + "; point it to the right storage, or, to accept this one, move aside "
               + file(),
           null);
     }
     if (version < seen.version() || epoch < seen.epoch()) {
       throw new RecoveryException(
-          "the storage has been set back: it is at version "
+          "the storage has been rolled back: it is at version "
               + version
               + ", epoch "
               + epoch
@@ -179,20 +180,21 @@ final class RegistryValidation {
               + seen.version()
               + ", epoch "
               + seen.epoch()
-              + "; bring the newer storage back, or, to accept the loss of what came after, move aside "
+              + "; restore the newer storage, or, to accept the loss of later commits, move"
+              + " aside "
               + file(),
           null);
     }
   }
 
-  /** One that takes the old one's place, and lacks what came after the copy. */
+  /** Rejects a replacement registry that lacks commits that this machine has seen. */
   private void checkSuccessor(RegistryHeader header, RegistryOrigin origin, Witness.Sighting last)
       throws RecoveryException {
     if (last.version() > origin.version() || last.epoch() > origin.epoch()) {
       throw new RecoveryException(
           "the storage holds registry "
               + header.registry()
-              + ", which takes the place of registry "
+              + ", which replaces registry "
               + last.registry()
               + " as it was at version "
               + origin.version()
@@ -202,14 +204,14 @@ final class RegistryValidation {
               + last.version()
               + ", epoch "
               + last.epoch()
-              + ": what was acknowledged in between is lost with it; restore a later snapshot, or, to"
-              + " accept the loss, move aside "
+              + ": the commits acknowledged in between would be lost; restore a later snapshot,"
+              + " or, to accept the loss, move aside "
               + file(),
           null);
     }
   }
 
-  /** Compares all records with what the header says of them. */
+  /** Verifies the records against the header's count and digest. */
   void checkContent(RegistryHeader header, Records records) throws RecoveryException {
     if (header.describes(records)) {
       return;
@@ -225,24 +227,22 @@ final class RegistryValidation {
             + records.digest()
             + "; "
             + explain(header, records)
-            + ": restore what was there",
+            + ": restore the original records",
         null);
   }
 
-  /** Which record it is that makes the records others than the header speaks of, if one does. */
+  /** Explains a mismatch with the header, naming the record if a single one causes it. */
   static String explain(RegistryHeader header, Records records) {
     long surplus = records.size() - header.records();
     Optional<RecordKey> suspect = records.suspect(header.digest(), header.locator());
     if (suspect.isPresent() && surplus == 0) {
-      return "the record " + suspect.get() + " was changed behind the registrar's back";
+      return "the record " + suspect.get() + " was changed outside the registrar";
     }
     if (suspect.isPresent() && surplus == 1) {
-      return "the record "
-          + suspect.get()
-          + " was brought back or added behind the registrar's back";
+      return "the record " + suspect.get() + " was restored or added outside the registrar";
     }
     return (surplus == -1 ? "a record was" : "records were")
-        + " lost or changed behind the registrar's back";
+        + " lost or changed outside the registrar";
   }
 
   private String file() {

@@ -9,15 +9,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A session that is over by what the storage did: how the registrar ends, and what those are told
- * whose operations the storage had been given.
+ * Maps a fatal storage failure to the registrar's termination and to the exception for in-flight
+ * operations.
  *
  * @param termination how the registrar ends
- * @param told what those in flight are told
- * @param failure how they are counted
+ * @param exception the exception for in-flight operations
+ * @param failure their category in metrics
  */
-record SessionFailure(Termination termination, RegistrarException told, Failure failure) {
-  /** By what the storage has thrown, which is not {@code UnavailableException}. */
+record SessionFailure(Termination termination, RegistrarException exception, Failure failure) {
+  /** Classifies any storage exception except {@code UnavailableException}. */
   static SessionFailure of(StorageException e) {
     if (e instanceof CommitUnknownException) {
       return unknown("the outcome of a commit is unknown: " + e.getMessage(), Optional.of(e));
@@ -26,8 +26,7 @@ record SessionFailure(Termination termination, RegistrarException told, Failure 
     Termination termination =
         new Termination(
             fenced ? Termination.Reason.FENCED : Termination.Reason.STORAGE_FAILED,
-            (fenced ? "another leader has taken over: " : "the storage refuses to go on: ")
-                + e.getMessage(),
+            (fenced ? "another leader has taken over: " : "the storage failed: ") + e.getMessage(),
             Optional.of(e));
     return new SessionFailure(
         termination,
@@ -35,7 +34,7 @@ record SessionFailure(Termination termination, RegistrarException told, Failure 
         fenced ? Failure.FENCED : Failure.STORAGE_FAILED);
   }
 
-  /** By its own last commit: the registry is somewhere else now. */
+  /** The termination after a move's final commit. */
   static Termination moved(String where) {
     return new Termination(
         Termination.Reason.STORAGE_FAILED,
@@ -43,12 +42,12 @@ record SessionFailure(Termination termination, RegistrarException told, Failure 
         Optional.of(new IncompatibleException(where, new RegistryMovedException(where))));
   }
 
-  /** The storage has not come back from a commit, against its contract. */
+  /** A commit overran its timeout, in violation of the storage contract. */
   static SessionFailure overdueCommit(Duration waited, Duration given) {
     return unknown(overdue("a commit", waited, given), Optional.empty());
   }
 
-  /** The storage has not come back from a confirmation, against its contract. */
+  /** A confirmation overran its timeout, in violation of the storage contract. */
   static SessionFailure overdueConfirmation(Duration waited, Duration given) {
     Termination termination =
         new Termination(
@@ -59,17 +58,18 @@ record SessionFailure(Termination termination, RegistrarException told, Failure 
         termination, new RegistrarEndedException(termination), Failure.STORAGE_FAILED);
   }
 
-  /** Something threw what it should not, while the storage had a commit. */
+  /** An unexpected exception while a commit was in flight. */
   static SessionFailure faultDuringCommit(Throwable fault) {
     return new SessionFailure(
         fault(fault),
-        new OutcomeUnknownException("a fault during the commit", fault),
+        new OutcomeUnknownException("unexpected error during the commit", fault),
         Failure.FAULT);
   }
 
-  /** Something threw what it should not. */
+  /** The termination after an unexpected exception. */
   static Termination fault(Throwable fault) {
-    return new Termination(Termination.Reason.FAULT, "a fault: " + fault, Optional.empty());
+    return new Termination(
+        Termination.Reason.FAULT, "unexpected error: " + fault, Optional.empty());
   }
 
   private static SessionFailure unknown(String why, Optional<StorageException> cause) {
@@ -85,7 +85,7 @@ record SessionFailure(Termination termination, RegistrarException told, Failure 
         + call
         + " within "
         + waited
-        + ", though it was given "
+        + ", although its timeout was "
         + given;
   }
 }

@@ -5,25 +5,25 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What waits for the writer thread. */
+/** A request queued for the writer thread. */
 sealed interface Submission {
-  /** Tells the caller that it failed. */
+  /** Completes the caller's future exceptionally. */
   void fail(RegistrarException why);
 
-  /** How many operations it stands for in counts. */
+  /** The number of operations that it counts as in metrics. */
   int operations();
 
   /**
-   * An operation and whoever waits for its outcome.
+   * An operation and the future for its outcome.
    *
-   * @param <R> what it tells its caller
+   * @param <R> the operation's result type
    */
   final class OfOperation<R> implements Submission {
     private final Operation<R> operation;
     private final Principal principal;
     private final OutcomeFuture<Outcome<R>> promise;
 
-    // What the latest run of the operation decided; only that of the batch that commits counts.
+    // The result of the latest run. Only the run in the committed batch counts.
     private @Nullable Verdict<R> verdict;
 
     OfOperation(Operation<R> operation, Principal principal, Patience patience) {
@@ -58,7 +58,7 @@ sealed interface Submission {
       }
     }
 
-    /** It threw what it should not, or asked for what cannot be: nothing of it is done. */
+    /** Records an unexpected exception or an unstorable edit. The operation has no effect. */
     void fault(RuntimeException thrown) {
       verdict = new Fault<>(thrown);
     }
@@ -68,8 +68,8 @@ sealed interface Submission {
     }
 
     /**
-     * The batch stands at this version: whoever waits may go on. What is returned tells everybody
-     * else, and is to be run where that delays nobody.
+     * Publishes the outcome at this version to a blocked caller. The returned task completes the
+     * future and runs its callbacks, so it must run where it delays no commit.
      */
     Runnable settle(long version) {
       Verdict<R> decided = Objects.requireNonNull(verdict, "decided before settled");
@@ -92,7 +92,7 @@ sealed interface Submission {
     }
   }
 
-  /** A question whether this registrar still leads. */
+  /** A request to confirm that this registrar still leads. */
   final class OfConfirmation implements Submission {
     private final CompletableFuture<Boolean> promise = new CompletableFuture<>();
 
@@ -115,7 +115,7 @@ sealed interface Submission {
     }
   }
 
-  /** What an operation has come to. */
+  /** The effect of running an operation. */
   enum Decision {
     WRITE,
     UNCHANGED,
@@ -123,9 +123,9 @@ sealed interface Submission {
   }
 
   /**
-   * What was decided, to be told with the version at which it stands.
+   * An outcome that still lacks its version.
    *
-   * @param <R> what the operation tells its caller
+   * @param <R> the operation's result type
    */
   @FunctionalInterface
   interface Verdict<R> {
@@ -133,9 +133,9 @@ sealed interface Submission {
   }
 
   /**
-   * The operation threw what it should not.
+   * The operation threw an unexpected exception.
    *
-   * @param <R> what the operation would have told its caller
+   * @param <R> the operation's result type
    */
   record Fault<R>(RuntimeException thrown) implements Verdict<R> {
     @Override

@@ -10,14 +10,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for the writer thread: many threads offer, one takes. Bounded: what the writer has
- * taken and not yet answered does not count, and is at most as much again.
+ * The writer's bounded multi-producer, single-consumer queue. Dequeued but unanswered submissions
+ * do not count against the capacity, and at most double the total.
  */
 final class SubmissionQueue {
   /**
-   * How long the writer looks again and again before it parks, in nanoseconds. A caller that waits
-   * for one outcome asks for the next some microseconds later, and waking a parked thread costs
-   * more than that.
+   * How long the writer spins before it parks. A sequential caller submits again within
+   * microseconds, and waking a parked thread takes longer than that.
    */
   private static final long SPIN_NANOS =
       Runtime.getRuntime().availableProcessors() < 2 ? 0 : 50_000;
@@ -33,7 +32,7 @@ final class SubmissionQueue {
     this.capacity = capacity;
   }
 
-  /** Adds one at the end; false if the queue is full. */
+  /** Appends a submission; false if the queue is full. */
   boolean offer(Submission submission) {
     if (size.incrementAndGet() > capacity) {
       size.decrementAndGet();
@@ -44,7 +43,7 @@ final class SubmissionQueue {
     return true;
   }
 
-  /** How many wait. */
+  /** The number of queued submissions. */
   int size() {
     return size.get();
   }
@@ -55,7 +54,7 @@ final class SubmissionQueue {
     wake();
   }
 
-  /** Waits until something waits here: true then, false if it was closed and is empty. */
+  /** Waits for a submission. Returns false if the queue is closed and empty. */
   boolean await() {
     long start = System.nanoTime();
     do {
@@ -78,7 +77,7 @@ final class SubmissionQueue {
     }
   }
 
-  /** Returns when so many wait, the time has passed, or it was closed. */
+  /** Spins until {@code count} submissions are queued, the time is up, or the queue is closed. */
   void awaitAtLeast(int count, long nanos) {
     long start = System.nanoTime();
     while (size.get() < count && !closed && System.nanoTime() - start < nanos) {
@@ -86,15 +85,15 @@ final class SubmissionQueue {
     }
   }
 
-  /** Takes all that waits, in order. */
+  /** Removes all submissions, in order. */
   List<Submission> drain() {
     return drain(Integer.MAX_VALUE);
   }
 
-  /** Takes at most so many of those that wait, in order. */
-  List<Submission> drain(int most) {
+  /** Removes up to the given number of submissions, in order. */
+  List<Submission> drain(int max) {
     List<Submission> taken = new ArrayList<>();
-    while (taken.size() < most) {
+    while (taken.size() < max) {
       Submission next = waiting.poll();
       if (next == null) {
         break;

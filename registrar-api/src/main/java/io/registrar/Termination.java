@@ -4,18 +4,18 @@ import io.registrar.spi.StorageException;
 import java.util.Optional;
 
 /**
- * Why a registrar has ended, for good.
+ * Why a registrar has terminated. Termination is permanent.
  *
- * @param reason what sort of end it is
- * @param explanation a sentence for people
- * @param cause what the storage said, where it was the storage
+ * @param reason the category
+ * @param explanation a human-readable sentence
+ * @param cause the storage's exception, if it caused the termination
  */
 public record Termination(Reason reason, String explanation, Optional<StorageException> cause) {
-  /** Of one that was closed. */
+  /** The termination of a closed registrar. */
   static final Termination CLOSED =
       new Termination(Reason.CLOSED, "it was closed", Optional.empty());
 
-  /** What sort of end it is. */
+  /** The category of a termination. */
   public enum Reason {
     /** {@link Registrar#close} was called. */
     CLOSED,
@@ -23,9 +23,9 @@ public record Termination(Reason reason, String explanation, Optional<StorageExc
     FENCED,
     /** It cannot be known whether the last commit took effect. */
     OUTCOME_UNKNOWN,
-    /** The storage refuses to go on: damaged, incompatible, or closed underneath. */
+    /** The storage is unusable: damaged, incompatible, or closed while in use. */
     STORAGE_FAILED,
-    /** A fault in the registrar or in an operation, which should be reported. */
+    /** A bug in the registrar or in an operation, which should be reported. */
     FAULT
   }
 }

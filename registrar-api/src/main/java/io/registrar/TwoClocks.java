@@ -10,90 +10,91 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is old by this machine's clock and by another. Both may be set while this runs, so the other
- * is read once, and goes on by the time that has passed here since, which nobody sets.
+ * Decides expiry by both the local clock and a reference clock. Either may be stepped at any time,
+ * so each reference reading is extrapolated with the local monotonic clock.
  */
 final class TwoClocks implements Ages {
   private static final Logger LOG = LoggerFactory.getLogger(TwoClocks.class);
 
-  /** Less may be the way to the other clock and back. */
-  private static final Duration WORTH_TELLING = Duration.ofMinutes(1);
+  /** A smaller skew may just be the round trip to the reference clock. */
+  private static final Duration MIN_LOGGED_SKEW = Duration.ofMinutes(1);
 
-  private final Clock own;
+  private final Clock local;
   private final LongSupplier nanoTime;
   private final Reading begin;
-  private volatile @Nullable Reading elsewhere;
-  private volatile @Nullable Reading operators;
-  private Duration told = Duration.ZERO; // guarded by this
+  private volatile @Nullable Reading storageReading;
+  private volatile @Nullable Reading operatorReading;
+  private Duration loggedSkew = Duration.ZERO; // guarded by this
 
-  TwoClocks(Clock own, LongSupplier nanoTime) {
-    this.own = own;
+  TwoClocks(Clock local, LongSupplier nanoTime) {
+    this.local = local;
     this.nanoTime = nanoTime;
-    this.begin = new Reading(own.instant(), nanoTime.getAsLong());
+    this.begin = new Reading(local.instant(), nanoTime.getAsLong());
   }
 
-  /** What a clock said once. */
+  /** A wall-clock reading and the monotonic time at which it was taken. */
   private record Reading(Instant time, long at) {
     Duration since(long nanoTime) {
       return Duration.ofNanos(nanoTime - at);
     }
   }
 
-  /** Another machine's clock was read. */
+  /** Records a reading of another machine's clock. */
   void read(Instant time) {
-    elsewhere = new Reading(time, nanoTime.getAsLong());
-    if (operators == null) {
-      tell("the storage knows of");
+    storageReading = new Reading(time, nanoTime.getAsLong());
+    if (operatorReading == null) {
+      logSkew("the storage reported");
     }
   }
 
   @Override
   public void confirm(Instant now) {
-    operators = new Reading(now, nanoTime.getAsLong());
-    tell("an operator has read");
+    operatorReading = new Reading(now, nanoTime.getAsLong());
+    logSkew("an operator reported");
   }
 
   @Override
   public Instant oldBefore(Duration kept) {
-    Instant now = own.instant();
+    Instant now = local.instant();
     Optional<Instant> other = other();
     if (other.isEmpty() && begin.since(nanoTime.getAsLong()).compareTo(kept) < 0) {
       return Instant.MIN;
     }
-    Instant second = other.orElseGet(() -> goneOn(begin));
+    Instant second = other.orElseGet(() -> extrapolate(begin));
     return (second.isBefore(now) ? second : now).minus(kept);
   }
 
   @Override
   public Optional<Duration> ahead() {
-    return other().map(time -> Duration.between(time, own.instant()));
+    return other().map(time -> Duration.between(time, local.instant()));
   }
 
   private Optional<Instant> other() {
-    Reading said = operators;
-    return Optional.ofNullable(said != null ? said : elsewhere).map(this::goneOn);
+    Reading confirmed = operatorReading;
+    return Optional.ofNullable(confirmed != null ? confirmed : storageReading)
+        .map(this::extrapolate);
   }
 
-  private Instant goneOn(Reading reading) {
+  private Instant extrapolate(Reading reading) {
     return reading.time().plus(reading.since(nanoTime.getAsLong()));
   }
 
-  /** Once for each difference, not each time that it is found again. */
-  private synchronized void tell(String whose) {
+  /** Logs only when the skew changes, not at every reading. */
+  private synchronized void logSkew(String source) {
     Duration ahead = ahead().orElse(Duration.ZERO);
-    if (ahead.minus(told).abs().compareTo(WORTH_TELLING) < 0) {
+    if (ahead.minus(loggedSkew).abs().compareTo(MIN_LOGGED_SKEW) < 0) {
       return;
     }
-    told = ahead;
-    if (ahead.abs().compareTo(WORTH_TELLING) < 0) {
-      LOG.info("this machine's clock agrees with the one that {} again", whose);
+    loggedSkew = ahead;
+    if (ahead.abs().compareTo(MIN_LOGGED_SKEW) < 0) {
+      LOG.info("this machine's clock again agrees with the time that {}", source);
     } else {
       LOG.warn(
-          "this machine's clock is {} {} the one that {}: set it right; until then nothing"
-              + " is given up that is not old by both, and what is written has the wrong time",
+          "this machine's clock is {} {} the time that {}: correct it; until then records"
+              + " expire only if they are old by both clocks, and new timestamps are wrong",
           roughly(ahead.abs()),
           ahead.isNegative() ? "behind" : "ahead of",
-          whose);
+          source);
     }
   }
 

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the formats of a registry have grown. They do at an operator's word alone, {@link
- * Registrar#finishUpgrade}; until then every program that knows the present level can lead.
+ * The state of a registry's format upgrade. Formats change only when an operator calls {@link
+ * Registrar#finishUpgrade}; until then any release that supports the current level can lead.
  *
  * @param level the registry's feature level; a program that does not know it refuses to lead
  * @param newest the newest level that this program knows
- * @param olderMembers who keeps the registry with an older program, so far as the storage knows,
- *     for people to read; masters that stand by elsewhere cannot be known
- * @param waitsFor why the storage has not taken up the format of this level yet; empty if it has
+ * @param olderMembers descriptions of the storage's members known to run an older release; other
+ *     standby masters cannot be detected
+ * @param waitsFor why the storage has not switched to this level's format yet; empty if it has
  */
 public record UpgradeStatus(
     int level, int newest, List<String> olderMembers, Optional<String> waitsFor) {
@@ -25,7 +25,7 @@ public record UpgradeStatus(
     return RegistryHeader.NEWEST_LEVEL;
   }
 
-  /** Whether there is nothing left to do: all is in the newest formats that this program knows. */
+  /** Whether everything is stored in the newest formats that this program supports. */
   public boolean isFinished() {
     return level >= newest && waitsFor.isEmpty();
   }

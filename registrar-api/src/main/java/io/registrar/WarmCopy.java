@@ -8,7 +8,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The latest copy of a registry that one thread keeps, and the waits for it. Thread-safe. */
+/** Holds the latest copy of a registry, which one thread updates and others await. Thread-safe. */
 final class WarmCopy {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -25,7 +25,7 @@ final class WarmCopy {
     }
   }
 
-  /** Waits for any copy; false if there is none, because of the time, a refusal or the end. */
+  /** Waits for any copy; false on timeout, failed validation or close. */
   boolean await(Duration timeout) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -39,7 +39,7 @@ final class WarmCopy {
     }
   }
 
-  /** Waits for the copy that there is to come as far as this version; it may be further. */
+  /** Waits for the existing copy to reach at least this version. */
   Optional<Registry> await(long version, Duration timeout) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -63,7 +63,7 @@ final class WarmCopy {
     }
   }
 
-  /** Forgets the copy: it can no longer be followed. */
+  /** Discards a copy that can no longer be kept current. */
   void drop() {
     lock.lock();
     try {
@@ -74,7 +74,7 @@ final class WarmCopy {
     }
   }
 
-  /** What was read must not be led: nobody need wait for a copy any more. */
+  /** Releases waiting threads because the registry failed validation. */
   void refuse() {
     lock.lock();
     try {
@@ -94,7 +94,7 @@ final class WarmCopy {
     }
   }
 
-  /** Lets so much time pass, or less if this is closed meanwhile. */
+  /** Sleeps for the given time or until closed. */
   void pause(long millis) throws InterruptedException {
     long left = TimeUnit.MILLISECONDS.toNanos(millis);
     lock.lockInterruptibly();

@@ -18,25 +18,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of the registry that is kept up to date while another master leads, read, decoded and
- * verified once, and then changed by every commit. So {@link Registrar#recover(Storage,
- * RegistrarOptions, WarmRegistry)} costs what was committed last, and not the whole registry. It
- * needs a storage whose changes can be followed ({@code Capability.CHANGES}).
+ * A copy of the registry that is kept up to date while another master leads. It is read, decoded
+ * and verified once, then updated by every commit. {@link Registrar#recover(Storage,
+ * RegistrarOptions, WarmRegistry)} thus processes only the latest commits instead of the whole
+ * registry. It needs a storage whose changes can be followed ({@code Capability.CHANGES}).
  *
- * <p>It fences nobody and promises nothing: a copy that cannot be had, or is not the registry, only
- * means that the recovery reads all of it. One thread follows, until {@link #close}. Thread-safe.
+ * <p>It is best-effort and never fences: if the copy is missing or does not match, recovery reads
+ * all records. One thread follows the change feed until {@link #close}. Thread-safe.
  */
 public final class WarmRegistry implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WarmRegistry.class);
 
-  /** Short, because a storage that is closed waits for it. */
-  private static final Duration READ = Duration.ofSeconds(1);
+  /** Short, because closing the storage waits for this read. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration LISTEN = Duration.ofSeconds(5);
+  private static final Duration FEED_TIMEOUT = Duration.ofSeconds(5);
   private static final long PAUSE_MILLIS = 200;
 
-  /** Longer than applying what may be waiting takes; reading all anew would take longer yet. */
-  private static final Duration CATCHES_UP = Duration.ofSeconds(2);
+  /** Longer than applying a backlog takes, and shorter than rereading all records. */
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   private final Storage storage;
   private final RegistrarOptions options;
@@ -54,9 +54,9 @@ public final class WarmRegistry implements AutoCloseable {
   }
 
   /**
-   * Begins to follow.
+   * Starts following the registry.
    *
-   * @param storage where the registry is; it stays open, and is closed after this
+   * @param storage the registry's storage; the caller closes it after closing this copy
    * @param options those that this master would lead with
    */
   public static WarmRegistry follow(Storage storage, RegistrarOptions options) {
@@ -64,7 +64,7 @@ public final class WarmRegistry implements AutoCloseable {
   }
 
   /**
-   * Begins to follow where this process has left off, so that nothing is read and decoded again.
+   * Starts following from a known state, so that nothing is read and decoded again.
    *
    * @param known the registry as it was, such as a registrar's last view
    */
@@ -83,10 +83,10 @@ public final class WarmRegistry implements AutoCloseable {
 
   /**
    * The registry with every commit that was acknowledged before the call, as {@link
-   * RegistryReader#read()} gives it. Where the copy has come so far, or soon does, only the head of
-   * the storage is read.
+   * RegistryReader#read()} returns it. If the copy is current or catches up soon, only the header
+   * is read.
    *
-   * @throws StorageException if it could not be read; {@code UnavailableException} may pass
+   * @throws StorageException if it could not be read; {@code UnavailableException} may be transient
    * @throws RecoveryException if what was read must not be served
    */
   public Registry read() throws StorageException, RecoveryException {
@@ -95,33 +95,32 @@ public final class WarmRegistry implements AutoCloseable {
 
   private Optional<Registry> since(long version) {
     try {
-      return copy.await(version, CATCHES_UP);
+      return copy.await(version, CATCH_UP_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
     }
   }
 
-  /** The copy, as far as it has come. */
+  /** The latest copy, which may be stale. */
   public Optional<Registry> latest() {
     return copy.latest();
   }
 
   /**
-   * Waits until there is a copy: a master that has none yet had better leave the lead to one that
-   * has.
+   * Waits for a copy. A master without one should let a master that has one win the election.
    *
-   * @return false if the time has run out, or what was read must not be led, or it was closed
+   * @return false on timeout, failed validation or close
    */
   public boolean awaitCopy(Duration timeout) throws InterruptedException {
     return copy.await(timeout);
   }
 
   /**
-   * Says so if the registry has moved to another place: a master that waits for its turn at this
-   * one waits in vain. Does not block.
+   * Fails if the registry has moved, in which case a standby on this storage can never lead. Does
+   * not block.
    *
-   * @throws RecoveryException naming the new place
+   * @throws RecoveryException naming the new location
    */
   public void requireStillHere() throws RecoveryException {
     if (moved.isPresent()) {
@@ -129,38 +128,38 @@ public final class WarmRegistry implements AutoCloseable {
     }
   }
 
-  /** The records of exactly this version; waits a little for the copy to come so far. */
+  /** The records at exactly this version; waits briefly for the copy to catch up. */
   Optional<Records> at(long version) {
     return since(version).filter(copy -> copy.version() == version).map(Registry::records);
   }
 
   private void run(Optional<Registry> known) {
-    String told = "";
-    Optional<Registry> leftOff = known;
+    String loggedReason = "";
+    Optional<Registry> resumeFrom = known;
     try {
       while (!copy.isClosed()) {
         try {
-          Registry from = leftOff.isPresent() ? leftOff.get() : reader.read(READ);
-          leftOff = Optional.empty();
+          Registry from = resumeFrom.isPresent() ? resumeFrom.get() : reader.read(READ_TIMEOUT);
+          resumeFrom = Optional.empty();
           moved = Optional.empty();
           follow(from);
-          told = "";
+          loggedReason = "";
         } catch (UnavailableException | ClosedException e) {
-          LOG.debug("no copy of the registry is kept warm for now", e);
+          LOG.debug("the warm copy of the registry is temporarily unavailable", e);
         } catch (StorageException | RecoveryException | IllegalArgumentException e) {
           moved = move(e).or(() -> moved);
           String reason = String.valueOf(e.getMessage());
-          if (!reason.equals(told)) { // it is tried again all the time
-            LOG.warn("no copy of the registry can be kept warm: {}", reason);
+          if (!reason.equals(loggedReason)) { // do not log every retry
+            LOG.warn("cannot maintain a warm copy of the registry: {}", reason);
           }
-          told = reason;
+          loggedReason = reason;
           copy.refuse();
         }
         copy.drop();
         copy.pause(PAUSE_MILLIS);
       }
     } catch (InterruptedException e) {
-      LOG.debug("the warm copy is given up", e);
+      LOG.debug("interrupted; no longer updating the warm copy", e);
     }
   }
 
@@ -171,33 +170,34 @@ public final class WarmRegistry implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Until the feed asks for a new start, or this is closed. */
+  /** Applies changes until the feed requires a new snapshot or this is closed. */
   private void follow(Registry read)
       throws StorageException, RecoveryException, InterruptedException {
     Registry now = read;
     copy.keep(now);
     try (ChangeFeed feed = storage.changes(now.version())) {
       open.set(feed);
-      // Whoever closes this either finds the feed, or is found to have closed.
-      boolean goesOn = !copy.isClosed();
-      while (goesOn) {
+      // Either a concurrent close sees the feed, or this thread sees the close.
+      boolean running = !copy.isClosed();
+      while (running) {
         Optional<ChangeEvent> event = next(feed);
         if (event.isPresent() && event.get() instanceof ChangeEvent.Committed commit) {
-          judge(commit);
+          failIfMoved(commit);
           Records after = follower.after(now.records(), commit.batch());
           now = new Registry(commit.version(), commit.epoch(), after);
           copy.keep(now);
         }
-        goesOn = !copy.isClosed() && !(event.orElse(null) instanceof ChangeEvent.StartFromSnapshot);
+        running =
+            !copy.isClosed() && !(event.orElse(null) instanceof ChangeEvent.StartFromSnapshot);
       }
     }
   }
 
   /**
-   * The last commit at a place says that the registry has moved. By now its leader has ended, or
-   * will: where that takes the majority with it, nobody could read the note any more.
+   * Detects a move's final commit in the feed. Its leader is terminating, and if that costs the
+   * source its quorum, the header can no longer be read from the storage.
    */
-  private void judge(ChangeEvent.Committed commit) throws RecoveryException {
+  private void failIfMoved(ChangeEvent.Committed commit) throws RecoveryException {
     boolean mayBeLast = commit.batch().deletes().contains(RegistryHeader.NO_RECORD);
     if (mayBeLast && RegistryHeader.read(commit.batch().header()).state() == RegistryState.MOVED) {
       RegistryValidation.of(storage, options)
@@ -205,19 +205,19 @@ public final class WarmRegistry implements AutoCloseable {
     }
   }
 
-  /** Empty if the storage cannot be reached for now: the feed goes on where it left off. */
+  /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
   private Optional<ChangeEvent> next(ChangeFeed feed)
       throws StorageException, InterruptedException {
     try {
-      return Optional.of(SharedArrays.next(feed, LISTEN));
+      return Optional.of(SharedArrays.next(feed, FEED_TIMEOUT));
     } catch (UnavailableException e) {
-      LOG.debug("the changes cannot be followed for now", e);
+      LOG.debug("the change feed is temporarily unavailable", e);
       copy.pause(PAUSE_MILLIS);
       return Optional.empty();
     }
   }
 
-  /** Follows no longer, and lets go of the copy. Does not wait. Idempotent. */
+  /** Stops following and releases the copy. Does not block. Idempotent. */
   @Override
   public void close() {
     copy.close();

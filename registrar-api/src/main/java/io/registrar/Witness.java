@@ -19,12 +19,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file in which a machine remembers, outside of the storage, what it has seen of the registry:
- * which backend, which registry, how far. A start with another backend, with an empty store, or
- * with one set back to an older state is refused because of it; nothing ever begins silently empty.
+ * A local file, outside the storage, that records the backend, registry id and latest version that
+ * this machine has seen. It lets recovery refuse a different backend, an empty store or a
+ * rolled-back store, so a master never silently starts empty.
  *
- * <p>Written at recovery and at the end, and between them lazily: it may lag behind, and never
- * leads. Thread-safe.
+ * <p>Written at recovery, at termination, and lazily in between. It may lag behind the storage but
+ * is never ahead of it. Thread-safe.
  */
 public final class Witness {
   /** The file's name in the work directory. */
@@ -72,9 +72,9 @@ public final class Witness {
   }
 
   /**
-   * What was seen last, if anything ever was.
+   * The last recorded state, if any.
    *
-   * @throws IOException if the file cannot be read, or is no witness
+   * @throws IOException if the file cannot be read, or is malformed
    */
   Optional<Sighting> last() throws IOException {
     byte[] bytes;
@@ -98,37 +98,36 @@ public final class Witness {
       }
       return Optional.of(seen);
     } catch (IllegalArgumentException e) {
-      throw new IOException("it is no witness: " + e.getMessage(), e);
+      throw new IOException("it is not a valid witness file: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Refuses a backend that the registry of this work directory is not in: before that is opened, so
-   * that nothing is made where nothing was meant.
+   * Refuses a backend other than the one recorded for this work directory. Call it before opening
+   * the storage, so that no store is created by mistake.
    *
-   * @throws RecoveryException naming the backend that it is in, or if the file cannot be read
+   * @throws RecoveryException naming the recorded backend, or if the file cannot be read
    */
   public void requireSameBackend() throws RecoveryException {
-    lastHere();
+    lastInThisBackend();
   }
 
   /**
-   * Tells a storage what it wanted to be remembered, so that it keeps away from an older copy of
-   * its engine. {@link Registrar#recover} and {@link RegistryReader} do so themselves; a master
-   * that uses the storage before, as for an election, calls this first.
+   * Passes the saved {@link Storage#toRemember} values to a storage, so that it avoids a stale copy
+   * of its engine. {@link Registrar#recover} and {@link RegistryReader} do so themselves; a master
+   * that uses the storage earlier, such as for an election, calls this first.
    *
    * @throws RecoveryException if the file cannot be read, or names another backend
    */
   public void remind(Storage storage) throws RecoveryException {
-    lastHere().ifPresent(seen -> storage.recall(seen.remembered()));
+    lastInThisBackend().ifPresent(seen -> storage.recall(seen.remembered()));
   }
 
   /**
-   * Remembers a registry that was just filled, unless something is remembered already: that is for
-   * the master to judge, which then knows the registry from this machine's past. It also marks the
-   * directory as a master's.
+   * Records a newly imported registry. An existing witness is left unchanged, so that the master
+   * validates the registry against it. The file also marks the directory as a master's.
    *
-   * @param storage that the registry is in
+   * @param storage the registry's storage
    * @throws IOException if the file cannot be read or written
    * @throws StorageException if the storage cannot be read
    */
@@ -148,47 +147,47 @@ public final class Witness {
   }
 
   /**
-   * The backend that the registry was last seen in, if it is not the one in use. That is a mistake
-   * in the configuration, or the registry has moved; only what is stored in the one in use can
-   * tell.
+   * The backend that the registry was last seen in, if it is not the one in use. Either the
+   * configuration is wrong or the registry has moved; only the contents of the configured storage
+   * show which.
    *
    * @throws RecoveryException if the file cannot be read
    */
   public Optional<String> otherBackend() throws RecoveryException {
-    return lastAnywhere().filter(seen -> !isHere(seen)).map(Sighting::backend);
+    return lastInAnyBackend().filter(seen -> !isSameBackend(seen)).map(Sighting::backend);
   }
 
-  /** What was seen last in this very backend. */
-  Optional<Sighting> lastHere() throws RecoveryException {
-    Optional<Sighting> seen = lastAnywhere();
-    if (seen.isPresent() && !isHere(seen.get())) {
-      throw elsewhere(seen.get());
+  /** The last recorded state, which must belong to the backend in use. */
+  Optional<Sighting> lastInThisBackend() throws RecoveryException {
+    Optional<Sighting> seen = lastInAnyBackend();
+    if (seen.isPresent() && !isSameBackend(seen.get())) {
+      throw backendMismatch(seen.get());
     }
     return seen;
   }
 
   /** Whether this was seen in the backend in use. */
-  boolean isHere(Sighting seen) {
+  boolean isSameBackend(Sighting seen) {
     return seen.backend().equals(backend);
   }
 
-  /** Refuses a start with another backend than the one that the registry was seen in. */
-  RecoveryException elsewhere(Sighting seen) {
+  /** The error for a start with a backend other than the recorded one. */
+  RecoveryException backendMismatch(Sighting seen) {
     return new RecoveryException(
         "the records that this work directory belongs to are in the registry storage '"
             + seen.backend()
-            + "', and this start asks for '"
+            + "', but the configured storage is '"
             + backend
             + "'; use --registry="
             + seen.backend()
-            + " (if they have moved from there, that start tells where they are, and this one"
-            + " succeeds afterwards), or, to begin anew with nothing, first move aside "
+            + " (if they have moved, that run reports the new location, after which this"
+            + " configuration works), or, to start with an empty registry, first move aside "
             + file,
         null);
   }
 
-  /** What was seen last, in whatever backend. */
-  Optional<Sighting> lastAnywhere() throws RecoveryException {
+  /** The last recorded state, in any backend. */
+  Optional<Sighting> lastInAnyBackend() throws RecoveryException {
     try {
       return last();
     } catch (IOException e) {
@@ -202,7 +201,7 @@ public final class Witness {
     }
   }
 
-  /** Replaces the file as one, synced, so that a crash leaves the old one or the new one. */
+  /** Syncs and atomically replaces the file, so a crash leaves either the old or the new one. */
   void write(Sighting seen) throws IOException {
     synchronized (writeLock) {
       replace(seen);
@@ -228,13 +227,13 @@ public final class Witness {
   }
 
   /**
-   * What was seen of a registry.
+   * The recorded state of a registry.
    *
    * @param backend the storage provider that it was in
    * @param registry its id
    * @param epoch the highest epoch seen
    * @param version the highest acknowledged version seen
-   * @param remembered what the storage wants to know again at the next start
+   * @param remembered the values of {@link Storage#toRemember}, for the next start
    * @param format of the file
    */
   record Sighting(
@@ -245,13 +244,13 @@ public final class Witness {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> remembered,
       int format) {
 
-    /** What there is to know of a registry that has moved, before it was seen at its new place. */
+    /** The state to record for a moved registry before it is first read from the target. */
     static Sighting of(RegistrySuccessor there) {
       return new Sighting(
           there.backend(), there.registry(), there.epoch(), there.version(), Map.of(), FORMAT);
     }
 
-    /** An earlier version's witness remembers nothing for the storage. */
+    /** Files from earlier releases lack {@code remembered}. */
     Sighting(
         String backend,
         String registry,

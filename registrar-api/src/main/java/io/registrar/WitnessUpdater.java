@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the {@link Witness} up to date while a registrar leads: once at the start, then at most
- * once a second, on a thread of its own, and at the end. Its disk may hang, which is to stop
- * nothing else.
+ * once a second, on a thread of its own, and at the end. A hung disk must not block anything else.
  */
 final class WitnessUpdater {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessUpdater.class);
@@ -34,7 +33,7 @@ final class WitnessUpdater {
 
   private volatile Registry latest;
   private volatile @Nullable RegistrySuccessor successor;
-  private Witness.@Nullable Sighting written; // by whoever starts it, and then by its thread alone
+  private Witness.@Nullable Sighting written; // confined to the writer thread after start
 
   private WitnessUpdater(@Nullable Witness witness, Recovery.Recovered recovered, Storage storage) {
     this.witness = witness;
@@ -51,18 +50,18 @@ final class WitnessUpdater {
       throws RecoveryException {
     Witness witness =
         storage.capabilities().contains(Capability.DURABLE) ? options.witness().orElse(null) : null;
-    WitnessUpdater keeper = new WitnessUpdater(witness, recovered, storage);
+    WitnessUpdater updater = new WitnessUpdater(witness, recovered, storage);
     if (witness != null) {
       try {
-        keeper.write(witness);
+        updater.write(witness);
       } catch (IOException e) {
         throw new RecoveryException(
             "the witness " + witness.file() + " cannot be written: " + e.getMessage(), e);
       }
-      keeper.writer.scheduleWithFixedDelay(
-          keeper::catchUp, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+      updater.writer.scheduleWithFixedDelay(
+          updater::catchUp, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
-    return keeper;
+    return updater;
   }
 
   /** A commit was acknowledged. Does not block. */
@@ -70,12 +69,12 @@ final class WitnessUpdater {
     latest = registry;
   }
 
-  /** The registry has moved: from now on this machine knows it at its new place. */
+  /** Records the move's target from now on. */
   void moved(RegistrySuccessor there) {
     successor = there;
   }
 
-  /** Writes what was seen last, and then no more. Does not block. */
+  /** Schedules a final write and stops. Does not block. */
   void end() {
     if (witness != null) {
       writer.execute(this::catchUp);
@@ -83,11 +82,11 @@ final class WitnessUpdater {
     writer.shutdown();
   }
 
-  /** Returns when nothing is written any more, or after so long. */
+  /** Waits for the final write, up to the timeout. */
   void awaitEnd(long millis) throws InterruptedException {
     if (!writer.awaitTermination(millis, TimeUnit.MILLISECONDS) && witness != null) {
       LOG.warn(
-          "the witness {} was not written within {} ms: does its disk hang?",
+          "the witness {} was not written within {} ms: check whether its disk is hung",
           witness.file(),
           millis);
     }
@@ -98,7 +97,7 @@ final class WitnessUpdater {
       try {
         write(witness);
       } catch (IOException e) {
-        // It only lags behind the more, which it may: the next period tries again.
+        // The witness is allowed to lag; the next period retries.
         LOG.warn("the witness {} cannot be written", witness.file(), e);
       }
     }

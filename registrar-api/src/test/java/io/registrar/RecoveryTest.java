@@ -43,7 +43,7 @@ class RecoveryTest {
         new RecordKey("agent", "a2"),
         "{\"id\":\"a2\",\"hostname\":\"evil\",\"port\":1,"
             + "\"attributes\":{},\"resources\":{},\"state\":\"REGISTERED\"}");
-    assertRefused("the record agent/a2 was changed behind the registrar's back");
+    assertRefused("the record agent/a2 was changed outside the registrar");
   }
 
   @Test
@@ -53,7 +53,7 @@ class RecoveryTest {
         new RecordKey("agent", "a9"),
         "{\"id\":\"a9\",\"hostname\":\"h\",\"port\":1,"
             + "\"attributes\":{},\"resources\":{},\"state\":\"REGISTERED\"}");
-    assertRefused("the record agent/a9 was brought back or added");
+    assertRefused("the record agent/a9 was restored or added");
   }
 
   @Test
@@ -123,7 +123,7 @@ class RecoveryTest {
     try (Registrar registrar = Registrar.recover(old, options().build())) {
       admit(registrar, "a4");
     }
-    assertRefused("has been set back");
+    assertRefused("has been rolled back");
   }
 
   @Test

@@ -250,7 +250,7 @@ class RegistrarFailureTest {
     storage.thenFail(new CommitUnknownException("cut off"));
     assertThatThrownBy(this::recover)
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContaining("start again to find out");
+        .hasMessageContaining("restart to find out");
     recover();
   }
 

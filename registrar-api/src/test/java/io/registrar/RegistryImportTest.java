@@ -151,7 +151,7 @@ class RegistryImportTest {
             .hasMessageContaining("not active but IMPORTING");
         Registry before = saved;
         saved = new Registry(before.version() + 1, before.epoch(), before.records());
-        assertThatThrownBy(() -> fill(broken, Role.COPY)).hasMessageContaining("begin that again");
+        assertThatThrownBy(() -> fill(broken, Role.COPY)).hasMessageContaining("rerun that import");
         saved = before;
       }
       int done = broken.committed.size();

@@ -89,7 +89,7 @@ class RegistryMoveTest {
       assertThat(next.registry().version()).isGreaterThan(RegistryImport.AHEAD);
     }
     assertThatThrownBy(() -> new MovedRegistry(old, target, TIMEOUT).takeBack(OLD))
-        .hasMessageContaining("a master has led the registry at its new place");
+        .hasMessageContaining("a master has led the registry in the target");
     assertThat(state(target)).isEqualTo(RegistryState.ACTIVE);
   }
 
@@ -230,7 +230,7 @@ class RegistryMoveTest {
     ScriptedStorage third = small();
     move(third).run(Registrar.recover(target, plain()));
     assertThatThrownBy(() -> new MovedRegistry(old, target, TIMEOUT).takeBack(OLD))
-        .hasMessageContaining("a master has led the registry at its new place");
+        .hasMessageContaining("a master has led the registry in the target");
     assertThat(List.of(state(old), state(target), state(third)))
         .containsExactly(RegistryState.MOVED, RegistryState.MOVED, RegistryState.ACTIVE);
   }

@@ -49,7 +49,7 @@ class StoredNamesTest {
     FirstWitness seen = first.decode(Files.readAllBytes(witness.file()));
     assertThat(seen).isEqualTo(new FirstWitness("leveldb", "id", 3, 7));
     Files.write(witness.file(), first.encode(seen, null));
-    assertThat(witness.lastHere().orElseThrow().version()).isEqualTo(7);
+    assertThat(witness.lastInThisBackend().orElseThrow().version()).isEqualTo(7);
   }
 
   @Test

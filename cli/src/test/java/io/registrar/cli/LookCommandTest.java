@@ -120,7 +120,7 @@ class LookCommandTest {
     }
     terminal.fail(ExitStatus.NOT_KEPT, "verify", LEVELDB, there);
     assertThat(terminal.out())
-        .contains("the record agent/a1 was changed behind the registrar's back")
+        .contains("the record agent/a1 was changed outside the registrar")
         .contains("the record agent/a1 cannot be read");
   }
 }

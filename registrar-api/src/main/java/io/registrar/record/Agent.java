@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One agent of the cluster, in one of three states, never in two of them.
+ * An agent of the cluster, in exactly one of three states.
  *
- * @param id its id, unique for ever
+ * @param id its id, never reused
  * @param hostname the machine it runs on
  * @param port where it listens
- * @param attributes what it is labelled with
- * @param resources how much it offers of what
- * @param state where it stands with the master
+ * @param attributes its labels
+ * @param resources the amount that it offers of each resource
+ * @param state its registration state
  * @param since when it became {@code UNREACHABLE} or {@code GONE}; absent while it is registered
  * @param deactivated whether it is offered no new work; kept while it is unreachable
- * @param drain how it is being emptied, if it is; kept while it is unreachable
+ * @param drain its drain, if any; kept while it is unreachable
  */
 public record Agent(
     String id,
@@ -36,7 +36,7 @@ public record Agent(
    */
   public Agent {
     if (id == null || state == null) {
-      throw new IllegalArgumentException("an agent has an id and a state");
+      throw new IllegalArgumentException("an agent must have an id and a state");
     }
     AgentInfo info = new AgentInfo(hostname, port, attributes, resources);
     attributes = info.attributes();
@@ -44,7 +44,7 @@ public record Agent(
     since = since == null ? Optional.empty() : since;
     if (since.isPresent() == (state == AgentState.REGISTERED)) {
       throw new IllegalArgumentException(
-          "an agent has a time since which it is unreachable or gone, and none while it is registered;"
+          "an agent must have a 'since' time if and only if it is unreachable or gone;"
               + " got "
               + state
               + " since "
@@ -52,7 +52,7 @@ public record Agent(
     }
     drain = drain == null ? Optional.empty() : drain;
     if (drain.isPresent() && !deactivated) {
-      throw new IllegalArgumentException("an agent that is drained is deactivated");
+      throw new IllegalArgumentException("an agent with a drain must be deactivated");
     }
   }
 
@@ -70,12 +70,12 @@ public record Agent(
         Optional.empty());
   }
 
-  /** What the agent last said of itself. */
+  /** The information that the agent last reported. */
   public AgentInfo info() {
     return new AgentInfo(hostname, port, attributes, resources);
   }
 
-  /** The same agent as it now describes itself. */
+  /** A copy with newly reported information. */
   public Agent with(AgentInfo info) {
     return new Agent(
         id,
@@ -89,34 +89,32 @@ public record Agent(
         drain);
   }
 
-  /** The same agent, back. */
+  /** A copy that is registered again. */
   public Agent reachable() {
     return in(AgentState.REGISTERED, Optional.empty());
   }
 
-  /** The same agent, not heard of since this time. */
+  /** A copy that is unreachable since the given time. */
   public Agent unreachable(Instant from) {
     return in(AgentState.UNREACHABLE, Optional.of(from));
   }
 
-  /**
-   * The same agent, gone for good since this time; whether it was drained does not matter any more.
-   */
+  /** A copy that is permanently gone since the given time, with any drain cleared. */
   public Agent gone(Instant from) {
     return active().in(AgentState.GONE, Optional.of(from));
   }
 
-  /** The same agent, offered no new work, and being emptied in this way. */
+  /** A deactivated copy with the given drain. */
   public Agent draining(Drain how) {
     return offered(true, Optional.of(how));
   }
 
-  /** The same agent, offered no new work. */
+  /** A deactivated copy, which is offered no new work. */
   public Agent inactive() {
     return offered(true, drain);
   }
 
-  /** The same agent, offered work again. */
+  /** A reactivated copy without a drain. */
   public Agent active() {
     return offered(false, Optional.empty());
   }

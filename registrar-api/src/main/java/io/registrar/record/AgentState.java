@@ -2,15 +2,15 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where an agent stands with the master. */
+/** An agent's registration state. */
 public enum AgentState {
-  /** Admitted, and as far as the master knows there. */
+  /** Admitted and, as far as the master knows, reachable. */
   @JsonProperty("REGISTERED")
   REGISTERED,
-  /** Admitted, but not heard of since some time; may come back. */
+  /** Admitted but out of contact; may re-register. */
   @JsonProperty("UNREACHABLE")
   UNREACHABLE,
-  /** Gone for good by an operator's word; may not come back under this id. */
+  /** Permanently removed by an operator; may not re-register under this id. */
   @JsonProperty("GONE")
   GONE
 }

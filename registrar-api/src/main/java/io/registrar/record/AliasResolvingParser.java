@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one object, and gives out its fields under former names last, and only those whose value
- * has not come under the present name: a record takes each value once.
+ * Parses one object, deferring aliased fields to the end and dropping those that also appear under
+ * their current name, because a record accepts each value only once.
  */
 final class AliasResolvingParser extends JsonParserDelegate {
   private final JsonParser source;
@@ -26,7 +26,7 @@ final class AliasResolvingParser extends JsonParserDelegate {
 
   /**
    * @param source at the object's beginning, or at a field of it
-   * @param table present names by former ones
+   * @param table maps aliases to current names
    */
   AliasResolvingParser(JsonParser source, DeserializationContext context, Map<String, String> table)
       throws IOException {
@@ -90,7 +90,7 @@ final class AliasResolvingParser extends JsonParserDelegate {
     return token;
   }
 
-  /** The next postponed field, or the object's end, at which the source has waited. */
+  /** The next deferred field, or the end of the object, where the source is positioned. */
   private @Nullable JsonToken nextWaiting() throws IOException {
     if (waiting.isEmpty()) {
       delegate = source;

@@ -66,7 +66,7 @@ final class AsciiJsonReader {
   }
 
   long readLong() throws UnusualJsonException {
-    // JSON has no leading zeros: whoever reads on declines a digit after this one.
+    // JSON has no leading zeros: the next read rejects a digit after this one.
     return accept('0') ? 0 : digits(1, MAX_DIGITS);
   }
 

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  * @param at when, by the clock of the master that led
  * @param principal who asked for it
  * @param action what was done, such as {@code agent removed}
- * @param subjectKind the kind of the records that it was done to
- * @param subjects the ids of these records; one that concerns many is told in several entries
- * @param detail more about it; may be empty
+ * @param subjectKind the kind of the affected records
+ * @param subjects their ids; a long list is split across several entries
+ * @param detail further information; may be empty
  */
 public record AuditEntry(
     long sequence,
@@ -24,14 +24,13 @@ public record AuditEntry(
     String subjectKind,
     List<String> subjects,
     String detail) {
-  /** Audit entries, under their numbers, so that the order of the ids is that of time. */
+  /** Audit entries, keyed by sequence number so that id order is chronological. */
   public static final RecordType<AuditEntry> TYPE =
       RecordType.json("audit", AuditEntry.class, entry -> idOf(entry.sequence()));
 
   /**
-   * What a person or a policy has decided, once more, so that routine work does not push it out:
-   * kept for as long as {@code RegistrarOptions.decisionsKept} says, and longer while a record that
-   * it was done to is there.
+   * A second copy of each operator or policy decision, which routine entries cannot evict. Retained
+   * for {@code RegistrarOptions.decisionsKept}, and longer while any of its subjects exists.
    */
   public static final RecordType<AuditEntry> DECISION =
       RecordType.json("registrar-decision", AuditEntry.class, entry -> idOf(entry.sequence()));
@@ -40,14 +39,14 @@ public record AuditEntry(
     subjects = subjects == null ? List.of() : List.copyOf(subjects);
   }
 
-  /** All that a registry remembers, the oldest first; read lazily. */
+  /** The whole audit history, oldest first; read lazily. */
   public static Stream<AuditEntry> history(Registry registry) {
     long latest = registry.all(TYPE).findFirst().map(AuditEntry::sequence).orElse(Long.MAX_VALUE);
     return Stream.concat(
         registry.all(DECISION).takeWhile(entry -> entry.sequence() < latest), registry.all(TYPE));
   }
 
-  /** Whether it was done to this record. */
+  /** Whether the given record is a subject of this entry. */
   public boolean concerns(RecordType<?> type, String id) {
     return type.kind().equals(subjectKind) && subjects.contains(id);
   }

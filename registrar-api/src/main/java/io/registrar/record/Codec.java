@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Codec<V> {
   /**
-   * Reads stored bytes. Must accept what any earlier, and as far as it can any later, program
-   * wrote.
+   * Decodes stored bytes. Must accept the output of every earlier release and, where possible, of
+   * later ones.
    *
-   * @throws IllegalArgumentException if the bytes are no such value; the message says why
+   * @throws IllegalArgumentException if the bytes are not a valid value; the message says why
    */
   V decode(byte[] bytes);
 
@@ -21,8 +21,9 @@ public interface Codec<V> {
    * Writes a value.
    *
    * @param value what to store
-   * @param previous the bytes that it replaces, so that what a later program put there and this one
-   *     does not know can be kept; null if there were none, or if they came from here with null
+   * @param previous the bytes being replaced, so that unknown fields from a later release can be
+   *     preserved; null if there are none, or if this codec produced them with a null {@code
+   *     previous}
    * @throws IllegalArgumentException if the value cannot be stored; the message says why
    */
   byte[] encode(V value, byte @Nullable [] previous);

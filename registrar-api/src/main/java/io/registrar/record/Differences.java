@@ -19,31 +19,36 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what of a value is missing in the one that was read from its JSON. They need not be equal:
- * arrays never are, and where no type is declared, a number comes back as another class of number
- * and a time as text.
+ * Finds data that a JSON round trip loses. The two values need not be equal: arrays never are, and
+ * without a declared type a number is decoded as another numeric class and a time as text.
  */
 final class Differences {
 
   /**
-   * What would be lost.
+   * A part of a value that would be lost.
    *
-   * @param path where in the value; empty for all of it
-   * @param put what was to be stored there
-   * @param back what would come back
+   * @param path its path; empty for the whole value
+   * @param put the original
+   * @param back the decoded result
    */
   record Lost(String path, Object put, @Nullable Object back) {
     private static final int SHOWN = 80;
 
     String explain() {
       String where = path.isEmpty() ? "it" : "its component '" + path + "'";
-      String cure =
+      String remedy =
           back == null
-              ? "let it be written (@JsonInclude or @JsonProperty leaves it out), or have the"
-                  + " constructor put that in the place of null"
-              : "let its constructor, accessor and annotations agree, so that what is written is"
-                  + " read as the same";
-      return where + " would come back as " + show(back) + " instead of " + show(put) + "; " + cure;
+              ? "serialize it (@JsonInclude or @JsonProperty omits it), or have the constructor"
+                  + " substitute that value for null"
+              : "make its constructor, accessor and annotations agree, so that the value"
+                  + " survives a round trip";
+      return where
+          + " would come back as "
+          + show(back)
+          + " instead of "
+          + show(put)
+          + "; "
+          + remedy;
     }
 
     private static String show(@Nullable Object value) {
@@ -104,7 +109,7 @@ final class Differences {
     return null;
   }
 
-  /** Its type says that it is not to be stored. */
+  /** Whether the component is annotated as not stored. */
   private static boolean isLeftOut(RecordComponent component) {
     JsonIgnore ignored = component.getAccessor().getAnnotation(JsonIgnore.class);
     return ignored != null && ignored.value();
@@ -142,7 +147,7 @@ final class Differences {
     return elements;
   }
 
-  /** Whether two values that have no parts, or none in an order, mean the same. */
+  /** Whether two scalars or unordered collections are equivalent. */
   private boolean isSame(Object put, Object back) {
     if (put instanceof ChronoZonedDateTime<?> time
         && back instanceof ChronoZonedDateTime<?> other) {
@@ -165,7 +170,7 @@ final class Differences {
     try {
       return Objects.equals(put, back) || new BigDecimal(put).compareTo(new BigDecimal(back)) == 0;
     } catch (NumberFormatException e) {
-      return false; // not finite, and another
+      return false; // unequal, and at least one is not finite
     }
   }
 

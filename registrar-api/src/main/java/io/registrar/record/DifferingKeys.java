@@ -35,7 +35,7 @@ final class DifferingKeys implements Iterator<RecordKey> {
     return found != null;
   }
 
-  /** Goes on behind the smaller key; answers it if the other side has not the same record. */
+  /** Advances past the smaller key, and returns it if the two sides differ there. */
   private @Nullable RecordKey step(@Nullable RecordEntry one, @Nullable RecordEntry other) {
     int order =
         one == null ? 1 : other == null ? -1 : one == other ? 0 : one.key().compareTo(other.key());

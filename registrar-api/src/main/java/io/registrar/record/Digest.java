@@ -12,11 +12,11 @@ import java.util.HexFormat;
 /**
  * A 128-bit hash of a set of records that does not depend on their order: the sum, modulo 2^128, of
  * the first 128 bits of each record's SHA-256 (an additive multiset hash; Clarke et al.,
- * "Incremental Multiset Hash Functions", ASIACRYPT 2003). So it is kept up by adding and
+ * "Incremental Multiset Hash Functions", ASIACRYPT 2003). It is updated incrementally by adding and
  * subtracting what changes.
  *
- * <p>It reveals a record lost, changed or resurrected by accident. It is no seal against someone
- * who recomputes it.
+ * <p>It reveals a record lost, changed or resurrected by accident. It does not protect against an
+ * attacker who recomputes it.
  *
  * @param high the upper 64 bits
  * @param low the lower 64 bits
@@ -54,7 +54,7 @@ public record Digest(long high, long low) {
 
   /** This many times this digest, modulo 2^128; the factor counts as unsigned. */
   public Digest times(long factor) {
-    // Math.multiplyHigh is signed: each negative operand has counted the other one too little.
+    // Math.multiplyHigh is signed: for each negative operand, add the other one.
     long carried = Math.multiplyHigh(low, factor) + ((low >> 63) & factor) + ((factor >> 63) & low);
     return new Digest(high * factor + carried, low * factor);
   }
@@ -74,7 +74,8 @@ public record Digest(long high, long low) {
   @JsonCreator
   public static Digest parse(String hex) {
     if (hex.length() != 32) {
-      throw new IllegalArgumentException("a digest is 32 hexadecimal digits; got '" + hex + "'");
+      throw new IllegalArgumentException(
+          "a digest must be 32 hexadecimal digits; got '" + hex + "'");
     }
     return new Digest(
         HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));

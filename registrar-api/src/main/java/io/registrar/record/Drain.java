@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How an agent is being emptied.
+ * The draining of an agent's tasks.
  *
- * @param state how far it is
- * @param maxGracePeriod how long each of its tasks may take to end, 0 or more; absent for as long
- *     as the task itself says
+ * @param state its progress
+ * @param maxGracePeriod how long each task may take to stop, 0 or more; if absent, the task's own
+ *     grace period applies
  * @param markGone whether it is to be marked gone once it is empty
  */
 public record Drain(State state, Optional<Duration> maxGracePeriod, boolean markGone) {
-  /** How far an agent is with being emptied. */
+  /** The progress of a drain. */
   public enum State {
     /** Tasks are still ending. */
     @JsonProperty("DRAINING")
@@ -28,16 +28,16 @@ public record Drain(State state, Optional<Duration> maxGracePeriod, boolean mark
    */
   public Drain {
     if (state == null) {
-      throw new IllegalArgumentException("a drain has a state");
+      throw new IllegalArgumentException("a drain must have a state");
     }
     maxGracePeriod = maxGracePeriod == null ? Optional.empty() : maxGracePeriod;
     if (maxGracePeriod.isPresent() && maxGracePeriod.get().isNegative()) {
       throw new IllegalArgumentException(
-          "a grace period is 0 or more; got " + maxGracePeriod.get());
+          "a grace period must be 0 or more; got " + maxGracePeriod.get());
     }
   }
 
-  /** The same drain, done. */
+  /** A completed copy of this drain. */
   public Drain done() {
     return new Drain(State.DRAINED, maxGracePeriod, markGone);
   }

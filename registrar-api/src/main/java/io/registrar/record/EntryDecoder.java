@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Makes entries of stored records, decoded where this program knows the kind. Thread-safe. */
+/** Converts stored records to entries, decoding those of known kinds. Thread-safe. */
 final class EntryDecoder {
   private final Map<String, RecordType<?>> types = new HashMap<>();
 
@@ -23,8 +23,8 @@ final class EntryDecoder {
     if (type == null) {
       return RecordEntry.of(record);
     }
-    // All records of a kind share one string for it. A key that has it already may be the
-    // storage's.
+    // Records of a kind share one kind string. A key that already has it is reused, as the storage
+    // may share it.
     boolean sharesKind = record.key().kind() == type.kind();
     RecordEntry entry =
         RecordEntry.of(

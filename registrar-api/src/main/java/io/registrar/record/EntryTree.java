@@ -39,7 +39,7 @@ final class EntryTree implements Iterable<RecordEntry> {
       EntryOrder.sort(entries);
       RecordEntry repeated = firstOutOfOrder(entries);
       if (repeated != null) {
-        throw new IllegalArgumentException("the record " + repeated.key() + " came twice");
+        throw new IllegalArgumentException("the record " + repeated.key() + " occurs twice");
       }
     }
     List<?> level = entries;

@@ -27,9 +27,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Fields that were renamed with {@code @JsonAlias}. A text may have a value under both names, left
- * by a program that took the former for an unknown field: the present name counts, wherever the two
- * stand.
+ * Handles fields renamed with {@code @JsonAlias}. A release that preserved the former name as an
+ * unknown field may have stored both names. The current name wins, in either order.
  */
 final class FieldAliases {
   /** The field that lists an object's former names; no stored text can have one of this name. */
@@ -52,7 +51,7 @@ final class FieldAliases {
     return module;
   }
 
-  /** Writes into each object which names its fields had formerly, for {@link #resolve}. */
+  /** Adds each object's alias table to its JSON, for {@link #resolve}. */
   static SimpleModule listing(ObjectMapper reader) {
     SimpleModule module = new SimpleModule("former names listed");
     module.setSerializerModifier(
@@ -71,11 +70,10 @@ final class FieldAliases {
   }
 
   /**
-   * Gives the fields of a stored text their present names.
+   * Renames aliased fields in stored JSON to their current names.
    *
-   * @param stored what stands in the storage
-   * @param known what this program reads of it, written with lists of the former names; they are
-   *     taken out
+   * @param stored the stored JSON
+   * @param known the same value re-encoded with alias tables, which this method removes
    */
   static void resolve(JsonNode stored, JsonNode known) {
     if (known instanceof ObjectNode fields) {
@@ -94,7 +92,7 @@ final class FieldAliases {
     }
   }
 
-  /** Of several former names the last counts, as in reading. */
+  /** If several aliases are present, the last wins, as in decoding. */
   private static void rename(ObjectNode object, JsonNode table) {
     Map<String, JsonNode> renamed = new LinkedHashMap<>();
     for (Map.Entry<String, JsonNode> field : object.properties()) {
@@ -120,7 +118,7 @@ final class FieldAliases {
         table.put(former.getSimpleName(), property.getName());
       }
     }
-    // A name that another field has now is that field's.
+    // A current field name takes precedence over an alias.
     properties.forEach(property -> table.remove(property.getName()));
     return table;
   }

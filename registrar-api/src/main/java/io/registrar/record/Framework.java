@@ -8,13 +8,14 @@ import java.util.Optional;
 /**
  * A framework that runs its tasks on the cluster.
  *
- * @param id its id, unique for ever
- * @param name what people call it, 1 to 255 characters
- * @param user whose tasks they are; may be empty
+ * @param id its id, never reused
+ * @param name its display name, 1 to 255 characters
+ * @param user the owner of its tasks; may be empty
  * @param roles the roles that it takes resources in
  * @param capabilities what it can do, by name
- * @param failoverTimeout how long its tasks go on without it, 0 or more; absent for not at all
- * @param labels what it is labelled with
+ * @param failoverTimeout how long its tasks keep running without it, 0 or more; absent means not at
+ *     all
+ * @param labels its labels
  */
 public record Framework(
     String id,
@@ -33,10 +34,10 @@ public record Framework(
    */
   public Framework {
     if (id == null) {
-      throw new IllegalArgumentException("a framework has an id");
+      throw new IllegalArgumentException("a framework must have an id");
     }
     if (name == null || name.isEmpty() || name.length() > 255) {
-      throw new IllegalArgumentException("a framework's name is 1 to 255 characters");
+      throw new IllegalArgumentException("a framework's name must be 1 to 255 characters");
     }
     user = user == null ? "" : user;
     roles = roles == null ? List.of() : List.copyOf(roles);
@@ -45,7 +46,7 @@ public record Framework(
     failoverTimeout = failoverTimeout == null ? Optional.empty() : failoverTimeout;
     if (failoverTimeout.isPresent() && failoverTimeout.get().isNegative()) {
       throw new IllegalArgumentException(
-          "a failover timeout is 0 or more; got " + failoverTimeout.get());
+          "a failover timeout must be 0 or more; got " + failoverTimeout.get());
     }
     labels = labels == null ? Map.of() : Map.copyOf(labels);
   }

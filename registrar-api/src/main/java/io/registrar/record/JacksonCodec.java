@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of what {@link JsonCodec} reads and writes, for any class and any text. */
 final class JacksonCodec<V> implements Codec<V> {
-  /** How long a text or a name may be is the storage's to say. */
+  /** Only the storage limits the length of strings and names. */
   private static final StreamReadConstraints ANY_LENGTH =
       StreamReadConstraints.builder()
           .maxStringLength(Integer.MAX_VALUE)
@@ -55,7 +55,7 @@ final class JacksonCodec<V> implements Codec<V> {
     try {
       V value = reader.readValue(bytes);
       if (value == null) {
-        throw new IllegalArgumentException("null is no record");
+        throw new IllegalArgumentException("null is not a record");
       }
       return value;
     } catch (JsonProcessingException e) {
@@ -80,7 +80,7 @@ final class JacksonCodec<V> implements Codec<V> {
   /**
    * As {@link #encode}, for a value that is encoded already.
    *
-   * @param known what it was encoded to, without previous bytes
+   * @param known its encoding without previous bytes
    */
   byte[] keepUnknown(byte[] known, byte[] previous) {
     try {
@@ -104,7 +104,7 @@ final class JacksonCodec<V> implements Codec<V> {
   }
 
   /**
-   * Reads what is to be stored, and compares.
+   * Decodes the bytes and compares the result with the value.
    *
    * @throws IllegalArgumentException if it cannot be read, or a component would be lost; the
    *     message names it, and what to do
@@ -142,7 +142,7 @@ final class JacksonCodec<V> implements Codec<V> {
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-            // A record is its components; what it can tell of itself beside them is not kept.
+            // Only a record's components are stored, not derived properties.
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .build();
     mapper

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Fields that this program does not know, at any depth, survive when it rewrites the record. So
  * does a value that its enum does not have, if a constant marked {@code @JsonEnumDefaultValue}
- * stands for such: as long as that is not changed, the value stays. A field renamed with
- * {@code @JsonAlias} is read under its former names, too, and written under the present one. Text
- * with U+0000 is refused, for not every engine can show it.
+ * represents it and is left unchanged. A field renamed with {@code @JsonAlias} is read under its
+ * former names, too, and written under the present one. Text with U+0000 is refused, because not
+ * every engine can represent it.
  *
  * @param <V> a {@code record}
  */
@@ -53,7 +53,7 @@ public final class JsonCodec<V> implements Codec<V> {
   /**
    * As {@link #encode}, for a value that is encoded already.
    *
-   * @param known what it was encoded to, without previous bytes
+   * @param known its encoding without previous bytes
    */
   byte[] keepUnknown(byte[] known, byte[] previous) {
     V before = decodeFast(previous);
@@ -62,11 +62,11 @@ public final class JsonCodec<V> implements Codec<V> {
   }
 
   /**
-   * Whether this value will come back from what {@link #encode} writes of it alone, as far as that
-   * can be told without reading it.
+   * Whether the value is known, without decoding, to survive {@link #encode} with no previous
+   * bytes.
    */
   boolean isKnownToRoundTrip(V value) {
-    return roundTripCheck.isSure(value);
+    return roundTripCheck.isKnownToRoundTrip(value);
   }
 
   /** See {@link JacksonCodec#requireRoundTrip}. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import java.util.stream.Collectors;
 
-/** How to say what is wrong with a JSON text. */
+/** Formats JSON errors. */
 final class JsonText {
   private JsonText() {}
 

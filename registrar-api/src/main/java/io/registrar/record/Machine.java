@@ -6,10 +6,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * A machine that is in a maintenance schedule. One that is in none has no record, and is up.
  *
  * @param id which machine
- * @param mode where it stands
+ * @param mode its maintenance mode
  * @param schedule the name of the schedule that it is in
  * @param window the number of its window within the schedule, from 0
- * @param unavailability when it will not be there
+ * @param unavailability when it will be unavailable
  */
 public record Machine(
     MachineId id, Mode mode, String schedule, int window, Unavailability unavailability) {
@@ -17,9 +17,9 @@ public record Machine(
   public static final RecordType<Machine> TYPE =
       RecordType.json("machine", Machine.class, machine -> machine.id().text());
 
-  /** Where a machine in a schedule stands. */
+  /** The maintenance mode of a scheduled machine. */
   public enum Mode {
-    /** It is to go down: its agents are asked to be left. */
+    /** It is scheduled to go down: its agents should be vacated. */
     @JsonProperty("DRAINING")
     DRAINING,
     /** It is down: agents on it are refused. */
@@ -33,10 +33,11 @@ public record Machine(
   public Machine {
     if (id == null || mode == null || schedule == null || unavailability == null) {
       throw new IllegalArgumentException(
-          "a machine in maintenance has an id, a mode, a schedule and an unavailability");
+          "a machine in maintenance must have an id, a mode, a schedule and an"
+              + " unavailability");
     }
     if (window < 0) {
-      throw new IllegalArgumentException("a window's number is 0 or more; got " + window);
+      throw new IllegalArgumentException("a window's number must be 0 or more; got " + window);
     }
   }
 

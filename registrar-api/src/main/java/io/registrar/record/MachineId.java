@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which machine: by its host name, its IP address, or both.
+ * Identifies a machine by host name, IP address, or both.
  *
- * @param hostname in lower case, for names of hosts are the same in any case
+ * @param hostname in lower case, because host names are case-insensitive
  * @param ip an IPv4 or IPv6 address as text
  */
 public record MachineId(Optional<String> hostname, Optional<String> ip) {
@@ -28,12 +28,12 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
             .map(name -> name.toLowerCase(Locale.ROOT));
     ip = ip == null ? Optional.empty() : ip;
     if (hostname.isEmpty() && ip.isEmpty()) {
-      throw new IllegalArgumentException("a machine has a hostname, an ip, or both");
+      throw new IllegalArgumentException("a machine must have a hostname, an ip, or both");
     }
     requireLength("hostname", hostname, 255);
     requireLength("ip", ip, 64);
     if (ip.isPresent() && !ip.get().matches("[0-9A-Fa-f:.]+")) {
-      throw new IllegalArgumentException("'" + ip.get() + "' is no IP address");
+      throw new IllegalArgumentException("'" + ip.get() + "' is not an IP address");
     }
   }
 
@@ -48,8 +48,8 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
   }
 
   /**
-   * What agents on this machine may call it: its host name, its address, each as {@link #nameOf}
-   * writes it.
+   * The host name and address that agents on this machine may report, normalized by {@link
+   * #nameOf}.
    */
   public Set<String> names() {
     return Stream.concat(hostname.stream(), ip.stream())
@@ -75,19 +75,19 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
     return names().stream().filter(MachineId::isAddress).collect(Collectors.toSet());
   }
 
-  /** Without those that are an address: some write one in its place. */
+  /** Excludes addresses, which some clients put in the host name field. */
   private Set<String> hostnames() {
     return names().stream().filter(name -> !isAddress(name)).collect(Collectors.toSet());
   }
 
-  /** A host name in lower case, or an address in the one form that stands for all of its own. */
+  /** Normalizes a host name to lower case, or an address to its canonical form. */
   public static String nameOf(String host) {
     String name = host.toLowerCase(Locale.ROOT);
     if (!isAddress(name) || !name.contains(":")) {
       return name;
     }
     try {
-      return InetAddress.getByName(name).getHostAddress(); // a number: no name service is asked
+      return InetAddress.getByName(name).getHostAddress(); // a literal: no DNS lookup
     } catch (UnknownHostException e) {
       return name;
     }
@@ -99,10 +99,15 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
     return host.contains(":") || (startsWithDigit && IPV4.matcher(host).matches());
   }
 
-  private static void requireLength(String name, Optional<String> text, int most) {
-    if (text.isPresent() && (text.get().isEmpty() || text.get().length() > most)) {
+  private static void requireLength(String name, Optional<String> text, int max) {
+    if (text.isPresent() && (text.get().isEmpty() || text.get().length() > max)) {
       throw new IllegalArgumentException(
-          "a machine's " + name + " is 1 to " + most + " characters; got " + text.get().length());
+          "a machine's "
+              + name
+              + " must be 1 to "
+              + max
+              + " characters; got "
+              + text.get().length());
     }
   }
 

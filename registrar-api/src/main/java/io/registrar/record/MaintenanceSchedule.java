@@ -18,7 +18,7 @@ public record MaintenanceSchedule(String name, List<MaintenanceWindow> windows) 
 
   public MaintenanceSchedule {
     if (name == null || name.isEmpty() || name.length() > 64) {
-      throw new IllegalArgumentException("a schedule's name is 1 to 64 characters");
+      throw new IllegalArgumentException("a schedule's name must be 1 to 64 characters");
     }
     windows = windows == null ? List.of() : List.copyOf(windows);
   }

@@ -2,7 +2,7 @@ package io.registrar.record;
 
 /**
  * The master that leads now: written by every recovery, so that each leader's first commit fences
- * the one before, and people see who leads.
+ * the one before, and operators see who leads.
  *
  * @param id unique for each start of a master
  * @param hostname the machine it runs on
@@ -22,7 +22,7 @@ public record MasterInfo(String id, String hostname, String address, String vers
    */
   public MasterInfo {
     if (id == null || id.isEmpty() || id.length() > 256) {
-      throw new IllegalArgumentException("a master's id is 1 to 256 characters");
+      throw new IllegalArgumentException("a master's id must be 1 to 256 characters");
     }
     hostname = hostname == null ? "" : hostname;
     address = address == null ? "" : address;

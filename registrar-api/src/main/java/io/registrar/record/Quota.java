@@ -13,8 +13,8 @@ public record Quota(String role, Map<String, Double> guarantees, Map<String, Dou
   /** Quotas, under the names of their roles. */
   public static final RecordType<Quota> TYPE = RecordType.json("quota", Quota.class, Quota::role);
 
-  private static final double MOST_MEGABYTES = 1L << 40; // 1 EiB
-  private static final double MOST_OF_OTHERS = 1e12;
+  private static final double MAX_MEGABYTES = 1L << 40; // 1 EiB
+  private static final double MAX_OTHER_AMOUNT = 1e12;
 
   /**
    * @throws IllegalArgumentException if the role's name or an amount is out of range, or a
@@ -45,17 +45,17 @@ public record Quota(String role, Map<String, Double> guarantees, Map<String, Dou
     }
   }
 
-  /** Whether it says nothing: such a quota is not kept. */
+  /** Whether it has neither guarantees nor limits. Such a quota is not stored. */
   public boolean isDefault() {
     return guarantees.isEmpty() && limits.isEmpty();
   }
 
   private static void requireAmount(String resource, double amount) {
     boolean megabytes = resource.equals("mem") || resource.equals("disk");
-    double most = megabytes ? MOST_MEGABYTES : MOST_OF_OTHERS;
-    if (resource.isEmpty() || !(amount >= 0) || amount > most) {
+    double max = megabytes ? MAX_MEGABYTES : MAX_OTHER_AMOUNT;
+    if (resource.isEmpty() || !(amount >= 0) || amount > max) {
       throw new IllegalArgumentException(
-          "an amount of " + resource + " is 0 to " + most + "; got " + amount);
+          "an amount of " + resource + " must be 0 to " + max + "; got " + amount);
     }
   }
 }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which element of a stored array became which in the program. A list keeps their order; a set
- * gives them another, and of several values that are equal to this program it keeps one.
+ * Matches the elements of a stored array with their decoded counterparts. A list preserves order; a
+ * set reorders elements and collapses those that decode to equal values.
  */
 final class ReadElements {
   private ReadElements() {}
@@ -52,7 +52,7 @@ final class ReadElements {
     return best;
   }
 
-  /** How many of the fields that were read say what the stored ones do. */
+  /** The number of decoded fields that equal the stored ones. */
   private static int resemblance(JsonNode stored, JsonNode read) {
     if (!read.isObject()) {
       return read.equals(stored) ? 1 : 0;
@@ -69,14 +69,14 @@ final class ReadElements {
   }
 
   /**
-   * Several stored values that this program does not know have become one in its set, such as an
-   * enum's constant that stands for all others: as long as that is there, they stay.
+   * Preserves unknown values that a set collapsed into one placeholder, such as an enum's default
+   * constant, for as long as the placeholder remains.
    */
   static void keepCollapsed(ArrayNode now, JsonNode stored, JsonNode read) {
     List<JsonNode> unknown = missing(stored, read);
     List<JsonNode> standIns = missing(read, stored);
     if (standIns.size() != 1 || standIns.get(0).isContainerNode()) {
-      return; // it drops elements for a reason of its own
+      return; // the type dropped elements for another reason
     }
     for (int i = 0; i < now.size(); i++) {
       if (now.get(i).equals(standIns.get(0))) {

@@ -56,7 +56,7 @@ final class RecordBinding implements JsonBinding {
       if (e.getCause() instanceof Error error) {
         throw error;
       }
-      throw new UnusualJsonException(); // Jackson meets the same refusal, and says where
+      throw new UnusualJsonException(); // Jackson hits the same error and reports its location
     }
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One record in memory: its bytes as they are stored, its share of the digest, and its value. */
 final class RecordEntry {
-  /** Whether the bytes may hold what this program does not know of the record. */
+  /** Whether the bytes may contain unknown fields or values. */
   private enum Unknown {
     NONE,
     POSSIBLE
@@ -22,10 +22,10 @@ final class RecordEntry {
   // The halves of the digest: an object of its own would cost heap and a cache miss.
   private final long digestHigh;
   private final long digestLow;
-  // May drop to NONE when it is decoded. A thread that misses that only searches in vain.
+  // May change to NONE on decoding. A stale read only costs a needless search.
   private Unknown unknown;
 
-  // Set on first use, if the type retains values. Two threads may both do it; either will do.
+  // Set on first use, if the type retains values. The race is benign.
   private @Nullable Object value;
 
   private RecordEntry(RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown) {
@@ -42,14 +42,14 @@ final class RecordEntry {
     this.unknown = unknown;
   }
 
-  /** What a storage holds; the array is kept. */
+  /** Wraps a stored record without copying its array. */
   static RecordEntry of(StoredRecord stored) {
     return new RecordEntry(stored.key(), stored.value(), null, Unknown.POSSIBLE);
   }
 
   /**
-   * A value encoded anew, with what this program does not know of the record that it replaces. The
-   * search for such is saved where this program alone has made that record.
+   * Encodes a value, preserving the unknown fields of the record that it replaces. The search for
+   * them is skipped if that record is known to have none.
    *
    * @throws IllegalArgumentException if the value cannot be encoded, or not be read back
    */
@@ -67,13 +67,13 @@ final class RecordEntry {
         return new RecordEntry(key, kept, retained, Unknown.POSSIBLE);
       }
     }
-    if (!type.isSure(value)) {
+    if (!type.isKnownToRoundTrip(value)) {
       type.requireRoundTrip(key, value, known);
     }
     return new RecordEntry(key, known, retained, Unknown.NONE);
   }
 
-  /** The same with the equal key of the entry that it replaces, which a storage may share. */
+  /** A copy that reuses the replaced entry's key object, which a storage may share. */
   RecordEntry withKeyOf(RecordEntry before) {
     return new RecordEntry(before.key, bytes, value, unknown, digest());
   }
@@ -87,7 +87,7 @@ final class RecordEntry {
     return bytes;
   }
 
-  /** How the value begins, fit for a message: as text if it is such, else as hexadecimal digits. */
+  /** A prefix of the value for messages: text if printable, otherwise hexadecimal. */
   String beginning() {
     int shown = Math.min(bytes.length, SHOWN_BYTES);
     String text = new String(bytes, 0, shown, StandardCharsets.UTF_8);
@@ -109,14 +109,14 @@ final class RecordEntry {
   }
 
   /**
-   * The digest times a weight that only the key decides, so that the sum of these tells which key a
+   * The digest times a weight derived from the key. The sum of these terms identifies which key a
    * difference comes from.
    */
   Digest located() {
     return digest().times(weight());
   }
 
-  /** An odd number that only the key decides: its FNV-1a hash. */
+  /** An odd number derived from the key's FNV-1a hash. */
   long weight() {
     long hash = 0xcbf29ce484222325L;
     for (int i = 0; i < key.kind().length(); i++) {
@@ -130,7 +130,7 @@ final class RecordEntry {
   }
 
   /**
-   * @throws IllegalArgumentException if the bytes are no value of that type, or one with another id
+   * @throws IllegalArgumentException if the bytes are not a value of that type, or have another id
    */
   <V> V value(RecordType<V> type) {
     @SuppressWarnings("unchecked") // one kind has one type in a registrar
@@ -143,7 +143,7 @@ final class RecordEntry {
         unknown = Unknown.NONE;
       }
       if (!type.isKeyOf(decoded, key)) {
-        throw new IllegalArgumentException("it says that it is " + type.keyOf(decoded));
+        throw new IllegalArgumentException("it contains the value for " + type.keyOf(decoded));
       }
       if (type.retainsValues()) {
         value = decoded;

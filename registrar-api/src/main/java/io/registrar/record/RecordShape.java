@@ -10,8 +10,8 @@ import java.lang.reflect.RecordComponent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record whose components come back. What is left to find out is whether its constructor makes
- * the same of them again: it may change or refuse what it once gave out. So it is asked.
+ * The shape of a record whose components survive a round trip. Its constructor may still change or
+ * reject the values that its accessors return, so the check invokes it.
  */
 final class RecordShape implements RoundTripShape {
   private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
@@ -33,7 +33,7 @@ final class RecordShape implements RoundTripShape {
     this.differences = differences;
   }
 
-  /** Null if this program may not look into that class. */
+  /** Null if the class is not accessible by reflection. */
   static @Nullable RoundTripShape of(
       Class<?> type, RoundTripShape[] parts, Differences differences) {
     RecordComponent[] components = type.getRecordComponents();
@@ -61,7 +61,7 @@ final class RecordShape implements RoundTripShape {
   }
 
   @Override
-  public boolean comesBack(@Nullable Object value) {
+  public boolean roundTrips(@Nullable Object value) {
     if (value == null) {
       return true;
     }
@@ -69,7 +69,7 @@ final class RecordShape implements RoundTripShape {
       Object[] components = new Object[parts.length];
       for (int i = 0; i < parts.length; i++) {
         Object component = (Object) accessors[i].invokeExact(value);
-        if (!parts[i].comesBack(component)) {
+        if (!parts[i].roundTrips(component)) {
           return false;
         }
         components[i] = component;
@@ -79,7 +79,7 @@ final class RecordShape implements RoundTripShape {
     } catch (Error e) {
       throw e;
     } catch (Throwable e) {
-      return false; // reading it says what is wrong
+      return false; // the full round trip reports the error
     }
   }
 }

@@ -23,8 +23,8 @@ public final class RecordType<V> {
   private final Function<V, String> id;
   private final Retained retained;
 
-  // What a class makes of its JSON is seen at the first value; see isSure.
-  private volatile boolean tried;
+  // The first value always gets a full round trip; see isKnownToRoundTrip.
+  private volatile boolean roundTripVerified;
 
   private RecordType(String kind, Codec<V> codec, Function<V, String> id, Retained retained) {
     this.kind = RecordKey.requireKind(kind);
@@ -36,7 +36,7 @@ public final class RecordType<V> {
   /**
    * A type with a codec of its own.
    *
-   * @param kind {@code [a-z][a-z0-9_-]{0,31}}, the same for ever
+   * @param kind {@code [a-z][a-z0-9_-]{0,31}}, which must never change
    * @param codec how values become bytes
    * @param id the id of a value, 1 to 512 bytes of UTF-8
    * @throws IllegalArgumentException if the kind is malformed
@@ -64,7 +64,7 @@ public final class RecordType<V> {
     return retained == Retained.BYTES_AND_VALUE;
   }
 
-  /** The value, if it is certain to hold all that the bytes say; otherwise null. */
+  /** The value, if the bytes certainly have no unknown fields; otherwise null. */
   @Nullable V decodeIfAllKnown(byte[] bytes) {
     return !retainsValues() && codec instanceof JsonCodec<V> json ? json.decodeFast(bytes) : null;
   }
@@ -115,15 +115,15 @@ public final class RecordType<V> {
     return new RecordKey(kind, id);
   }
 
-  /**
-   * Whether a value will come back from what its codec writes of it, so that it need not be tried.
-   */
-  boolean isSure(V value) {
-    return tried && codec instanceof JsonCodec<V> json && json.isKnownToRoundTrip(value);
+  /** Whether the value is known to survive a round trip, so that the check can be skipped. */
+  boolean isKnownToRoundTrip(V value) {
+    return roundTripVerified
+        && codec instanceof JsonCodec<V> json
+        && json.isKnownToRoundTrip(value);
   }
 
   /**
-   * Reads what is to be stored of a value, as the next start will.
+   * Decodes the bytes about to be stored, as the next recovery will.
    *
    * @throws IllegalArgumentException if it cannot be read, or something of the value would be lost;
    *     the message says what, and what to do
@@ -137,7 +137,7 @@ public final class RecordType<V> {
         claimed = keyOf(decode(bytes));
       } catch (RuntimeException e) {
         throw new IllegalArgumentException(
-            "its codec cannot read what it has written: " + e.getMessage() + "; mend the codec", e);
+            "its codec cannot read what it has written: " + e.getMessage() + "; fix the codec", e);
       }
     }
     if (!claimed.equals(key)) {
@@ -146,9 +146,9 @@ public final class RecordType<V> {
               + claimed
               + " instead of "
               + key
-              + "; store what its id is made of");
+              + "; store every component that its id is derived from");
     }
-    tried = true;
+    roundTripVerified = true;
   }
 
   @Override

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A set of records that never changes: a change gives a new set, which shares all but a few nodes
- * with the old one, at a cost that grows with the logarithm of its size. Thread-safe.
+ * An immutable set of records. A change returns a new set, which shares all but a few nodes with
+ * the old one, at a cost that grows with the logarithm of its size. Thread-safe.
  *
- * <p>Invariants: 1. at most one record a key; 2. {@link #digest()} is the sum of the records'
+ * <p>Invariants: 1. at most one record per key; 2. {@link #digest()} is the sum of the records'
  * digests; 3. {@link #size()} and {@link #sizeBytes()} count exactly the records that are there; 4.
  * no kind without a record.
  */
@@ -37,8 +37,8 @@ public final class Records {
   private final Digest digest;
   private final Digest locator;
 
-  // An operation asks for one record several times: it is searched and decoded once. Threads may
-  // overwrite each other here, since every Decoded is immutable and true of this set.
+  // Caches the last decoded record, as an operation often reads one several times. Races are
+  // benign: every Decoded is immutable and valid for this set.
   private @Nullable Decoded recent;
 
   private record Decoded(RecordEntry entry, RecordType<?> type, Object value) {}
@@ -104,7 +104,7 @@ public final class Records {
   /**
    * The value of a record.
    *
-   * @throws IllegalArgumentException if the id is malformed, or the bytes are no such value
+   * @throws IllegalArgumentException if the id is malformed, or the bytes are not a valid value
    */
   public <V> Optional<V> get(RecordType<V> type, String id) {
     RecordEntry entry = find(type.key(id));
@@ -131,7 +131,7 @@ public final class Records {
     return entry == null ? -1 : entry.bytes().length;
   }
 
-  /** All values of a type, in the order of their ids' bytes, computed as they are asked for. */
+  /** All values of a type, in the order of their ids' bytes, decoded lazily. */
   public <V> Stream<V> all(RecordType<V> type) {
     return ofKind(type.kind()).stream().map(entry -> valueOf(entry, type));
   }
@@ -151,16 +151,13 @@ public final class Records {
     return List.copyOf(kinds.keySet());
   }
 
-  /**
-   * Every record as it is stored, by kind and id; each array is a copy, made when it is asked for.
-   */
+  /** Every record as it is stored, by kind and id; each array is copied lazily. */
   public Stream<StoredRecord> stored() {
     return entries().map(entry -> new StoredRecord(entry.key(), entry.bytes().clone()));
   }
 
   /**
-   * The keys of the records that would have to be put or deleted to make these of others, in their
-   * order; found as they are asked for.
+   * The keys to put or delete to turn {@code others} into these records, in order; computed lazily.
    */
   public Iterator<RecordKey> differences(Records others) {
     return new DifferingKeys(
@@ -177,9 +174,7 @@ public final class Records {
         false);
   }
 
-  /**
-   * Those of one kind as they are stored, by id; each array is a copy, made when it is asked for.
-   */
+  /** The stored records of one kind, by id; each array is copied lazily. */
   public Stream<StoredRecord> stored(String kind) {
     return ofKind(kind).stream().map(entry -> new StoredRecord(entry.key(), entry.bytes().clone()));
   }
@@ -204,7 +199,7 @@ public final class Records {
     @Override
     public RecordEntry next() {
       if (!hasNext()) {
-        throw new NoSuchElementException("all records were given");
+        throw new NoSuchElementException("there are no more records");
       }
       return ofKind.next();
     }
@@ -226,16 +221,16 @@ public final class Records {
   }
 
   /**
-   * The sum of the records' digests, each times a weight that its key decides: with the digest, it
-   * tells which record a single difference comes from; see {@link #suspect}.
+   * The sum of the records' digests, each times a weight derived from its key. With the digest, it
+   * identifies which record a single difference comes from; see {@link #suspect}.
    */
   public Digest locator() {
     return locator;
   }
 
   /**
-   * The record that alone explains why these records are not those that once had another digest and
-   * locator: one whose value was changed, or that should not be there.
+   * Finds the single modified or extra record that explains a mismatch with the expected digest and
+   * locator.
    *
    * @param expected the digest that they should have
    * @param expectedLocator the locator that they should have
@@ -251,8 +246,8 @@ public final class Records {
   }
 
   /**
-   * These records with one put: encoded so that what this program does not know of the record that
-   * it replaces is kept. The same object if there is an equal value.
+   * Returns a set with this value, preserving the unknown fields of the record that it replaces.
+   * Returns this set if it already has an equal value.
    *
    * @throws IllegalArgumentException if the value cannot be encoded, or its id is malformed
    */
@@ -268,7 +263,7 @@ public final class Records {
     return changed;
   }
 
-  /** These records with one put as it is stored. */
+  /** Returns a set with this already encoded entry. */
   Records with(RecordEntry entry) {
     RecordEntry before = find(entry.key());
     return replace(entry.key(), before, before == null ? entry : entry.withKeyOf(before));
@@ -281,7 +276,7 @@ public final class Records {
   }
 
   /**
-   * These records with one under another key, as it is stored.
+   * Returns a set in which one record has moved to another key, with its bytes unchanged.
    *
    * @throws IllegalArgumentException if there is no such record
    */

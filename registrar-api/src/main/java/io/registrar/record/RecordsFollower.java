@@ -5,7 +5,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
 
-/** Follows what somebody else commits, batch by batch. Thread-safe. */
+/** Applies the batches that another process commits. Thread-safe. */
 public final class RecordsFollower {
   private final EntryDecoder decoder;
 

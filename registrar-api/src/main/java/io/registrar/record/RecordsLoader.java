@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link Records} of what a storage streams. Hashing and decoding are most of the time that a
- * recovery takes, so other threads do them while the stream goes on.
+ * Builds {@link Records} from a storage's stream. Hashing and decoding are most of the time that a
+ * recovery takes, so other threads do them while the stream continues.
  *
  * <p>Used by one thread.
  */
@@ -39,7 +39,7 @@ public final class RecordsLoader {
 
   /**
    * @param types the types that this program knows; records of other kinds are kept as they are
-   * @param dispensable which records it can do without, should it not be able to read them
+   * @param dispensable the keys of records that are allowed to be undecodable
    */
   public RecordsLoader(Collection<RecordType<?>> types, Set<RecordKey> dispensable) {
     this.decoder = new EntryDecoder(types);
@@ -73,7 +73,7 @@ public final class RecordsLoader {
     return Records.of(entries);
   }
 
-  /** The dispensable records that could not be decoded; known when all have been finished. */
+  /** The dispensable records that could not be decoded; valid after {@link #finish}. */
   public List<RecordKey> unread() {
     return unreadable.stream().sorted().toList();
   }
@@ -93,7 +93,7 @@ public final class RecordsLoader {
       return decoder.decode(record);
     } catch (IllegalArgumentException e) {
       if (!dispensable.contains(record.key())) {
-        failure.compareAndSet(null, e); // a pool would hand out a copy with another message
+        failure.compareAndSet(null, e); // join() would rethrow a copy with another message
       }
       unreadable.add(record.key());
       return RecordEntry.of(record);

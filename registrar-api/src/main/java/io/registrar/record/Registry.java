@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The official records as of one version: a view that never changes, and that any thread may keep
- * and read for as long as it likes.
+ * An immutable view of the records at one version. Any thread may retain and read it indefinitely.
  *
  * @param version the commit that made this state; it grows with every commit
  * @param epoch the epoch of the leader that holds this view
@@ -24,8 +23,8 @@ public record Registry(long version, long epoch, Records records) {
   }
 
   /**
-   * All records of a type, in the order of their ids' bytes; read lazily. Agents are decoded anew
-   * at each read.
+   * All records of a type, in the order of their ids' bytes; read lazily. Agents are decoded on
+   * each read.
    */
   public <V> Stream<V> all(RecordType<V> type) {
     return records.all(type);

@@ -3,17 +3,16 @@ package io.registrar.record;
 import java.util.Map;
 
 /**
- * Resources of an agent that are kept for a role: all that the role has reserved there, in one
- * record.
+ * All resources that one role has reserved on one agent.
  *
  * @param agent the id of the agent
- * @param role for whom
- * @param resources how much of what, each more than 0
- * @param labels what it is labelled with
+ * @param role the reserving role
+ * @param resources the amount of each resource, more than 0
+ * @param labels its labels
  */
 public record Reservation(
     String agent, String role, Map<String, Double> resources, Map<String, String> labels) {
-  /** Reservations, under the agent and the role, so that those on one agent lie together. */
+  /** Reservations, keyed by agent and role so that an agent's reservations are adjacent. */
   public static final RecordType<Reservation> TYPE =
       RecordType.json("reservation", Reservation.class, Reservation::id);
 
@@ -22,18 +21,21 @@ public record Reservation(
    */
   public Reservation {
     if (agent == null) {
-      throw new IllegalArgumentException("a reservation is on an agent");
+      throw new IllegalArgumentException("a reservation must name an agent");
     }
     Roles.require(role);
     resources = resources == null ? Map.of() : Map.copyOf(resources);
     if (resources.isEmpty()) {
-      throw new IllegalArgumentException("a reservation has at least one resource");
+      throw new IllegalArgumentException("a reservation must have at least one resource");
     }
     resources.forEach(
         (resource, amount) -> {
           if (!Double.isFinite(amount) || amount <= 0) {
             throw new IllegalArgumentException(
-                "a reserved amount is a number of more than 0; got " + amount + " " + resource);
+                "a reserved amount must be a number of more than 0; got "
+                    + amount
+                    + " "
+                    + resource);
           }
         });
     labels = labels == null ? Map.of() : Map.copyOf(labels);
@@ -45,8 +47,8 @@ public record Reservation(
   }
 
   /**
-   * The id of the record of a role's reservation on an agent: the two with a blank between, which
-   * no role holds, so that no two places have one id.
+   * The id of a role's reservation on an agent: both joined by a space. Roles contain no spaces, so
+   * ids are unambiguous.
    */
   public static String idOf(String agent, String role) {
     return agent + " " + role;

@@ -1,13 +1,13 @@
 package io.registrar.record;
 
-/** Names of roles, as quota and weights are given to: paths of words, such as {@code eng/build}. */
+/** Validates role names, as used for quotas and weights: paths such as {@code eng/build}. */
 public final class Roles {
   private static final int MAX_LENGTH = 255;
 
   private Roles() {}
 
   /**
-   * Answers the name if it is well formed: 1 to 255 characters; words joined by {@code /}, none of
+   * Returns the name if it is well formed: 1 to 255 characters; words joined by {@code /}, none of
    * them empty, {@code .}, {@code ..} or {@code *}, none beginning with {@code -}, without blanks,
    * control characters and backslashes. The role {@code *} alone is well formed too.
    *
@@ -15,7 +15,8 @@ public final class Roles {
    */
   public static String require(String role) {
     if (role == null || role.isEmpty() || role.length() > MAX_LENGTH) {
-      throw new IllegalArgumentException("a role's name is 1 to " + MAX_LENGTH + " characters");
+      throw new IllegalArgumentException(
+          "a role's name must be 1 to " + MAX_LENGTH + " characters");
     }
     if (!role.equals("*")) {
       for (String word : role.split("/", -1)) {
@@ -38,8 +39,9 @@ public final class Roles {
       throw new IllegalArgumentException(
           "'"
               + role
-              + "' is no name of a role: its words, joined by /, are not empty, not '.', '..' or '*',"
-              + " do not begin with '-', and hold no blank, control character or backslash");
+              + "' is not a valid role name: its segments, joined by /, must not be empty, '.',"
+              + " '..' or '*', begin with '-', or contain whitespace, a control character or a"
+              + " backslash");
     }
   }
 }

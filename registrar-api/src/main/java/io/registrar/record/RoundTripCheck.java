@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the values of one class come back from their JSON, and what to do if they do not. */
+/** Checks that the values of one class survive a JSON round trip, and suggests a fix if not. */
 final class RoundTripCheck {
 
   private final Class<?> type;
   private final Differences differences;
 
-  // Judged on first use, for it looks at every class that a value may hold.
-  private volatile @Nullable Optional<RoundTripShape> sure;
+  // Computed on first use, because it inspects every class that a value may contain.
+  private volatile @Nullable Optional<RoundTripShape> cachedShape;
 
   RoundTripCheck(Class<?> type) {
 
@@ -24,14 +24,14 @@ final class RoundTripCheck {
     this.differences = new Differences();
   }
 
-  /** False if it must be tried; see {@link RoundTripShape}. */
-  boolean isSure(Object value) {
-    Optional<RoundTripShape> judged = sure;
-    if (judged == null) {
-      judged = new RoundTripShapes(differences).of(type);
-      sure = judged;
+  /** False if a full round trip is needed; see {@link RoundTripShape}. */
+  boolean isKnownToRoundTrip(Object value) {
+    Optional<RoundTripShape> shape = cachedShape;
+    if (shape == null) {
+      shape = new RoundTripShapes(differences).of(type);
+      cachedShape = shape;
     }
-    return judged.isPresent() && judged.get().comesBack(value);
+    return shape.isPresent() && shape.get().roundTrips(value);
   }
 
   /**
@@ -44,40 +44,44 @@ final class RoundTripCheck {
     }
   }
 
-  /** Why a value cannot be read back, and the cure. */
+  /** Explains why a value cannot be read back, and how to fix it. */
   String explain(JsonProcessingException e) {
     String what = "it could not be read back: ";
     if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
-      return what + JsonText.explain(e) + "; have " + name(type) + " accept what it gives out";
+      return what
+          + JsonText.explain(e)
+          + "; have "
+          + name(type)
+          + " accept the values that its accessors return";
     }
     Class<?> culprit = definition.getType().getRawClass();
     Use use = find(JacksonCodec.MAPPER.constructType(type), culprit, "", new HashSet<>());
     String component =
         use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
-    String cure;
+    String remedy;
     if (use != null && use.as == Role.KEY) {
-      cure =
-          "nothing says how a key of a map becomes a "
+      remedy =
+          "a map key cannot be converted to a "
               + name(culprit)
-              + "; take text for the keys, or give "
+              + "; use strings as keys, or give "
               + name(culprit)
-              + " a static method with @JsonCreator that takes the text, and one with @JsonValue that"
-              + " gives it";
+              + " a static method with @JsonCreator that takes the text, and one with"
+              + " @JsonValue that returns it";
     } else if (definition.getType().isAbstract()) {
-      cure =
-          "nothing says which "
+      remedy =
+          "the subtype of "
               + name(culprit)
-              + " it is; annotate "
+              + " is not stored; annotate "
               + name(culprit)
               + " with @JsonTypeInfo and @JsonSubTypes";
     } else {
-      cure =
+      remedy =
           JsonText.explain(e)
               + "; make "
               + name(culprit)
-              + " a record, or mark with @JsonCreator what makes one";
+              + " a record, or annotate its constructor or factory with @JsonCreator";
     }
-    return what + component + cure;
+    return what + component + remedy;
   }
 
   private enum Role {

@@ -3,14 +3,14 @@ package io.registrar.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a record of whose class it is known how it is written and read. So a glance at a value
- * tells whether it comes back, at a small part of what reading it would cost.
+ * A cheap round-trip check for a type whose JSON mapping is known. It inspects the value instead of
+ * decoding it.
  */
 @FunctionalInterface
 interface RoundTripShape {
-  /** Whatever it is, it comes back. */
+  /** For types whose values all survive a round trip. */
   RoundTripShape ALWAYS = value -> true;
 
-  /** False if it must be tried. */
-  boolean comesBack(@Nullable Object value);
+  /** False if a full round trip is needed. */
+  boolean roundTrips(@Nullable Object value);
 }

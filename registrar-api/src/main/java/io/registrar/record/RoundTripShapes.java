@@ -35,9 +35,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges classes: a {@link RoundTripShape} for those that are made of plain values, lists, sets,
- * maps and records, and whose annotations at most name something otherwise. Nothing is said of any
- * other.
+ * Derives a {@link RoundTripShape} for classes made of plain values, lists, sets, maps and records
+ * whose annotations at most rename things. Other classes have no shape.
  */
 final class RoundTripShapes {
   private static final Set<Class<?>> PLAIN =
@@ -69,8 +68,8 @@ final class RoundTripShapes {
   private static final Set<Class<?>> PLAIN_KEYS =
       Set.of(String.class, Integer.class, Long.class, UUID.class);
 
-  /** What leaves out only what is absent. */
-  private static final Set<JsonInclude.Include> ALL_THERE_IS =
+  /** The inclusion rules that omit only absent values. */
+  private static final Set<JsonInclude.Include> LOSSLESS_INCLUDES =
       Set.of(
           JsonInclude.Include.ALWAYS, JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_ABSENT);
 
@@ -86,7 +85,7 @@ final class RoundTripShapes {
     this.differences = differences;
   }
 
-  /** Empty if values of this type must be tried. */
+  /** Empty if values of this type need a full round trip. */
   Optional<RoundTripShape> of(Type type) {
     return Optional.ofNullable(part(type));
   }
@@ -120,7 +119,7 @@ final class RoundTripShapes {
       RoundTripShape content = part(arguments[0]);
       return content == null || content == RoundTripShape.ALWAYS
           ? content
-          : value -> value == null || content.comesBack(((Optional<?>) value).orElse(null));
+          : value -> value == null || content.roundTrips(((Optional<?>) value).orElse(null));
     }
     return null;
   }
@@ -133,7 +132,7 @@ final class RoundTripShapes {
     return value -> {
       if (value != null) {
         for (Object one : elements.apply(value)) {
-          if (!element.comesBack(one)) {
+          if (!element.roundTrips(one)) {
             return false;
           }
         }
@@ -142,7 +141,7 @@ final class RoundTripShapes {
     };
   }
 
-  /** What is declared as any object, or as a number of any length. */
+  /** Checks a value declared as {@code Object} or as an arbitrary-precision number. */
   private static boolean isPlain(@Nullable Object value) {
     if (value instanceof BigDecimal number) {
       return number.precision() < DIGITS;
@@ -203,7 +202,7 @@ final class RoundTripShapes {
     return type.isEnum() && fieldsAreHarmless(type) && isPlainClass(type);
   }
 
-  /** Whether neither it nor an interface of it tells Jackson more than names, or has getters. */
+  /** Whether the class and its interfaces have no getters and only harmless annotations. */
   private static boolean isPlainClass(Class<?> type) {
     for (Method method : type.getDeclaredMethods()) {
       boolean getter =
@@ -235,7 +234,7 @@ final class RoundTripShapes {
     return areHarmless(element.getAnnotations());
   }
 
-  /** Whether Jackson is told nothing here that could lose a value, such as another name. */
+  /** Whether no Jackson annotation here can lose a value. Renaming, for example, cannot. */
   private static boolean areHarmless(Annotation... annotations) {
     for (Annotation annotation : annotations) {
       Class<?> type = annotation.annotationType();
@@ -254,7 +253,8 @@ final class RoundTripShapes {
       return property.access() == JsonProperty.Access.AUTO && !property.required();
     }
     if (annotation instanceof JsonInclude include) {
-      return ALL_THERE_IS.contains(include.value()) && ALL_THERE_IS.contains(include.content());
+      return LOSSLESS_INCLUDES.contains(include.value())
+          && LOSSLESS_INCLUDES.contains(include.content());
     }
     if (annotation instanceof JsonIgnoreProperties ignored) {
       return ignored.value().length == 0;

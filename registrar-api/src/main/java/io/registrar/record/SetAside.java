@@ -4,8 +4,8 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where a record goes that its program cannot read, and was told to do without: under a kind that
- * nothing reads, with every byte that it had. {@code Registry.stored()} shows it.
+ * Quarantine for undecodable records that were declared dispensable. They are preserved byte for
+ * byte under a kind that is never decoded, and appear in {@code Registry.stored()}.
  */
 public final class SetAside {
   /** The kind of every record that was set aside. */
@@ -16,10 +16,10 @@ public final class SetAside {
   private SetAside() {}
 
   /**
-   * The key under which a record is kept: its own kind and id, cut if that is too long, and its
-   * digest, so that it takes no other's place.
+   * The quarantine key: the record's kind and id, truncated if necessary, plus its digest to avoid
+   * collisions.
    *
-   * @param key what it was called
+   * @param key the original key
    * @param value its bytes
    */
   public static RecordKey keyOf(RecordKey key, byte[] value) {

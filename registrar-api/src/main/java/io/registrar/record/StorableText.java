@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 
 /**
- * Refuses text that would not come back, or that not every engine can show: with U+0000, or with
- * half of a surrogate pair.
+ * Rejects text that would not survive a round trip or that some engines cannot represent: U+0000
+ * and unpaired surrogates.
  */
 final class StorableText extends SimpleModule {
   private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A time during which a machine will not be there.
+ * A period during which a machine will be unavailable.
  *
  * @param start from when
  * @param duration for how long, 0 or more; absent for an end that is not known
@@ -16,12 +16,12 @@ public record Unavailability(Instant start, Optional<Duration> duration) {
    */
   public Unavailability {
     if (start == null) {
-      throw new IllegalArgumentException("an unavailability has a start");
+      throw new IllegalArgumentException("an unavailability must have a start");
     }
     duration = duration == null ? Optional.empty() : duration;
     if (duration.isPresent() && duration.get().isNegative()) {
       throw new IllegalArgumentException(
-          "an unavailability's duration is 0 or more; got " + duration.get());
+          "an unavailability's duration must be 0 or more; got " + duration.get());
     }
   }
 }

@@ -6,22 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * Carries what a later program wrote, and this one does not know, over into a rewritten record:
- * fields, and values such as a new constant of an enum.
+ * Preserves unknown fields and values from a later release, such as a new enum constant, when a
+ * record is rewritten.
  *
- * <p>What this program knows of a value, and has not changed, stays as it stood. A field of the
- * previous text is unknown if writing what this program read of it leaves it out. An element of an
- * array keeps what is unknown of it if what this program knows is unchanged, wherever it has moved;
- * else the element at its place lends it.
+ * <p>A value whose known part is unchanged keeps its stored form. A field is unknown if decoding
+ * and re-encoding drops it. An array element whose known part is unchanged keeps its unknown data
+ * wherever it moves; a changed element inherits that of the previous element at its index.
  */
 final class UnknownFields {
   private UnknownFields() {}
 
   /**
-   * The new text with what is unknown of the previous one.
+   * Merges the unknown data of the previous JSON into the new JSON.
    *
    * @param now what this program writes now
-   * @param before what stood there
+   * @param before the stored JSON
    * @param knownBefore what this program would have written for {@code before}
    */
   static JsonNode keep(JsonNode now, JsonNode before, JsonNode knownBefore) {
@@ -56,28 +55,28 @@ final class UnknownFields {
       return;
     }
     int[] origin = ReadElements.origins(before, knownBefore);
-    boolean[] lent = new boolean[before.size()];
+    boolean[] matched = new boolean[before.size()];
     int[] source = new int[now.size()];
     for (int i = 0; i < now.size(); i++) {
-      source[i] = unchanged(now.get(i), i, knownBefore, lent);
+      source[i] = unchanged(now.get(i), i, knownBefore, matched);
       if (source[i] >= 0) {
-        lent[source[i]] = true;
+        matched[source[i]] = true;
       }
     }
     for (int i = 0; i < now.size(); i++) {
-      int from = source[i] >= 0 ? source[i] : i < lent.length && !lent[i] ? i : -1;
+      int from = source[i] >= 0 ? source[i] : i < matched.length && !matched[i] ? i : -1;
       if (from >= 0) {
         now.set(i, keep(now.get(i), before.get(origin[from]), knownBefore.get(from)));
       }
     }
   }
 
-  private static int unchanged(JsonNode element, int at, JsonNode knownBefore, boolean[] lent) {
-    if (at < lent.length && !lent[at] && knownBefore.get(at).equals(element)) {
+  private static int unchanged(JsonNode element, int at, JsonNode knownBefore, boolean[] matched) {
+    if (at < matched.length && !matched[at] && knownBefore.get(at).equals(element)) {
       return at;
     }
-    for (int i = 0; i < lent.length; i++) {
-      if (!lent[i] && knownBefore.get(i).equals(element)) {
+    for (int i = 0; i < matched.length; i++) {
+      if (!matched[i] && knownBefore.get(i).equals(element)) {
         return i;
       }
     }

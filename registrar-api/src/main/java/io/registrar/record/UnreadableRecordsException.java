@@ -5,9 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Records are of a kind that this program knows, and it cannot read them. The message names them.
- */
+/** Records of a known kind cannot be decoded. The message names them. */
 public final class UnreadableRecordsException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
   private static final int NAMED = 10;
@@ -15,15 +13,15 @@ public final class UnreadableRecordsException extends IllegalArgumentException {
   private final transient List<RecordKey> keys;
 
   /**
-   * @param keys which
-   * @param first why one of them cannot be read; names it
+   * @param keys the keys of the unreadable records
+   * @param first the error for one of them, which names it
    */
   UnreadableRecordsException(Collection<RecordKey> keys, IllegalArgumentException first) {
     super(message(keys, first), first);
     this.keys = keys.stream().sorted().toList();
   }
 
-  /** All of them, in their order. */
+  /** The keys of all unreadable records, sorted. */
   public List<RecordKey> keys() {
     return keys;
   }

@@ -18,7 +18,7 @@ public record Weight(String role, double weight) {
     Roles.require(role);
     if (!Double.isFinite(weight) || weight <= 0) {
       throw new IllegalArgumentException(
-          "the weight of '" + role + "' is a number of more than 0; got " + weight);
+          "the weight of '" + role + "' must be a number of more than 0; got " + weight);
     }
   }
 }

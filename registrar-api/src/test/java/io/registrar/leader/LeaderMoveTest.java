@@ -114,7 +114,7 @@ class LeaderMoveTest {
         (done, all) -> target.strike("commit", new UnavailableException("down"));
 
     assertThatThrownBy(() -> elector.move(target, PLACE, failNextCommit))
-        .hasMessageContaining("could not be made active");
+        .hasMessageContaining("could not be activated");
 
     assertThat(elector.ended().get().hasMoved()).isTrue();
     assertThat(master.awaitStop(1).next()).isEqualTo(LeaderEnd.Next.REPAIR);

@@ -107,7 +107,7 @@ class ComingBackTest {
                 Map.of()));
     for (Plain value : values) {
       assertThat(afterRestart(type, value)).isEqualTo(value);
-      assertThat(type.isSure(value)).as("nothing has to be tried any more").isTrue();
+      assertThat(type.isKnownToRoundTrip(value)).as("nothing has to be tried any more").isTrue();
     }
   }
 
@@ -151,7 +151,7 @@ class ComingBackTest {
             List.of(time),
             Optional.of(List.of()));
     assertThat(afterRestart(type, value)).isEqualTo(value);
-    assertThat(type.isSure(value)).isTrue();
+    assertThat(type.isKnownToRoundTrip(value)).isTrue();
   }
 
   @Test
@@ -161,8 +161,8 @@ class ComingBackTest {
     AuditEntry entry = new AuditEntry(1, Instant.EPOCH, "p", "done", "agent", List.of("a"), "");
     assertThat(afterRestart(Agent.TYPE, agent)).isEqualTo(agent);
     assertThat(afterRestart(AuditEntry.TYPE, entry)).isEqualTo(entry);
-    assertThat(Agent.TYPE.isSure(agent.unreachable(Instant.MAX))).isTrue();
-    assertThat(AuditEntry.TYPE.isSure(entry)).isTrue();
+    assertThat(Agent.TYPE.isKnownToRoundTrip(agent.unreachable(Instant.MAX))).isTrue();
+    assertThat(AuditEntry.TYPE.isKnownToRoundTrip(entry)).isTrue();
   }
 
   private record Loose(
@@ -209,8 +209,13 @@ class ComingBackTest {
   @Test
   void aMapWhoseKeyIsARecordIsRefusedWithTheCure() {
     RecordType<Rack> type = RecordType.json("rack", Rack.class, Rack::id);
-    assertRefused(type, new Rack("r", Map.of()), "'slots'", "becomes a Slot", "@JsonCreator");
-    assertRefused(type, new Rack("r", Map.of(new Slot("a", 1), "")), "'slots'", "becomes a Slot");
+    assertRefused(
+        type, new Rack("r", Map.of()), "'slots'", "cannot be converted to a Slot", "@JsonCreator");
+    assertRefused(
+        type,
+        new Rack("r", Map.of(new Slot("a", 1), "")),
+        "'slots'",
+        "cannot be converted to a Slot");
   }
 
   private sealed interface Shape {}
@@ -223,7 +228,7 @@ class ComingBackTest {
   void aSealedInterfaceWithoutTypeInfoIsRefusedWithTheCure() {
     RecordType<Drawing> type = RecordType.json("drawing", Drawing.class, Drawing::id);
     Drawing drawing = new Drawing("d", List.of(new Square(1)));
-    assertRefused(type, drawing, "'shapes'", "which Shape it is", "@JsonTypeInfo");
+    assertRefused(type, drawing, "'shapes'", "the subtype of Shape is not stored", "@JsonTypeInfo");
   }
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -279,7 +284,7 @@ class ComingBackTest {
   void aConstructorThatChangesOnlySomeValuesIsNoticedAtThese() {
     RecordType<Quoted> type = RecordType.json("quoted", Quoted.class, Quoted::id);
     afterRestart(type, new Quoted("a", "'b"));
-    assertThat(type.isSure(new Quoted("a", "c"))).isTrue();
+    assertThat(type.isKnownToRoundTrip(new Quoted("a", "c"))).isTrue();
     assertRefused(type, new Quoted("a", "''d"), "'text'", "d instead of 'd");
   }
 

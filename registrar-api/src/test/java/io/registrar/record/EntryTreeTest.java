@@ -73,7 +73,7 @@ class EntryTreeTest {
   void refusesAnIdThatComesTwice(String ids) {
     List<RecordEntry> entries =
         new ArrayList<>(Stream.of(ids.split(" ")).map(EntryTreeTest::entry).toList());
-    assertThatThrownBy(() -> EntryTree.of(entries)).hasMessage("the record note/b came twice");
+    assertThatThrownBy(() -> EntryTree.of(entries)).hasMessage("the record note/b occurs twice");
   }
 
   @ParameterizedTest

@@ -189,7 +189,7 @@ class RecordsTest {
   void aKeyThatComesTwiceIsRefused() {
     assertThatThrownBy(() -> Records.load(List.of(note("a", "x"), note("a", "y")), List.of(NOTE)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("note/a came twice");
+        .hasMessageContaining("note/a occurs twice");
   }
 
   @Test

@@ -100,8 +100,9 @@ class ServerDeathTest {
         MasterCluster cluster = cluster(promoted)) {
       ChildJvm master = cluster.launch("a");
       assertThat(master.awaitExit()).isEqualTo(3);
-      assertThat(master.errorText()).contains("has been set back").contains("registry.witness");
-      System.out.println(master.errorText().lines().filter(l -> l.contains("set back")).toList());
+      assertThat(master.errorText()).contains("has been rolled back").contains("registry.witness");
+      System.out.println(
+          master.errorText().lines().filter(l -> l.contains("rolled back")).toList());
       master.close();
     }
     server.resume();

@@ -62,8 +62,8 @@ class FrameworkEndpointsTest {
         "{\"name\":\"\"} | 1 to 255 characters",
         "{\"name\":\"n\",\"roles\":\"a\"} | 'roles' is a list; got \"a\"",
         "{\"name\":\"n\",\"roles\":[\"a\",7]} | 'roles[1]' is a string; got 7",
-        "{\"name\":\"n\",\"roles\":[\"a//b\"]} | 'a//b' is no name of a role",
-        "{\"name\":\"n\",\"failoverTimeout\":\"PT-1S\"} | a failover timeout is 0 or more",
+        "{\"name\":\"n\",\"roles\":[\"a//b\"]} | 'a//b' is not a valid role name",
+        "{\"name\":\"n\",\"failoverTimeout\":\"PT-1S\"} | a failover timeout must be 0 or more",
         "{\"name\":\"n\",\"role\":\"a\"} | no field 'role'"
       })
   void aWrongFrameworkIsNamedAndNotAdmitted(String body, String says) {

@@ -125,7 +125,7 @@ class MaintenanceTest {
         "{\"machines\":[]} | names one at least",
         "{\"machines\":[{\"hostname\":\"h\"},{\"hostname\":\"H\"}]} | 'h' is named twice",
         "{\"machines\":[{}]} | a hostname, an ip, or both",
-        "{\"machines\":[{\"ip\":\"ten\"}]} | 'ten' is no IP address",
+        "{\"machines\":[{\"ip\":\"ten\"}]} | 'ten' is not an IP address",
         "{\"machines\":[{\"host\":\"h\"}]} | no field 'machines[0].host'",
         "{\"machines\":\"h\"} | 'machines' is a list",
         "{} | 'machines' is missing"

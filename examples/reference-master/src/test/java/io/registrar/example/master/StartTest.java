@@ -92,7 +92,7 @@ class StartTest {
             () -> RunningMaster.start(StorageCatalog.discover(), "--work_dir=" + directory))
         .isInstanceOf(CannotStartException.class)
         .hasMessageContaining("are in the registry storage 'faulty'")
-        .hasMessageContaining("this start asks for 'replicated_log'")
+        .hasMessageContaining("the configured storage is 'replicated_log'")
         .hasMessageContaining("use --registry=faulty")
         .hasMessageContaining(directory.resolve(Witness.FILE_NAME).toString());
     assertThat(directory).isDirectoryNotContaining("glob:**replicated_log*");

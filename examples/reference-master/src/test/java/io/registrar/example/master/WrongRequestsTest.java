@@ -40,7 +40,7 @@ class WrongRequestsTest {
         "{\"hostname\":\"h\"}              | 'port' is missing",
         "{\"hostname\":7,\"port\":1}       | 'hostname' is a string; got 7",
         "{\"hostname\":null,\"port\":1}    | 'hostname' is a string; got null",
-        "{\"hostname\":\"\",\"port\":1}    | hostname is 1 to 255 characters",
+        "{\"hostname\":\"\",\"port\":1}    | hostname must be 1 to 255 characters",
         "{\"hostname\":\"h\",\"port\":\"1\"} | 'port' is a whole number from 1 to 65535; got \"1\"",
         "{\"hostname\":\"h\",\"port\":1.5} | got 1.5",
         "{\"hostname\":\"h\",\"port\":1e99} | got",
