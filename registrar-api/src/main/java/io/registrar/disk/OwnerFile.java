@@ -92,7 +92,7 @@ public final class OwnerFile implements AutoCloseable {
   private static OwnerFile claim(Path file, Locking locking) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory == null) {
-      throw new IOException(file + " is no file");
+      throw new IOException(file + " is not a file");
     }
     String mark = HELD + directory.toRealPath().resolve(file.getFileName());
     if (System.getProperties().putIfAbsent(mark, "") != null) {

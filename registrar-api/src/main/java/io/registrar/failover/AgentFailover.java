@@ -48,17 +48,17 @@ public final class AgentFailover implements AutoCloseable {
   private final LongSupplier nanoTime;
   private final long start;
 
-  private final CountDownLatch rollRead = new CountDownLatch(1);
+  private final CountDownLatch agentsListed = new CountDownLatch(1);
   private final MissingAgents missing;
 
   /**
    * Run by the first tick or {@link #status}, so that it does not compete with the first writes.
    */
-  private final FutureTask<?> rollReader;
+  private final FutureTask<?> agentLister;
 
   private int unreachable;
-  private boolean told;
-  private boolean doubted; // accessed only by the timer thread
+  private boolean limitReported;
+  private boolean clockWarningLogged; // accessed only by the timer thread
 
   private AgentFailover(
       Registrar registrar,
@@ -74,7 +74,7 @@ public final class AgentFailover implements AutoCloseable {
     this.start = nanoTime.getAsLong();
     this.missing = new MissingAgents(options);
     Registry recovered = registrar.registry();
-    this.rollReader = new FutureTask<>(() -> guarded(() -> readRoll(recovered)), null);
+    this.agentLister = new FutureTask<>(() -> guarded(() -> listAgents(recovered)), null);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             task -> {
@@ -112,7 +112,7 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   /** Lists the registered agents. In a large registry, this is a new leader's slowest task. */
-  private void readRoll(Registry recovered) {
+  private void listAgents(Registry recovered) {
     try {
       List<String> found =
           recovered
@@ -124,7 +124,7 @@ public final class AgentFailover implements AutoCloseable {
         missing.read(found);
       }
     } finally {
-      rollRead.countDown();
+      agentsListed.countDown();
     }
   }
 
@@ -165,9 +165,9 @@ public final class AgentFailover implements AutoCloseable {
    * known.
    */
   public FailoverStatus status() {
-    rollReader.run();
+    agentLister.run();
     try {
-      rollRead.await();
+      agentsListed.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -201,17 +201,17 @@ public final class AgentFailover implements AutoCloseable {
     try {
       task.run();
     } catch (RuntimeException | Error fault) {
-      LOG.error("a fault while looking after agents; it goes on", fault);
+      LOG.error("unexpected error in agent failover tracking; tracking continues", fault);
     }
   }
 
   private void tick() {
-    rollReader.run();
+    agentLister.run();
     List<String> due;
     synchronized (this) {
       due = missing.due(sinceRecovery());
-      if (!told && missing.judge(sinceRecovery()) == MissingAgents.Verdict.TOO_MANY) {
-        told = true;
+      if (!limitReported && missing.judge(sinceRecovery()) == MissingAgents.Verdict.TOO_MANY) {
+        limitReported = true;
         int count = missing.missing();
         timer.execute(() -> guarded(() -> listener.tooManyMissing(count, missing.recovered())));
       }
@@ -234,7 +234,8 @@ public final class AgentFailover implements AutoCloseable {
       if (failure != null) {
         missing.failed(id);
         if (missing.pause(sinceRecovery())) {
-          LOG.warn("agents are marked unreachable a second later: {}", failure.toString());
+          LOG.warn(
+              "cannot mark agents unreachable; retrying in one second: {}", failure.toString());
         }
         return;
       }
@@ -256,15 +257,16 @@ public final class AgentFailover implements AutoCloseable {
     Registry now = registrar.registry();
     Optional<PruneAgents> choice = PruneChoice.of(now, options, registrar.ages());
     choice.ifPresent(agentPruner::begin);
-    int doubtful = count(PruneChoice.of(now, options, Ages.by(clock))) - count(choice);
-    if (doubtful > 0 && !doubted) {
+    int unconfirmed = count(PruneChoice.of(now, options, Ages.by(clock))) - count(choice);
+    if (unconfirmed > 0 && !clockWarningLogged) {
       LOG.warn(
-          "{} records of agents are old by this machine's clock alone, and are kept: until another"
-              + " clock agrees, an operator says what time it is, or this master has led for {}",
-          doubtful,
+          "{} agent records have expired only by this machine's clock; they are kept"
+              + " until another clock agrees, an operator confirms the time, or this master has"
+              + " led for {}",
+          unconfirmed,
           DurationText.format(options.maxAge()));
     }
-    doubted = doubtful > 0;
+    clockWarningLogged = unconfirmed > 0;
   }
 
   private static int count(Optional<PruneAgents> choice) {

@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Prunes agents, halving any request that exceeds the storage's limits until it fits.
  *
- * @param told receives the pruned ids, once per applied request
+ * @param onPruned receives the pruned ids, once per applied request
  * @param executor handles the outcomes
  */
-record AgentPruner(Registrar registrar, Consumer<List<String>> told, Executor executor) {
+record AgentPruner(Registrar registrar, Consumer<List<String>> onPruned, Executor executor) {
   private static final Logger LOG = LoggerFactory.getLogger(AgentPruner.class);
 
   /** Does not block. */
@@ -33,7 +33,7 @@ record AgentPruner(Registrar registrar, Consumer<List<String>> told, Executor ex
   private void answered(
       PruneAgents choice, @Nullable Outcome<List<String>> outcome, @Nullable Throwable failure) {
     if (outcome instanceof Outcome.Applied<List<String>> applied) {
-      told.accept(applied.result());
+      onPruned.accept(applied.result());
     } else if (outcome instanceof Outcome.Refused<List<String>> refused) {
       int agents = choice.unreachable().size() + choice.gone().size();
       if (refused.cause() == Refusal.Cause.LIMIT && agents > 1) {
@@ -42,7 +42,7 @@ record AgentPruner(Registrar registrar, Consumer<List<String>> told, Executor ex
         LOG.warn("{} old agents could not be pruned: {}", agents, refused.reason());
       }
     } else if (failure != null) {
-      LOG.warn("old agents could not be pruned; it is tried again", failure);
+      LOG.warn("old agents could not be pruned; retrying at the next interval", failure);
     }
   }
 

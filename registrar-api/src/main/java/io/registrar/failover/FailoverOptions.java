@@ -42,13 +42,14 @@ public record FailoverOptions(
     requirePositive("registry_gc_interval", pruneInterval);
     requirePositive("registry_max_agent_age", maxAge);
     if (maxCount < 0) {
-      throw new IllegalArgumentException("registry_max_agent_count is 0 or more; got " + maxCount);
+      throw new IllegalArgumentException(
+          "registry_max_agent_count must be 0 or more; got " + maxCount);
     }
   }
 
   private static void requirePositive(String name, Duration duration) {
     if (duration.isZero() || duration.isNegative()) {
-      throw new IllegalArgumentException(name + " is more than zero; got " + duration);
+      throw new IllegalArgumentException(name + " must be positive; got " + duration);
     }
   }
 }

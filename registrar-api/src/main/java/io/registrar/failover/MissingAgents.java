@@ -36,7 +36,7 @@ final class MissingAgents {
   private boolean isRead;
   private int recovered;
   private Verdict verdict = Verdict.WAITING;
-  private Duration nextTurn;
+  private Duration nextPermit;
   private Duration notBefore = Duration.ZERO;
   private int returned;
 
@@ -52,7 +52,7 @@ final class MissingAgents {
 
   MissingAgents(FailoverOptions options) {
     this.options = options;
-    this.nextTurn = options.reregisterTimeout();
+    this.nextPermit = options.reregisterTimeout();
   }
 
   /** Supplies the recovered agents. Called once; no decision is made before. */
@@ -119,12 +119,12 @@ final class MissingAgents {
     if (options.removalRate().isPresent()) {
       // Unused permits accumulate for at most one period of the rate limit.
       Duration oldest = sinceRecovery.minus(options.removalRate().get().per());
-      nextTurn = nextTurn.compareTo(oldest) < 0 ? oldest : nextTurn;
+      nextPermit = nextPermit.compareTo(oldest) < 0 ? oldest : nextPermit;
     }
     Iterator<String> next = missing.iterator();
     while (next.hasNext()
         && marking.size() < MOST_AT_ONCE
-        && nextTurn.compareTo(sinceRecovery) <= 0) {
+        && nextPermit.compareTo(sinceRecovery) <= 0) {
       String id = next.next();
       if (returning.containsKey(id)) {
         continue;
@@ -133,7 +133,7 @@ final class MissingAgents {
       marking.add(id);
       due.add(id);
       if (options.removalRate().isPresent()) {
-        nextTurn = nextTurn.plus(options.removalRate().get().interval());
+        nextPermit = nextPermit.plus(options.removalRate().get().interval());
       }
     }
     return due;
@@ -157,9 +157,9 @@ final class MissingAgents {
    * @return false if it was already paused
    */
   boolean pause(Duration sinceRecovery) {
-    boolean isNews = sinceRecovery.compareTo(notBefore) >= 0;
+    boolean newlyPaused = sinceRecovery.compareTo(notBefore) >= 0;
     notBefore = sinceRecovery.plus(PAUSE);
-    return isNews;
+    return newlyPaused;
   }
 
   int recovered() {

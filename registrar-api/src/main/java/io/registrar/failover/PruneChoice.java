@@ -33,11 +33,11 @@ final class PruneChoice {
             .filter(agent -> agent.state() == state)
             .sorted(Comparator.comparing(agent -> agent.since().orElse(Instant.EPOCH)))
             .toList();
-    Instant eldest = ages.oldBefore(options.maxAge());
+    Instant cutoff = ages.oldBefore(options.maxAge());
     Set<String> chosen = new HashSet<>();
     for (int i = 0; i < oldestFirst.size(); i++) {
       boolean surplus = oldestFirst.size() - i > options.maxCount();
-      boolean old = oldestFirst.get(i).since().orElse(Instant.EPOCH).isBefore(eldest);
+      boolean old = oldestFirst.get(i).since().orElse(Instant.EPOCH).isBefore(cutoff);
       if (surplus || old) {
         chosen.add(oldestFirst.get(i).id());
       }

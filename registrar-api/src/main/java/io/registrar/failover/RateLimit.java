@@ -20,20 +20,23 @@ public record RateLimit(int count, Duration per) {
   public RateLimit {
     if (count < 1 || per.isZero() || per.isNegative()) {
       throw new IllegalArgumentException(
-          "a rate is 1 or more in a duration of more than zero; got " + count + " in " + per);
+          "a rate needs a count of at least 1 and a positive duration; got "
+              + count
+              + " in "
+              + per);
     }
   }
 
   /**
    * Reads {@code n/duration}.
    *
-   * @throws IllegalArgumentException if the text is no such rate; the message shows the form
+   * @throws IllegalArgumentException if the text is not a valid rate; the message shows the form
    */
   public static RateLimit parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no rate: give a number and a duration, such as 1/10mins");
+          "'" + text + "' is not a rate: give a number and a duration, such as 1/10mins");
     }
     return new RateLimit(Integer.parseInt(form.group(1)), DurationText.parse(form.group(2)));
   }

@@ -22,7 +22,7 @@ public record RemovalShare(double fraction) {
    */
   public RemovalShare {
     if (!(fraction >= 0 && fraction <= 1)) {
-      throw new IllegalArgumentException("a share is 0% to 100%; got " + fraction * 100 + "%");
+      throw new IllegalArgumentException("a share must be 0% to 100%; got " + fraction * 100 + "%");
     }
   }
 
@@ -35,7 +35,7 @@ public record RemovalShare(double fraction) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no share: give a percentage, such as 25%");
+          "'" + text + "' is not a share: give a percentage, such as 25%");
     }
     return new RemovalShare(Double.parseDouble(form.group(1)) / 100);
   }

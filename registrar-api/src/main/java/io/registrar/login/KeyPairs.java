@@ -15,18 +15,19 @@ final class KeyPairs {
    *
    * @throws InvalidKeyException if the keys do not match
    */
-  static void requirePair(PublicKey open, PrivateKey secret) throws GeneralSecurityException {
+  static void requirePair(PublicKey publicKey, PrivateKey privateKey)
+      throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(
-            switch (open.getAlgorithm()) {
+            switch (publicKey.getAlgorithm()) {
               case "RSA" -> "SHA256withRSA";
               case "EC" -> "SHA256withECDSA";
-              default -> open.getAlgorithm();
+              default -> publicKey.getAlgorithm();
             });
-    signature.initSign(secret);
+    signature.initSign(privateKey);
     signature.update((byte) 1);
     byte[] signed = signature.sign();
-    signature.initVerify(open);
+    signature.initVerify(publicKey);
     signature.update((byte) 1);
     if (!signature.verify(signed)) {
       throw new InvalidKeyException("the key is not that of the certificate");

@@ -57,7 +57,7 @@ public final class Login {
                 + number
                 + " of "
                 + origin
-                + " is no name and secret with a space between them");
+                + " must be a name and a secret separated by a space");
       }
       headers.put(decoded(words[0]), header(decoded(words[0]), words[1]));
     }

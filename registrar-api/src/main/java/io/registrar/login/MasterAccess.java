@@ -72,14 +72,14 @@ public final class MasterAccess {
     Path certificate = files.certificate();
     Path key = files.key();
     if ((certificate == null) != (key == null)) {
-      throw new IOException("a certificate and its key are given together");
+      throw new IOException("a certificate and its key must be given together");
     }
     Optional<KeyStore> own =
         certificate == null || key == null
             ? Optional.empty()
             : Optional.of(Pem.identity(certificate, key));
     return new MasterAccess(
-        masters.stream().map(MasterAccess::place).collect(Collectors.toUnmodifiableSet()),
+        masters.stream().map(MasterAccess::origin).collect(Collectors.toUnmodifiableSet()),
         Login.read(Optional.ofNullable(files.credential()), environment),
         files.authority() != null,
         Pem.client(Optional.ofNullable(files.authority()), own));
@@ -87,17 +87,17 @@ public final class MasterAccess {
 
   /** The {@code Authorization} header for a request, if this address is trusted. */
   public Optional<String> authorization(URI at) {
-    return mayKnow(at) ? login.header() : Optional.empty();
+    return isTrusted(at) ? login.header() : Optional.empty();
   }
 
   /** The same for a given name, falling back to the first credential. */
   public Optional<String> authorization(URI at, String name) {
-    return mayKnow(at) ? login.header(name) : Optional.empty();
+    return isTrusted(at) ? login.header(name) : Optional.empty();
   }
 
   /** Whether a secret is configured but withheld from this address. */
   public boolean keepsBack(URI at) {
-    return !mayKnow(at) && login.header().isPresent();
+    return !isTrusted(at) && login.header().isPresent();
   }
 
   /** The TLS context for connections to the masters. */
@@ -105,11 +105,11 @@ public final class MasterAccess {
     return tls;
   }
 
-  private boolean mayKnow(URI at) {
-    return given.contains(place(at)) || certified && "https".equalsIgnoreCase(at.getScheme());
+  private boolean isTrusted(URI at) {
+    return given.contains(origin(at)) || certified && "https".equalsIgnoreCase(at.getScheme());
   }
 
-  private static String place(URI address) {
+  private static String origin(URI address) {
     return address.getScheme() + "://" + address.getAuthority();
   }
 }

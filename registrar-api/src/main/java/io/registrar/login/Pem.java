@@ -74,7 +74,7 @@ public final class Pem {
               + certificate
               + " and the key in "
               + key
-              + " do not fit: "
+              + " do not match: "
               + e.getMessage(),
           e);
     }

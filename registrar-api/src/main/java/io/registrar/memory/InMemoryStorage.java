@@ -65,12 +65,13 @@ public final class InMemoryStorage implements Storage {
 
   @Override
   public Election election() throws StorageException {
-    throw new NotSupportedException("the registry in memory has no election: it has one process");
+    throw new NotSupportedException(
+        "the in-memory storage has no election: it serves a single process");
   }
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    throw new NotSupportedException("the registry in memory keeps no changes to follow");
+    throw new NotSupportedException("the in-memory storage has no change feed");
   }
 
   @Override
@@ -80,7 +81,7 @@ public final class InMemoryStorage implements Storage {
 
   private void requireOpen() throws ClosedException {
     if (closed) {
-      throw new ClosedException("the registry in memory was closed");
+      throw new ClosedException("the in-memory storage was closed");
     }
   }
 

@@ -16,7 +16,7 @@ public final class InMemoryStorageProvider implements StorageProvider {
 
   @Override
   public String description() {
-    return "this process's memory, forgotten at its end: for trying out and for tests";
+    return "this process's memory, lost on exit: for experiments and tests";
   }
 
   @Override

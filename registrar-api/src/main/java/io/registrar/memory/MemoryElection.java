@@ -35,7 +35,7 @@ final class MemoryElection {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while another led", e);
+      throw new UnavailableException("interrupted while waiting for the lease", e);
     }
     held = new Lease(candidate);
     return Optional.of(held);

@@ -12,20 +12,20 @@ import java.util.function.BooleanSupplier;
 
 /** The recent commits, retained for change feeds. Thread-safe. */
 final class MemoryHistory {
-  private static final int MOST = 1_000;
+  private static final int MAX_RETAINED = 1_000;
 
   private final TreeMap<Long, ChangeEvent.Committed> kept = new TreeMap<>();
 
-  /** The version of the last commit; {@code forgotten} is that of the last evicted one. */
+  /** The version of the last commit; {@code evicted} is that of the last evicted one. */
   private long latest;
 
-  private long forgotten;
+  private long evicted;
 
   synchronized void add(ChangeEvent.Committed commit) {
     kept.put(commit.version(), commit);
     latest = commit.version();
-    if (kept.size() > MOST) {
-      forgotten = kept.pollFirstEntry().getKey();
+    if (kept.size() > MAX_RETAINED) {
+      evicted = kept.pollFirstEntry().getKey();
     }
     notifyAll();
   }
@@ -44,11 +44,11 @@ final class MemoryHistory {
 
   private final class Feed implements ChangeFeed {
     private final BooleanSupplier storageClosed;
-    private long told;
+    private long position;
     private boolean closed;
 
     Feed(long version, BooleanSupplier storageClosed) {
-      this.told = version;
+      this.position = version;
       this.storageClosed = storageClosed;
     }
 
@@ -58,14 +58,14 @@ final class MemoryHistory {
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
           if (closed || storageClosed.getAsBoolean()) {
-            throw new ClosedException("the feed after version " + told + " was closed");
+            throw new ClosedException("the feed after version " + position + " was closed");
           }
-          if (told < forgotten || told > latest) {
-            return new ChangeEvent.StartFromSnapshot(forgotten);
+          if (position < evicted || position > latest) {
+            return new ChangeEvent.StartFromSnapshot(evicted);
           }
-          Map.Entry<Long, ChangeEvent.Committed> next = kept.higherEntry(told);
+          Map.Entry<Long, ChangeEvent.Committed> next = kept.higherEntry(position);
           if (next != null) {
-            told = next.getKey();
+            position = next.getKey();
             return next.getValue();
           }
           long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
@@ -82,7 +82,7 @@ final class MemoryHistory {
         MemoryHistory.this.wait(millis);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new UnavailableException("interrupted while nothing was committed", e);
+        throw new UnavailableException("interrupted while waiting for a commit", e);
       }
     }
 

@@ -18,7 +18,7 @@ public final class SharedMemory {
   private final InMemoryStorage records = new InMemoryStorage();
   private final MemoryElection election = new MemoryElection();
   private final MemoryHistory history = new MemoryHistory();
-  private volatile boolean away;
+  private volatile boolean unreachable;
 
   /** Opens one master's handle to the registry. The records survive closing it. */
   public Storage open() throws UnavailableException {
@@ -41,16 +41,16 @@ public final class SharedMemory {
 
   /** Makes the registry unreachable for all masters. The leader keeps its lease. */
   public void cutOff() {
-    away = true;
+    unreachable = true;
   }
 
   /** Makes the registry reachable again. */
   public void reconnect() {
-    away = false;
+    unreachable = false;
   }
 
   void requireReachable() throws UnavailableException {
-    if (away) {
+    if (unreachable) {
       throw new UnavailableException("the shared memory is cut off");
     }
   }

@@ -48,30 +48,30 @@ final class SharedStorage implements Storage, Election {
   @Override
   public StorageSession acquire(String owner, Floor floor, Duration timeout)
       throws StorageException {
-    reach();
+    requireUsable();
     return new Session(records.acquire(owner, floor, timeout));
   }
 
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
-    reach();
+    requireUsable();
     return records.read(timeout);
   }
 
   @Override
   public Election election() throws StorageException {
-    reach();
+    requireUsable();
     return this;
   }
 
   @Override
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
-    reach();
+    requireUsable();
     Optional<Leadership> won = election.campaign(candidate, timeout, () -> closed);
     lease = won;
     try {
-      reach();
+      requireUsable();
     } catch (StorageException e) { // a disconnected candidate must not win
       won.ifPresent(Leadership::resign);
       throw e;
@@ -81,13 +81,13 @@ final class SharedStorage implements Storage, Election {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
-    reach();
+    requireUsable();
     return election.leader();
   }
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    reach();
+    requireUsable();
     return history.after(afterVersion, () -> closed);
   }
 
@@ -99,9 +99,9 @@ final class SharedStorage implements Storage, Election {
     history.wake();
   }
 
-  private void reach() throws StorageException {
+  private void requireUsable() throws StorageException {
     if (closed) {
-      throw new ClosedException("this way to the shared memory was closed");
+      throw new ClosedException("this handle to the shared memory was closed");
     }
     memory.requireReachable();
   }
@@ -125,7 +125,7 @@ final class SharedStorage implements Storage, Election {
 
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
-      reach();
+      requireUsable();
       synchronized (history) { // keeps the history in commit order
         long version = inner.commit(batch, timeout);
         history.add(new ChangeEvent.Committed(version, epoch(), batch));
@@ -135,7 +135,7 @@ final class SharedStorage implements Storage, Election {
 
     @Override
     public void confirm(Duration timeout) throws StorageException {
-      reach();
+      requireUsable();
       inner.confirm(timeout);
     }
 

@@ -95,7 +95,7 @@ public final class RegistrarMeters implements RegistrarObserver {
         value -> () -> elector.lastCopy().map(value::applyAsDouble);
     gauge(
         "registrar.copy_age_ms",
-        "How long ago the records were read that a standby shows; 0 of a leader.",
+        "The age of the copy that a standby serves; 0 on a leader.",
         copy.apply(last -> last.age().toMillis()));
     gauge("registrar.records", "Records.", copy.apply(last -> last.registry().size()));
     gauge("registrar.version", "The last commit.", copy.apply(last -> last.registry().version()));
@@ -111,7 +111,7 @@ public final class RegistrarMeters implements RegistrarObserver {
     for (String name : storage.gauges().keySet()) {
       gauge(
           "registrar.storage." + name,
-          "What the storage tells of its engine; see its page in the documentation.",
+          "A metric of the storage engine; see the storage's documentation.",
           () -> Optional.ofNullable(storage.gauges().get(name)));
     }
   }
@@ -128,15 +128,15 @@ public final class RegistrarMeters implements RegistrarObserver {
         () -> status.get().map(FailoverStatus::recovered));
     gauge(
         "failover.reregistered",
-        "Recovered agents that have come back.",
+        "Recovered agents that have re-registered.",
         () -> status.get().map(FailoverStatus::returned));
     gauge(
         "failover.missing",
-        "Recovered agents that have not come back and are not given up.",
+        "Recovered agents that have neither re-registered nor been marked unreachable.",
         () -> status.get().map(FailoverStatus::missing));
     gauge(
         "failover.unreachable",
-        "Recovered agents that were given up.",
+        "Recovered agents that were marked unreachable.",
         () -> status.get().map(FailoverStatus::unreachable));
   }
 

@@ -24,7 +24,7 @@ public record AdmitResourceProvider(String id, String type, String name)
       throw known.get().state() == ResourceProvider.State.REMOVED
           ? new Refusal(
               Refusal.Cause.FORBIDDEN,
-              "the resource provider '" + id + "' was removed and may not come back")
+              "the resource provider '" + id + "' was removed and cannot be readmitted")
           : new Refusal(
               Refusal.Cause.CONFLICT, "the resource provider '" + id + "' is admitted already");
     }

@@ -47,7 +47,7 @@ final class Agents {
   static Refusal gone(Agent agent) {
     return new Refusal(
         Refusal.Cause.FORBIDDEN,
-        describe(agent) + " and may not come back; let it register under a new id");
+        describe(agent) + " and may not re-register; register it under a new id");
   }
 
   private static String describe(Agent agent) {

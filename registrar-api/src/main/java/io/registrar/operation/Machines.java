@@ -23,24 +23,24 @@ final class Machines {
     if (exact.isPresent()) {
       return exact.get();
     }
-    List<Machine> meant =
+    List<Machine> matches =
         edit.all(Machine.TYPE).filter(machine -> machine.id().agreesWith(id)).toList();
-    if (meant.isEmpty()) {
+    if (matches.isEmpty()) {
       throw new Refusal(
           Refusal.Cause.UNKNOWN, "the machine '" + id + "' is in no maintenance schedule");
     }
-    if (meant.size() > 1) {
+    if (matches.size() > 1) {
       throw new Refusal(
           Refusal.Cause.CONFLICT,
           "the machine '"
               + id
               + "' may be any of "
-              + meant.stream()
+              + matches.stream()
                   .map(machine -> "'" + machine.id() + "'")
                   .collect(Collectors.joining(", "))
               + ": name it as it is scheduled");
     }
-    return meant.get(0);
+    return matches.get(0);
   }
 
   /** The scheduled machines that match an agent's host name or address. */

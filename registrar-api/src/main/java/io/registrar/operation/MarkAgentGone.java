@@ -21,7 +21,7 @@ public record MarkAgentGone(String id, Instant since) implements Operation<Agent
     Agent agent = Agents.notGone(edit, id, "cannot be marked gone again");
     Agent gone = agent.gone(since);
     edit.put(Agent.TYPE, gone);
-    Reservations.giveBack(edit, id);
+    Reservations.release(edit, id);
     edit.decision("agent gone", Agent.TYPE, id, agent.hostname());
     return gone;
   }

@@ -40,7 +40,7 @@ public record PruneAgents(Set<String> unreachable, Set<String> gone)
       Optional<Agent> agent = edit.get(Agent.TYPE, id);
       if (agent.isPresent() && agent.get().state() == state) {
         edit.remove(Agent.TYPE, id);
-        Reservations.giveBack(edit, id);
+        Reservations.release(edit, id);
         pruned.add(id);
       }
     }

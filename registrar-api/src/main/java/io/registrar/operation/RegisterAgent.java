@@ -64,8 +64,8 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
             Refusal.Cause.FORBIDDEN,
             "the agent '"
                 + id
-                + "' is not in the registry, and only known agents may register: a person admits it"
-                + " first");
+                + "' is not in the registry, and only known agents may register: an operator must"
+                + " admit it first");
       }
       return new Result(new AdmitAgent(id, info).perform(edit), Welcome.ADMITTED);
     }

@@ -22,7 +22,7 @@ public record RemoveAgent(String id) implements Operation<Agent> {
       throw Agents.conflict(agent, "cannot be removed");
     }
     edit.remove(Agent.TYPE, id);
-    Reservations.giveBack(edit, id);
+    Reservations.release(edit, id);
     edit.audit("agent removed", Agent.TYPE, id, agent.hostname());
     return agent;
   }

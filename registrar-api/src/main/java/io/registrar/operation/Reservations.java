@@ -19,7 +19,7 @@ final class Reservations {
   }
 
   /** Releases all reservations on an agent that is removed, gone or pruned. */
-  static void giveBack(RegistryEdit edit, String agent) throws Refusal {
+  static void release(RegistryEdit edit, String agent) throws Refusal {
     for (Reservation reservation : on(edit, agent)) {
       edit.remove(Reservation.TYPE, reservation.id());
     }

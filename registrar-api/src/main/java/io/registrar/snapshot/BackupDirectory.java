@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The backups of one registry in a directory that others may use too. Each is named after the
- * registry's id and the time in UTC, for people to find; which of them is newer, the versions in
- * them tell, for a master's clock may have been wrong.
+ * The backups of one registry in a possibly shared directory. File names contain the registry id
+ * and the UTC time for operators. Backups are ordered by the versions inside them, because a
+ * master's clock may have been wrong.
  */
 final class BackupDirectory {
   static final String SUFFIX = ".snapshot";
@@ -30,7 +30,7 @@ final class BackupDirectory {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** What a disk keeps free beside a backup: a storage may be on it, too. */
+  /** Space to leave free after a backup, because a storage may share the disk. */
   private static final long SPARE_BYTES = 64 << 20;
 
   private final Path directory;
@@ -59,12 +59,12 @@ final class BackupDirectory {
               + directory
               + ", and a backup may take "
               + ((bytes + SPARE_BYTES) >> 20)
-              + " with what must stay free");
+              + " MiB, including reserved free space");
     }
     return directory.resolve(prefix + TIME.format(now) + SUFFIX);
   }
 
-  /** Deletes all but the newest, and what a master that was killed has left unfinished. */
+  /** Deletes all but the newest backups, and partial files left by a killed master. */
   void keep(int newest) throws IOException {
     List<Path> whole = oldestFirst();
     for (Path old : whole.subList(0, Math.max(0, whole.size() - newest))) {
@@ -77,7 +77,7 @@ final class BackupDirectory {
     }
   }
 
-  /** Those that this program can read: one that it cannot is not its to delete. */
+  /** Lists only readable backups, so that unreadable ones are never deleted. */
   private List<Path> oldestFirst() throws IOException {
     SortedMap<Long, List<Path>> byVersion = new TreeMap<>();
     for (Path file : ending(SUFFIX)) {
@@ -86,13 +86,13 @@ final class BackupDirectory {
             .computeIfAbsent(backup.describedAs().version(), version -> new ArrayList<>())
             .add(file);
       } catch (StorageException e) {
-        LOG.warn("{} is kept beside the newest backups: {}", file, e.getMessage());
+        LOG.warn("{} is unreadable and will not be deleted: {}", file, e.getMessage());
       }
     }
     return byVersion.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Our files whose names end like this, by name. */
+  /** This registry's files with the given suffix, sorted by name. */
   private List<Path> ending(String suffix) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files

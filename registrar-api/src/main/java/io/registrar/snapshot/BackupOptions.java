@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a leading master makes backups.
+ * Settings for a leader's scheduled backups.
  *
- * @param directory where they go; made if it is missing
- * @param interval how long after one the next is made, whoever leads then; more than zero
+ * @param directory the destination; created if missing
+ * @param interval the time between backups, even across a failover; positive
  * @param keep how many are kept, 1 or more: older ones of the same registry are deleted
  */
 public record BackupOptions(Path directory, Duration interval, int keep) {
@@ -16,7 +16,7 @@ public record BackupOptions(Path directory, Duration interval, int keep) {
     Objects.requireNonNull(directory, "directory");
     if (interval.isNegative() || interval.isZero() || keep < 1) {
       throw new IllegalArgumentException(
-          "backups have an interval of more than zero, and 1 or more are kept; got "
+          "the backup interval must be positive, and at least 1 backup must be kept; got "
               + interval
               + " and "
               + keep);

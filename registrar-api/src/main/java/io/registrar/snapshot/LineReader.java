@@ -9,9 +9,7 @@ import java.util.Optional;
 
 /** The lines of a stream, as bytes. Used by one thread. */
 final class LineReader {
-  /**
-   * More than the longest record of any storage takes; a damaged file may have no ends of lines.
-   */
+  /** Exceeds any storage's largest record. Needed because a damaged file may lack newlines. */
   private static final int LONGEST = 128 << 20;
 
   private final InputStream in;
@@ -24,10 +22,10 @@ final class LineReader {
   }
 
   /**
-   * The next line without its end; empty where the stream ends.
+   * The next line without its newline; empty at the end of the stream.
    *
    * @throws EOFException if it ends within a line
-   * @throws StreamCorruptedException if a line has no end
+   * @throws StreamCorruptedException if a line exceeds the maximum length
    * @throws IOException if it cannot be read
    */
   Optional<byte[]> next() throws IOException {

@@ -15,9 +15,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A record as one line of JSON, from which its stored bytes come back exactly: {@code
- * {"kind":"agent","id":"a1","json":...}} with the very text that is stored, where that is JSON in
- * one line, and else {@code "base64":"..."}.
+ * Encodes a record losslessly as one line of JSON: {@code {"kind":"agent","id":"a1","json":...}}
+ * with the stored text verbatim if that is single-line JSON, and otherwise {@code "base64":"..."}.
  */
 final class RecordLine {
   private static final JsonFactory JSON = new JsonFactory();
@@ -28,7 +27,7 @@ final class RecordLine {
 
   private RecordLine() {}
 
-  /** The line, with its end. */
+  /** The line, including its newline. */
   static byte[] write(StoredRecord record) {
     byte[] value = record.value();
     ByteArrayOutputStream line = new ByteArrayOutputStream(value.length + 128);
@@ -52,8 +51,8 @@ final class RecordLine {
   /**
    * Reads a line as {@link #write} writes it.
    *
-   * @param line without its end
-   * @throws IllegalArgumentException if it is no such line; the message says why
+   * @param line without its newline
+   * @throws IllegalArgumentException if it is malformed; the message says why
    */
   static StoredRecord read(byte[] line) {
     try (JsonParser parser = JSON.createParser(line)) {
@@ -66,7 +65,7 @@ final class RecordLine {
       int end = Math.toIntExact(parser.currentLocation().getByteOffset()) - 1;
       return new StoredRecord(new RecordKey(kind, id), value(line, end));
     } catch (IOException e) {
-      throw new IllegalArgumentException("it is no JSON: " + e.getMessage(), e);
+      throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
     }
   }
 
@@ -85,9 +84,9 @@ final class RecordLine {
     return end < line.length && Arrays.equals(line, from, end, text, 0, text.length);
   }
 
-  private static void require(boolean isSo) {
-    if (!isSo) {
-      throw new IllegalArgumentException("it is no record with a kind, an id and a value");
+  private static void require(boolean condition) {
+    if (!condition) {
+      throw new IllegalArgumentException("it is not a record with a kind, an id and a value");
     }
   }
 
@@ -107,7 +106,7 @@ final class RecordLine {
         return parser.nextToken() == null;
       }
     } catch (CharacterCodingException e) {
-      return false; // that it cannot be read is the answer
+      return false; // not UTF-8, so not JSON
     } catch (IOException e) {
       return false;
     }

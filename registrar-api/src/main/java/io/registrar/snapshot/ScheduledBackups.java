@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class ScheduledBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
 
-  /** After a failure the next attempt comes sooner, for the cause may pass. */
-  private static final Duration AGAIN_AFTER = Duration.ofMinutes(5);
+  /** A failed backup is retried sooner, because the cause may be transient. */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
-  private static final Duration GIVEN_UP_WITHIN = Duration.ofSeconds(10);
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Registrar registrar;
   private final BackupOptions options;
@@ -48,10 +48,12 @@ public final class ScheduledBackups implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Begins; the first backup is made at once if there was none within the interval. */
+  /**
+   * Starts the schedule; the first backup is made at once if there was none within the interval.
+   */
   public static ScheduledBackups start(Registrar registrar, BackupOptions options, Clock clock) {
     ScheduledBackups backups = new ScheduledBackups(registrar, options, clock);
-    backups.later(backups.untilDue());
+    backups.schedule(backups.untilDue());
     registrar.terminated().thenRun(backups.timer::shutdownNow);
     return backups;
   }
@@ -61,37 +63,37 @@ public final class ScheduledBackups implements AutoCloseable {
     return LastBackup.of(registrar.registry())
         .map(last -> Duration.between(now, last.at().plus(options.interval())))
         .filter(left -> !left.isNegative())
-        // A clock that was set back must not put the next one off for long.
+        // A clock that was set back must not delay the next backup beyond one interval.
         .map(left -> left.compareTo(options.interval()) > 0 ? options.interval() : left)
         .orElse(Duration.ZERO);
   }
 
-  private void later(Duration delay) {
+  private void schedule(Duration delay) {
     try {
       timer.schedule(this::run, delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      LOG.debug("there are no more backups: this was closed", e);
+      LOG.debug("not scheduling another backup: the scheduler was closed", e);
     }
   }
 
   private void run() {
     Duration next =
-        AGAIN_AFTER.compareTo(options.interval()) < 0 ? AGAIN_AFTER : options.interval();
+        RETRY_DELAY.compareTo(options.interval()) < 0 ? RETRY_DELAY : options.interval();
     try {
-      make();
+      backUp();
       next = untilDue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException | StorageException | RegistrarException | RuntimeException e) {
       if (!timer.isShutdown()) {
-        LOG.error("no backup was made in {}; tried again in {}", options.directory(), next, e);
+        LOG.error("the backup in {} failed; retrying in {}", options.directory(), next, e);
       }
     } finally {
-      later(next);
+      schedule(next);
     }
   }
 
-  private void make()
+  private void backUp()
       throws IOException, StorageException, RegistrarException, InterruptedException {
     Instant now = clock.instant();
     try (Snapshot snapshot = registrar.snapshot()) {
@@ -99,13 +101,13 @@ public final class ScheduledBackups implements AutoCloseable {
       BackupDirectory directory = new BackupDirectory(options.directory(), registry);
       Path file = directory.next(now, registrar.registry().sizeBytes());
       SnapshotHeader saved = SnapshotFile.save(snapshot, file, SavePacer.yieldingTo(registrar));
-      remember(new LastBackup(now, saved.version(), file.toString()));
+      recordBackup(new LastBackup(now, saved.version(), file.toString()));
       LOG.info("{} records at version {} are saved in {}", saved.records(), saved.version(), file);
       directory.keep(options.keep());
     }
   }
 
-  private void remember(LastBackup made) throws RegistrarException, InterruptedException {
+  private void recordBackup(LastBackup made) throws RegistrarException, InterruptedException {
     Outcome<LastBackup> outcome =
         registrar.applyAndWait(
             edit -> {
@@ -114,7 +116,8 @@ public final class ScheduledBackups implements AutoCloseable {
             },
             Principal.MASTER);
     if (outcome instanceof Outcome.Refused<LastBackup> refused) {
-      throw new IllegalStateException("a backup cannot be remembered: " + refused.reason());
+      throw new IllegalStateException(
+          "the backup cannot be recorded in the registry: " + refused.reason());
     }
   }
 
@@ -126,8 +129,8 @@ public final class ScheduledBackups implements AutoCloseable {
   public void close() {
     timer.shutdownNow();
     try {
-      if (!timer.awaitTermination(GIVEN_UP_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
-        LOG.warn("a backup in {} is still being given up", options.directory());
+      if (!timer.awaitTermination(ABORT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        LOG.warn("an aborted backup in {} has not stopped yet", options.directory());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

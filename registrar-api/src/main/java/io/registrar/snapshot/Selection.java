@@ -4,13 +4,13 @@ import io.registrar.spi.RecordKey;
 import java.util.Optional;
 
 /**
- * Which records of a registry are asked for.
+ * A filter on a registry's records.
  *
- * @param kind of this kind alone; of every kind without
- * @param id with this id alone; with any without
+ * @param kind the kind to select; empty for every kind
+ * @param id the id to select; empty for every id
  */
 public record Selection(Optional<String> kind, Optional<String> id) {
-  /** All of them. */
+  /** Selects every record. */
   public static final Selection ALL = new Selection(Optional.empty(), Optional.empty());
 
   /**
@@ -21,7 +21,7 @@ public record Selection(Optional<String> kind, Optional<String> id) {
     id.ifPresent(RecordKey::requireId);
   }
 
-  /** Whether this record is among them. */
+  /** Whether this record is selected. */
   public boolean includes(RecordKey key) {
     return kind.filter(asked -> !asked.equals(key.kind())).isEmpty()
         && id.filter(asked -> !asked.equals(key.id())).isEmpty();

@@ -20,11 +20,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A registry as of one version, in a file: {@link #save} makes one of any {@link Snapshot}, a
- * storage's or a registrar's, and {@link #open} makes a snapshot of it again.
+ * One version of a registry in a file. {@link #save} writes any {@link Snapshot}, from a storage or
+ * a registrar, and {@link #open} reads it back.
  *
- * <p>Records are streamed, so it takes the same memory however many there are. There never is half
- * a file under the final name.
+ * <p>Records are streamed, so memory use is constant. A partial file never appears under the final
+ * name.
  */
 public final class SnapshotFile {
   private SnapshotFile() {}
@@ -32,8 +32,8 @@ public final class SnapshotFile {
   /**
    * Saves a snapshot, read to its end and verified. Blocks.
    *
-   * @param file its name, in a directory that exists; one that is there already is replaced
-   * @return what the file says of itself
+   * @param file the destination, in an existing directory; replaced if it exists
+   * @return the file's header
    * @throws StorageException if the registry could not be read, is damaged, or not active; no file
    *     is made then
    * @throws IOException if the file could not be written; none is left
@@ -48,8 +48,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Writes what would be in the file to a stream, which stays open. If it fails, what was written
-   * has no end, and every reader tells that.
+   * Writes the file format to a stream, which stays open. After a failure the output lacks its
+   * trailer, which every reader detects.
    */
   public static SnapshotHeader write(Snapshot source, OutputStream out, Progress progress)
       throws StorageException, IOException {
@@ -58,8 +58,8 @@ public final class SnapshotFile {
   }
 
   /**
-   * Writes a part of a registry, in any state, in the same form. It says that it is a part, and
-   * nobody takes it for a backup: {@link #open(Path)} refuses it.
+   * Writes selected records of a registry, in any state, in the same format. The output is marked
+   * as partial and cannot be mistaken for a backup: {@link #open(Path)} refuses it.
    */
   public static SnapshotHeader write(
       Snapshot source, Selection only, OutputStream out, Progress progress)
@@ -83,22 +83,22 @@ public final class SnapshotFile {
           "the registry is not active but "
               + head.state()
               + (head.note().isEmpty() ? "" : " (" + head.note() + ")")
-              + ": save the one that is led");
+              + ": save the active registry instead");
     }
   }
 
   /**
-   * Saves what {@link #write} has written elsewhere, as it comes, and verifies it meanwhile.
+   * Streams the output of a remote {@link #write} to a file while verifying it.
    *
-   * @param sent closed when all was read
-   * @throws DamagedException also if it breaks off; no file is made then
+   * @param sent closed after reading
+   * @throws DamagedException if the stream is corrupt or truncated; no file is created
    */
   public static SnapshotHeader receive(InputStream sent, Path file, Progress progress)
       throws StorageException, IOException {
     try (PendingFile pending = PendingFile.of(file);
         TeeInputStream teeInputStream = new TeeInputStream(sent, pending.out())) {
       SnapshotHeader header;
-      try (SnapshotReader reader = new SnapshotReader("what was sent", teeInputStream)) {
+      try (SnapshotReader reader = new SnapshotReader("the received data", teeInputStream)) {
         readThrough(reader, progress);
         header = reader.describedAs();
       } catch (StorageException e) {
@@ -110,7 +110,7 @@ public final class SnapshotFile {
     }
   }
 
-  /** A record as it stands in a file: one line of JSON, without its end. */
+  /** A record in the file format: one line of JSON, without its newline. */
   public static String line(StoredRecord record) {
     return new String(RecordLine.write(record), StandardCharsets.UTF_8).stripTrailing();
   }
@@ -118,7 +118,7 @@ public final class SnapshotFile {
   /**
    * Opens a file, and reads its header.
    *
-   * @throws IncompatibleException if it is no snapshot, or of a newer format
+   * @throws IncompatibleException if it is not a snapshot, or of a newer format
    * @throws UnavailableException if it cannot be read
    */
   public static SnapshotReader open(Path file) throws StorageException {
@@ -130,15 +130,15 @@ public final class SnapshotFile {
     }
     if (reader.describedAs().only() != null) {
       reader.close();
-      throw new IncompatibleException(file + " holds a part of a registry, and is no backup of it");
+      throw new IncompatibleException(file + " holds only part of a registry and is not a backup");
     }
     return reader;
   }
 
   /**
-   * As {@link #open(Path)}, of what comes from elsewhere.
+   * As {@link #open(Path)}, from a stream.
    *
-   * @param name what it is, for messages
+   * @param name the stream's name, for messages
    * @param in closed with the reader, and if this fails
    */
   public static SnapshotReader open(String name, InputStream in) throws StorageException {
@@ -155,9 +155,9 @@ public final class SnapshotFile {
   }
 
   /**
-   * Reads all of a file.
+   * Reads and verifies a whole file.
    *
-   * @throws DamagedException if anything of it is changed or missing
+   * @throws DamagedException if any part is changed or missing
    */
   public static SnapshotHeader verify(Path file, Progress progress) throws StorageException {
     try (SnapshotReader reader = open(file)) {

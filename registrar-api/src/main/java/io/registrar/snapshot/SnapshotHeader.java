@@ -10,17 +10,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the first line of a snapshot file says.
+ * The first line of a snapshot file.
  *
  * @param format how the file is laid out
  * @param registry the id of the registry
- * @param epoch the epoch of who led it last
+ * @param epoch the epoch of its latest leader
  * @param version the version that is in the file
  * @param records how many records there are
  * @param digest the digest of all records
- * @param saved when the file was begun
- * @param head the registry's own header as it was stored, JSON in a text
- * @param only which of the records are in the file; absent where all are
+ * @param saved when the save started
+ * @param head the registry's stored header, as a string of JSON
+ * @param only the selection in a partial file; absent in a complete one
  */
 public record SnapshotHeader(
     @JsonProperty(FORMAT_FIELD) int format,
@@ -35,13 +35,13 @@ public record SnapshotHeader(
   /** The newest format that this program reads, and the one that it writes. */
   public static final int FORMAT = 1;
 
-  /** Its presence tells a snapshot from any other file. */
+  /** Its presence identifies a snapshot file. */
   static final String FORMAT_FIELD = "registrar-snapshot";
 
   /**
    * The header for a file of this snapshot.
    *
-   * @throws IncompatibleException if that is no registry
+   * @throws IncompatibleException if the source is not a registry
    */
   static SnapshotHeader of(Snapshot source, Instant now, Selection only)
       throws IncompatibleException {

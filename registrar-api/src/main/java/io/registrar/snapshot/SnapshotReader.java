@@ -25,10 +25,10 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot file as the {@link Snapshot} that it was made of. The end of its records is told only
- * after all of it has been checked: until then, what it has given may be a part.
+ * Reads a snapshot file as a {@link Snapshot}. The end of the records is reported only after the
+ * whole file is verified; until then, the records returned may be incomplete.
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 public final class SnapshotReader implements Snapshot {
   private static final JsonCodec<Kind> KIND = JsonCodec.of(Kind.class);
@@ -48,7 +48,7 @@ public final class SnapshotReader implements Snapshot {
    *
    * @param name of the file, for messages
    * @param in closed with this
-   * @throws IncompatibleException if that is no snapshot, or of a newer format
+   * @throws IncompatibleException if the stream is not a snapshot, or of a newer format
    */
   SnapshotReader(String name, InputStream in) throws StorageException {
     this.name = name;
@@ -56,7 +56,7 @@ public final class SnapshotReader implements Snapshot {
     try {
       lineReader = new LineReader(new GZIPInputStream(in, 1 << 16));
     } catch (ZipException | EOFException e) {
-      throw new IncompatibleException(name + " is no snapshot: it is not compressed by gzip", e);
+      throw new IncompatibleException(name + " is not a snapshot: it is not compressed by gzip", e);
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -76,19 +76,26 @@ public final class SnapshotReader implements Snapshot {
                 + SnapshotHeader.FORMAT
                 + "; use the newer release that wrote it");
       }
-      SnapshotHeader said = SnapshotWriter.HEADER.decode(first);
-      if (format < 1 || said.registry() == null || said.digest() == null || said.head() == null) {
+      SnapshotHeader parsed = SnapshotWriter.HEADER.decode(first);
+      if (format < 1
+          || parsed.registry() == null
+          || parsed.digest() == null
+          || parsed.head() == null) {
         throw new IncompatibleException(
-            name + " is no snapshot: its first line does not say which registry it is");
+            name + " is not a snapshot: its first line does not identify a registry");
       }
-      return said;
+      return parsed;
     } catch (IllegalArgumentException e) {
       throw new IncompatibleException(
-          name + " is no snapshot: its first line says something else (" + e.getMessage() + ")", e);
+          name
+              + " is not a snapshot: its first line is not a valid header ("
+              + e.getMessage()
+              + ")",
+          e);
     }
   }
 
-  /** What the file says of itself. */
+  /** The file's header. */
   public SnapshotHeader describedAs() {
     return header;
   }
@@ -111,18 +118,18 @@ public final class SnapshotReader implements Snapshot {
   /**
    * The next record.
    *
-   * @return empty when all were given, and the file was found to be whole
-   * @throws DamagedException if something of it is changed or missing
+   * @return empty once all records are read and the file is verified
+   * @throws DamagedException if any part is changed or missing
    */
   @Override
   public Optional<StoredRecord> next() throws StorageException {
     if (ended) {
       return Optional.empty();
     }
-    byte[] line = line().orElseThrow(() -> cutOff(null));
+    byte[] line = line().orElseThrow(() -> truncated(null));
     try {
-      if (isEnd(line)) {
-        requireWhole(SnapshotWriter.LAST.decode(line));
+      if (isTrailer(line)) {
+        verifyTrailer(SnapshotWriter.LAST.decode(line));
         ended = true;
         return Optional.empty();
       }
@@ -136,16 +143,16 @@ public final class SnapshotReader implements Snapshot {
     }
   }
 
-  private void requireWhole(SnapshotTrailer last) throws StorageException {
+  private void verifyTrailer(SnapshotTrailer last) throws StorageException {
     String found = HexFormat.of().formatHex(read.digest());
-    boolean asSaid = records == header.records() && digest.equals(header.digest());
+    boolean matchesHeader = records == header.records() && digest.equals(header.digest());
     if (last.end() != records
         || !digest.equals(last.digest())
-        || !(asSaid || header.only() != null)
+        || !(matchesHeader || header.only() != null)
         || !found.equals(last.sha256())) {
       throw new DamagedException(
           name
-              + " is damaged: it ends with "
+              + " is damaged: it declares "
               + header.records()
               + " records, digest "
               + header.digest()
@@ -159,20 +166,20 @@ public final class SnapshotReader implements Snapshot {
               + found);
     }
     if (line().isPresent()) {
-      throw new DamagedException(name + " is damaged: something follows its end");
+      throw new DamagedException(name + " is damaged: data follows its trailer");
     }
   }
 
   private Optional<byte[]> line() throws StorageException {
     try {
       Optional<byte[]> line = lineReader.next();
-      if (line.isPresent() && !isEnd(line.get())) {
+      if (line.isPresent() && !isTrailer(line.get())) {
         read.update(line.get());
         read.update((byte) '\n');
       }
       return line;
     } catch (EOFException e) {
-      throw cutOff(e);
+      throw truncated(e);
     } catch (ZipException | StreamCorruptedException e) {
       throw new DamagedException(
           name + " is damaged after " + records + " records: " + e.getMessage(), e);
@@ -181,13 +188,13 @@ public final class SnapshotReader implements Snapshot {
     }
   }
 
-  private static boolean isEnd(byte[] line) {
+  private static boolean isTrailer(byte[] line) {
     return line.length > END.length && Arrays.equals(line, 0, END.length, END, 0, END.length);
   }
 
-  private DamagedException cutOff(@Nullable EOFException cause) {
+  private DamagedException truncated(@Nullable EOFException cause) {
     return new DamagedException(
-        name + " is cut off after " + records + " records: it has no end", cause);
+        name + " is truncated after " + records + " records: its trailer is missing", cause);
   }
 
   private UnavailableException unreadable(IOException e) {
@@ -203,6 +210,6 @@ public final class SnapshotReader implements Snapshot {
     }
   }
 
-  /** What every format says in its first line. */
+  /** The part of the first line that all formats share. */
   record Kind(@JsonProperty(SnapshotHeader.FORMAT_FIELD) int format) {}
 }

@@ -9,10 +9,10 @@ import java.security.NoSuchAlgorithmException;
  *
  * @param end how many records came before
  * @param digest the digest of them
- * @param sha256 of all lines before this one, with their ends, in hexadecimal digits
+ * @param sha256 of all lines before this one, with their newlines, in hexadecimal digits
  */
 record SnapshotTrailer(long end, Digest digest, String sha256) {
-  /** How the line begins, which no record's does. */
+  /** The prefix that distinguishes the trailer from record lines. */
   static final String BEGINNING = "{\"end\":";
 
   static MessageDigest sha256OfLines() {

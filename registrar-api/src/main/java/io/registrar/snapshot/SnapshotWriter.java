@@ -12,9 +12,8 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes a snapshot file, a line at a time: the header, each record, and the end. The records are
- * held against what the header says of them before the end is written, so that a file with an end
- * is a whole one.
+ * Writes a snapshot file line by line: header, records, trailer. The records are verified against
+ * the header before the trailer is written, so a file with a trailer is complete.
  */
 final class SnapshotWriter {
   static final JsonCodec<SnapshotHeader> HEADER = JsonCodec.of(SnapshotHeader.class);
@@ -41,9 +40,9 @@ final class SnapshotWriter {
   }
 
   /**
-   * Writes the end; the stream below stays open.
+   * Writes the trailer; the underlying stream stays open.
    *
-   * @throws DamagedException if these were not the records that the header speaks of
+   * @throws DamagedException if the records do not match the header
    */
   void finish() throws IOException, DamagedException {
     if (header.only() == null && (records != header.records() || !digest.equals(header.digest()))) {
@@ -56,7 +55,7 @@ final class SnapshotWriter {
               + records
               + " with digest "
               + digest
-              + "; 'registrar verify' names what it can, and an earlier snapshot brings it back");
+              + "; run 'registrar verify' for details, and restore an earlier snapshot");
     }
     String sha256 = HexFormat.of().formatHex(lines.digest());
     out.write(LAST.encode(new SnapshotTrailer(records, digest, sha256), null));

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A stream of which everything that is read goes to a copy, too. */
+/** An input stream that copies everything it reads to an output stream. */
 final class TeeInputStream extends FilterInputStream {
   private final OutputStream copy;
   private @Nullable IOException failure;
@@ -54,7 +54,7 @@ final class TeeInputStream extends FilterInputStream {
 
   @Override
   public long skip(long bytes) {
-    return 0; // what is skipped would be missing in the copy
+    return 0; // skipped bytes would be missing from the copy
   }
 
   @Override

@@ -1,8 +1,8 @@
 /**
- * A whole registry, as of one version, in one file: to be kept elsewhere, looked at, and brought
- * back. {@link io.registrar.snapshot.SnapshotFile} is the class to open first.
+ * One version of a whole registry in a single file, for backup, inspection and restore. Start at
+ * {@link io.registrar.snapshot.SnapshotFile}.
  *
- * <p>The file is gzip over lines of JSON, in UTF-8: the first says which registry it is, each of
- * the others is a record, and the last proves that all are there. {@code docs/backups.md} shows it.
+ * <p>The file is gzipped JSON Lines in UTF-8: a header that identifies the registry, one line per
+ * record, and a trailer that proves completeness. See {@code docs/backups.md}.
  */
 package io.registrar.snapshot;

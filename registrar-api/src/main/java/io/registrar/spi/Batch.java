@@ -114,14 +114,15 @@ public final class Batch {
      */
     public Batch build() {
       if (keys.isEmpty()) {
-        throw new IllegalArgumentException("a batch has at least one put or delete; got none");
+        throw new IllegalArgumentException(
+            "a batch must have at least one put or delete; got none");
       }
       return new Batch(this);
     }
 
     private void claim(RecordKey key) {
       if (!keys.add(Objects.requireNonNull(key, "key"))) {
-        throw new IllegalArgumentException("a batch names each key once; got twice " + key);
+        throw new IllegalArgumentException("a batch must name each key once; got twice " + key);
       }
     }
   }

@@ -13,7 +13,7 @@ public record BatchSize(long bytes, int keys) {
   public BatchSize {
     if (bytes < 1 || keys < 1) {
       throw new IllegalArgumentException(
-          "a batch has room for a byte and a key at least; got " + bytes + " and " + keys);
+          "a batch size must be at least 1 byte and 1 key; got " + bytes + " and " + keys);
     }
   }
 

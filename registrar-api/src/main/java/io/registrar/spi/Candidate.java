@@ -15,11 +15,11 @@ public record Candidate(String id, String address) {
     Objects.requireNonNull(address, "address");
     if (id.isEmpty() || id.length() > 256) {
       throw new IllegalArgumentException(
-          "a candidate's id is 1 to 256 characters; got " + id.length());
+          "a candidate's id must be 1 to 256 characters; got " + id.length());
     }
     if (address.length() > 1024) {
       throw new IllegalArgumentException(
-          "a candidate's address is at most 1024 characters; got " + address.length());
+          "a candidate's address must be at most 1024 characters; got " + address.length());
     }
   }
 }

@@ -42,8 +42,8 @@ public final class DurationText {
    * Reads a duration: a number and one of {@code ns us ms secs mins hrs days weeks}; the {@code s}
    * at the end of a unit may be left out where there is one.
    *
-   * @throws IllegalArgumentException if the text is no such duration, or longer than 292 years; the
-   *     message shows the form
+   * @throws IllegalArgumentException if the text is not a valid duration, or longer than 292 years;
+   *     the message shows the form
    */
   public static Duration parse(String text) {
     Matcher form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));

@@ -45,6 +45,6 @@ public interface Election {
    */
   default String nameSuccessor(String candidate) throws StorageException {
     throw new NotSupportedException(
-        "this storage's election prefers nobody: who comes first is elected");
+        "this storage's election cannot prefer a successor: the first candidate wins");
   }
 }

@@ -21,7 +21,7 @@ public record Floor(long epoch, long version) {
   public Floor {
     if (epoch < 0 || version < 0) {
       throw new IllegalArgumentException(
-          "a floor's epoch and version are 0 or more; got " + epoch + " and " + version);
+          "a floor's epoch and version must be 0 or more; got " + epoch + " and " + version);
     }
   }
 }

@@ -29,7 +29,7 @@ public final class Header {
   public static Header of(byte[] bytes) {
     if (bytes.length > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "a header is at most " + MAX_BYTES + " bytes; got " + bytes.length);
+          "a header must be at most " + MAX_BYTES + " bytes; got " + bytes.length);
     }
     return bytes.length == 0 ? EMPTY : new Header(bytes.clone());
   }

@@ -54,7 +54,7 @@ public record Limits(int maxValueBytes, long maxBatchBytes, int maxBatchKeys) {
   private static void atLeast(String name, long limit, long least) {
     if (limit < least) {
       throw new IllegalArgumentException(
-          name + " is at least " + least + " in every storage (rules 1.2, 2.4); got " + limit);
+          name + " must be at least " + least + " in every storage (rules 1.2, 2.4); got " + limit);
     }
   }
 }

@@ -38,25 +38,25 @@ public final class PathText {
       throw new IllegalArgumentException("a path is needed; got an empty text");
     }
     Path literal = path(text);
-    Optional<Path> meant = meant(text, home);
-    if (meant.isEmpty() || !Files.exists(here.resolve(literal))) {
-      return meant.orElse(literal);
+    Optional<Path> expanded = expand(text, home);
+    if (expanded.isEmpty() || !Files.exists(here.resolve(literal))) {
+      return expanded.orElse(literal);
     }
-    if (Files.exists(here.resolve(meant.get()))) {
+    if (Files.exists(here.resolve(expanded.get()))) {
       throw new IllegalArgumentException(
           "'"
               + text
               + "' may be "
-              + meant.get()
+              + expanded.get()
               + " or "
               + here.resolve(literal).toAbsolutePath()
-              + ", and both are there; write the one that you mean");
+              + ", and both exist; write the one that you mean");
     }
     return literal;
   }
 
   /** The expanded path; empty if there is nothing to expand. */
-  private static Optional<Path> meant(String text, String homeText) {
+  private static Optional<Path> expand(String text, String homeText) {
     Matcher quoted = QUOTED.matcher(text.strip());
     String bare = quoted.matches() ? quoted.group(2) : text;
     Matcher atHome = AT_HOME.matcher(bare);
@@ -82,8 +82,7 @@ public final class PathText {
               ? "'" + text + "' is not a path: " + e.getReason()
               : "'"
                   + text
-                  + "' has letters that file names cannot have here, for the environment's locale"
-                  + " is without them ("
+                  + "' has characters that the locale's file name encoding cannot represent ("
                   + encoding
                   + "); set LC_ALL=C.UTF-8",
           e);

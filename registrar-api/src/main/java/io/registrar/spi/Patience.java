@@ -16,7 +16,7 @@ public final class Patience {
   /** The maximum spin time, in nanoseconds. */
   public static final long MOST_NANOS = 500_000;
 
-  private static final boolean ALONE = Runtime.getRuntime().availableProcessors() < 2;
+  private static final boolean SINGLE_PROCESSOR = Runtime.getRuntime().availableProcessors() < 2;
 
   private final AtomicBoolean taken = new AtomicBoolean();
 
@@ -42,7 +42,7 @@ public final class Patience {
    */
   public void await(BooleanSupplier condition) {
     long usual = usualNanos;
-    if (ALONE || usual > MOST_NANOS || !taken.compareAndSet(false, true)) {
+    if (SINGLE_PROCESSOR || usual > MOST_NANOS || !taken.compareAndSet(false, true)) {
       return;
     }
     try {

@@ -88,7 +88,7 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
     }
     if (!wellFormed) {
       throw new IllegalArgumentException(
-          "a kind is 1 to "
+          "a kind must be 1 to "
               + MAX_KIND_LENGTH
               + " characters of a-z, 0-9, _ and -, beginning with a letter; got '"
               + kind
@@ -105,15 +105,16 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
   public static String requireId(String id) {
     Objects.requireNonNull(id, "id");
     if (id.isEmpty()) {
-      throw new IllegalArgumentException("an id is 1 to " + MAX_ID_BYTES + " bytes; got 0 bytes");
+      throw new IllegalArgumentException(
+          "an id must be 1 to " + MAX_ID_BYTES + " bytes; got 0 bytes");
     }
     int bytes = utf8Length(id);
     if (bytes > MAX_ID_BYTES) {
       throw new IllegalArgumentException(
-          "an id is 1 to " + MAX_ID_BYTES + " bytes of UTF-8; got " + bytes + " bytes");
+          "an id must be 1 to " + MAX_ID_BYTES + " bytes of UTF-8; got " + bytes + " bytes");
     }
     if (id.indexOf('\0') >= 0) {
-      throw new IllegalArgumentException("an id may hold any character but U+0000; got one");
+      throw new IllegalArgumentException("an id must not contain U+0000");
     }
     return id;
   }
@@ -135,7 +136,7 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
         i++;
       } else {
         throw new IllegalArgumentException(
-            "an id is well-formed Unicode; got a lone surrogate at index " + i);
+            "an id must be well-formed Unicode; got a lone surrogate at index " + i);
       }
     }
     return bytes;

@@ -23,8 +23,8 @@ public record RegistryName(String text) {
     Objects.requireNonNull(text, "text");
     if (!WELL_FORMED.matcher(text).matches() || text.equals(".") || text.equals("..")) {
       throw new IllegalArgumentException(
-          "a registry's name is 1 to 64 characters of A-Z, a-z, 0-9, '.', '_' and '-', but not '.' or"
-              + " '..'; got '"
+          "a registry's name must be 1 to 64 characters of A-Z, a-z, 0-9, '.', '_' and"
+              + " '-', but not '.' or '..'; got '"
               + text
               + "'");
     }

@@ -79,7 +79,7 @@ public final class StorageCatalog {
                 + other.getClass().getName()
                 + " and "
                 + provider.getClass().getName()
-                + "; take one from the class path");
+                + "; remove one from the class path");
       }
     }
     return new StorageCatalog(byName);

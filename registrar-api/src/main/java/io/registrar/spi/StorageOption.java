@@ -32,7 +32,7 @@ public final class StorageOption<T> {
       @Nullable String defaultText) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "an option's name is words of a-z and 0-9 joined by _; got '" + name + "'");
+          "an option's name must be words of a-z and 0-9 joined by _; got '" + name + "'");
     }
     this.name = name;
     this.placeholder = placeholder;

@@ -174,7 +174,7 @@ class SnapshotFileTest {
       assertRefused("");
     }
     pack(Arrays.copyOf(lines, new String(lines, UTF_8).indexOf("{\"end\"")));
-    assertRefused("it has no end");
+    assertRefused("its trailer is missing");
   }
 
   @Test
@@ -186,7 +186,7 @@ class SnapshotFileTest {
     pack(lines.replace("\"epoch\":1,", "\"epoch\":2,").getBytes(UTF_8));
     assertRefused("SHA-256");
     pack((lines + "more\n").getBytes(UTF_8));
-    assertRefused("something follows its end");
+    assertRefused("data follows its trailer");
   }
 
   @Test
@@ -194,7 +194,7 @@ class SnapshotFileTest {
     Files.writeString(file(), "hello");
     assertRefused("not compressed by gzip");
     pack("{\"hello\":1}\n".getBytes(UTF_8));
-    assertRefused("is no snapshot");
+    assertRefused("is not a snapshot");
     pack("{\"registrar-snapshot\":2,\"registry\":{\"new\":1}}\n".getBytes(UTF_8));
     assertRefused("format 2, and this program reads format 1");
     assertThatThrownBy(() -> SnapshotFile.open(directory.resolve("none")))
@@ -218,7 +218,7 @@ class SnapshotFileTest {
     InputStream half = new ByteArrayInputStream(Arrays.copyOf(before, before.length / 2));
     assertThatThrownBy(() -> SnapshotFile.receive(half, file(), Progress.NONE))
         .isInstanceOf(DamagedException.class)
-        .hasMessageContaining("what was sent is cut off");
+        .hasMessageContaining("the received data is truncated");
     assertThat(Files.readAllBytes(file())).isEqualTo(before);
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).containsExactly(file());

@@ -53,7 +53,7 @@ class StatusTest {
         RunningMaster second = RunningMaster.start(storages, "--registry=electing")) {
       RunningMaster.Response named = first.post("/leader/transfer?to=http%3A%2F%2Fx");
       assertThat(named.status()).isEqualTo(409);
-      assertThat(named.error()).contains("prefers nobody");
+      assertThat(named.error()).contains("cannot prefer a successor");
       assertThat(second.post("/leader/transfer").status()).as("the leader's to do").isEqualTo(307);
       RunningMaster.Response done = first.post("/leader/transfer");
       assertThat(done.json().path("from").asText()).isEqualTo(first.address().toString());
