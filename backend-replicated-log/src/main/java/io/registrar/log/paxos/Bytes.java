@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import java.util.Objects;
 
 /**
- * An immutable run of bytes with value equality, for payloads, owners and frames. Arrays are copied
- * on the way in and out, so that nobody changes what has been promised or accepted.
+ * An immutable byte sequence with value equality, for payloads, owners and frames. Arrays are
+ * copied on the way in and out, so that callers cannot change what has been promised or accepted.
  */
 public final class Bytes {
   /** No bytes at all, which is not the same as no value. */
@@ -82,7 +82,7 @@ public final class Bytes {
   /**
    * Copies the content into an array.
    *
-   * @throws IndexOutOfBoundsException there is no room for it from there on
+   * @throws IndexOutOfBoundsException if the content does not fit at that offset
    */
   public void copyTo(byte[] target, int at) {
     System.arraycopy(content, offset, target, at, size);

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  *       the position of the next one (Lamport, Reconfiguring a State Machine, with a window of one:
  *       a position is proposed only when every earlier one is known to be chosen, so that the
  *       voters of a position are one constant set).
- *   <li>A member id has at most one incarnation.
+ *   <li>A member id has at most one incarnation (disk identity).
  *   <li>A quorum is more than half of the voters.
  * </ol>
  *
@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * @param voters the voters by id, 1 to {@value #MOST}
  */
 public record Membership(Position since, SortedMap<MemberId, Incarnation> voters) {
-  /** More voters than this are refused: each one makes every commit slower. */
+  /** The maximum number of voters; each one makes every commit slower. */
   public static final int MOST = 15;
 
   /** Copies the voters, and rejects an empty or oversized set. */
@@ -81,8 +81,8 @@ public record Membership(Position since, SortedMap<MemberId, Incarnation> voters
 
   /** Whether the memberships differ for at most one member id. */
   public boolean differsInAtMostOnePlace(Membership other) {
-    Set<MemberId> places = new TreeSet<>(voters.keySet());
-    places.addAll(other.voters.keySet());
-    return places.stream().filter(id -> !at(id).equals(other.at(id))).count() <= 1;
+    Set<MemberId> ids = new TreeSet<>(voters.keySet());
+    ids.addAll(other.voters.keySet());
+    return ids.stream().filter(id -> !at(id).equals(other.at(id))).count() <= 1;
   }
 }

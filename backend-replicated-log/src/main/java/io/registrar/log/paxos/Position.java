@@ -8,7 +8,7 @@ public record Position(long value) implements Comparable<Position> {
   /** Refuses a position below zero. */
   public Position {
     if (value < 0) {
-      throw new IllegalArgumentException("no position is below zero: " + value);
+      throw new IllegalArgumentException("position must not be negative: " + value);
     }
   }
 

@@ -4,7 +4,7 @@ package io.registrar.log.paxos;
  * Protocol intervals in ticks. The runtime defines the tick length, such as 100 ms; safety never
  * depends on it.
  *
- * @param heartbeat the interval between a coordinator's heartbeats
+ * @param heartbeat the interval between heartbeats of the coordinator (Paxos leader)
  * @param lease the coordinator's lease duration, from when it sent the heartbeat
  * @param grace how much longer a member refuses campaigns, from when it received the heartbeat;
  *     this tolerates clock drift of {@code grace / (lease + grace)}
@@ -35,7 +35,7 @@ public record Timing(
             Math.min(Math.min(silence, feedSilence), grace));
     if (least < 1 || lease <= heartbeat) {
       throw new IllegalArgumentException(
-          "every length is at least a tick, a lease over a heartbeat");
+          "every interval must be at least one tick, and the lease longer than a heartbeat");
     }
   }
 }

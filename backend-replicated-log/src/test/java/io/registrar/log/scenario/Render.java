@@ -17,12 +17,28 @@ import java.util.stream.Collectors;
 
 /** Messages, entries and deliveries as a scenario shows them: without what was drawn at random. */
 final class Render {
+  /** The scenario keywords that differ from the message's class name. */
+  private static final Map<Class<?>, String> KEYWORDS =
+      Map.of(
+          Message.PreVote.class,
+          "Canvass",
+          Message.PreVoteGranted.class,
+          "Canvassed",
+          Message.SnapshotOffer.class,
+          "StandsOn",
+          Message.RollbackNotice.class,
+          "SetBack");
+
   private Render() {}
 
+  static String kind(Message message) {
+    return KEYWORDS.getOrDefault(message.getClass(), message.getClass().getSimpleName());
+  }
+
   static String message(Message message) {
-    String kind = message.getClass().getSimpleName();
+    String kind = kind(message);
     if (message instanceof Message.Prepare m) {
-      return kind + " " + ballot(m.ballot()) + " at " + m.position() + " " + m.haste();
+      return kind + " " + ballot(m.ballot()) + " at " + m.position() + " " + m.takeover();
     } else if (message instanceof Message.Promise m) {
       return kind
           + " "
@@ -48,7 +64,7 @@ final class Render {
       return kind + " from " + m.from();
     } else if (message instanceof Message.Entries m) {
       return kind + " from " + m.from() + " count " + m.entries().size();
-    } else if (message instanceof Message.StandsOn m) {
+    } else if (message instanceof Message.SnapshotOffer m) {
       return kind + " begin " + m.footing().base().begin() + " through " + m.footing().through();
     } else if (message instanceof Message.Status m) {
       return kind + " " + m.phase() + " chosen " + m.chosen();

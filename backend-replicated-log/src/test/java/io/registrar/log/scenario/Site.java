@@ -213,8 +213,8 @@ final class Site {
         take(at, entry, true);
         at = at.next();
       }
-    } else if (delivery instanceof Delivery.StartAnew it) {
-      trace.accept(name() + " must start anew: " + it.cause());
+    } else if (delivery instanceof Delivery.ResetRequired it) {
+      trace.accept(name() + " must reset: " + it.cause());
       wipe();
       damage = Damage.lost(it.ensemble());
     } else {

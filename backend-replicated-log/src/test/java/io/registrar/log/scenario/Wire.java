@@ -31,7 +31,7 @@ final class Wire {
     }
 
     String kind() {
-      return envelope().message().getClass().getSimpleName();
+      return Render.kind(envelope().message());
     }
 
     @Override

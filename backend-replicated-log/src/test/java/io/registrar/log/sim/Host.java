@@ -324,8 +324,8 @@ final class Host {
     world.told(index, delivery);
     world.oracle().told(index, delivery, store);
     client.told(delivery);
-    if (delivery instanceof Delivery.StartAnew anew) {
-      startAnew(anew);
+    if (delivery instanceof Delivery.ResetRequired required) {
+      reset(required);
     } else if (delivery instanceof Delivery.Stopped it) {
       stopped = true;
       // A stray's operator is told to remove what remembers its log.
@@ -338,9 +338,9 @@ final class Host {
     }
   }
 
-  private void startAnew(Delivery.StartAnew anew) {
+  private void reset(Delivery.ResetRequired required) {
     boolean harmed = suspect || disk.isRotten();
-    if (anew.cause() == Delivery.StartAnew.Cause.DAMAGED && !harmed) {
+    if (required.cause() == Delivery.ResetRequired.Cause.DAMAGED && !harmed) {
       throw new Violation("I4", "process " + index + " gives up a disk that nothing has harmed");
     }
     suspect = false;
@@ -349,7 +349,7 @@ final class Host {
     disk.clear();
     complete = false;
     lossKnown = true;
-    witness = anew.ensemble().or(() -> witness);
+    witness = required.ensemble().or(() -> witness);
     world.after(5, () -> world.startIfThere(this));
   }
 

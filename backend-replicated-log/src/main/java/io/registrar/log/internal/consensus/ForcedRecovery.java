@@ -22,17 +22,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one member's log comes to when a majority is lost for good and a person lets it go on alone:
- * the beginning of a log of another ensemble, with the same entries, that this member votes on by
- * itself.
+ * Rewrites one member's log after a majority is permanently lost and an operator chooses to
+ * continue. The result is the log of a new ensemble, with the same entries and this member as its
+ * only voter.
  *
  * <ol>
- *   <li>What it has accepted at the position after the last chosen one is kept: it may have been
- *       chosen, and acknowledged.
- *   <li>Every other member is removed by an entry of its own, and the incarnation replaced by a new
- *       one, so that the log is one by the rules of {@link EntryRules}.
- *   <li>The ensemble is a new one: those that were lost are strangers to it, should they come back,
- *       and no vote of theirs counts.
+ *   <li>An entry accepted after the last chosen one is kept: it may have been chosen and
+ *       acknowledged.
+ *   <li>Each other member is removed by a separate entry, and this member gets a new incarnation
+ *       (disk identity), so that the log is valid under {@link EntryRules}.
+ *   <li>The ensemble id is new, so lost members that return are rejected and their votes do not
+ *       count.
  * </ol>
  */
 public final class ForcedRecovery {
@@ -43,15 +43,15 @@ public final class ForcedRecovery {
   private final Position through;
   private final EntryRules rules;
 
-  private ForcedRecovery(List<DurableRecord> survived) {
-    this.restored = RestoredState.from(survived);
+  private ForcedRecovery(List<DurableRecord> stored) {
+    this.restored = RestoredState.from(stored);
     Member known = restored.member;
     if (known == null || restored.footing.isEmpty()) {
-      throw new IllegalArgumentException("it has never had a log of an ensemble");
+      throw new IllegalArgumentException("the member never joined an ensemble");
     }
     this.member = known;
     this.footing = restored.footing.get();
-    survived.forEach(this::note);
+    stored.forEach(this::collectEntry);
     this.through = restored.accepted().isPresent() ? restored.chosen.next() : restored.chosen;
     Position begin = footing.base().begin();
     entries.headMap(begin, false).clear();
@@ -64,19 +64,20 @@ public final class ForcedRecovery {
       }
       rules.apply(at, entry.content());
     }
-    requireOneOfSeveral();
+    requireVoterWithPeers();
   }
 
   /**
    * Reads the records of a store, in the order written; they are all held in memory.
    *
-   * @throws IllegalArgumentException if it cannot go on alone, or need not; the message says why
+   * @throws IllegalArgumentException if forced recovery is impossible or unnecessary; the message
+   *     says why
    */
-  public static ForcedRecovery of(List<DurableRecord> survived) {
-    return new ForcedRecovery(survived);
+  public static ForcedRecovery of(List<DurableRecord> stored) {
+    return new ForcedRecovery(stored);
   }
 
-  private void requireOneOfSeveral() {
+  private void requireVoterWithPeers() {
     Membership voters = rules.membership();
     if (voters.at(member.id()).isEmpty()) {
       throw new IllegalArgumentException(
@@ -88,7 +89,7 @@ public final class ForcedRecovery {
     }
   }
 
-  private void note(DurableRecord durable) {
+  private void collectEntry(DurableRecord durable) {
     if (durable instanceof DurableRecord.Accepted it) {
       entries.put(it.position(), it.vote().entry());
     } else if (durable instanceof DurableRecord.Learned it) {
@@ -98,7 +99,7 @@ public final class ForcedRecovery {
     }
   }
 
-  /** Whose log it is. */
+  /** The member that owns the log. */
   public Member member() {
     return member;
   }
@@ -108,7 +109,7 @@ public final class ForcedRecovery {
     return through;
   }
 
-  /** What was in force after it. */
+  /** The membership, epoch and version after {@link #through()}. */
   public LogBase base() {
     return new LogBase(
         footing.base().ensemble(),
@@ -126,8 +127,8 @@ public final class ForcedRecovery {
   /**
    * The records of a new store, in the order to be written.
    *
-   * @param ensemble the new one
-   * @param entropy draws the incarnation and the nonce of its first start
+   * @param ensemble the new ensemble's id
+   * @param entropy generates the incarnation and the nonce of its first start
    */
   public List<DurableRecord> alone(EnsembleId ensemble, RandomSource entropy) {
     Member self = new Member(member.id(), new Incarnation(entropy.nextLong()));
@@ -136,11 +137,13 @@ public final class ForcedRecovery {
     List<DurableRecord> records = new ArrayList<>();
     records.add(new DurableRecord.Started(self, start));
     records.add(
-        new DurableRecord.Truncated(new Footing(in(ensemble, footing.base()), footing.through())));
+        new DurableRecord.Truncated(
+            new Footing(withEnsemble(ensemble, footing.base()), footing.through())));
     for (var each : entries.entrySet()) {
       Entry entry = each.getValue();
       if (entry.content() instanceof Content.Cut cut) {
-        Content moved = new Content.Cut(cut.epoch(), in(ensemble, cut.base()), cut.chunks());
+        Content moved =
+            new Content.Cut(cut.epoch(), withEnsemble(ensemble, cut.base()), cut.chunks());
         entry = new Entry(new ProposalTag(start.nonce(), ++tags), moved);
       }
       records.add(new DurableRecord.Learned(each.getKey(), entry));
@@ -156,7 +159,7 @@ public final class ForcedRecovery {
     return records;
   }
 
-  /** One place changes at a time, as the entry rules require. */
+  /** Changes one member at a time, as the entry rules require. */
   private List<Membership> steps(Member self) {
     List<Membership> steps = new ArrayList<>();
     Membership now = rules.membership();
@@ -169,11 +172,11 @@ public final class ForcedRecovery {
     return steps;
   }
 
-  private static LogBase in(EnsembleId ensemble, LogBase base) {
+  private static LogBase withEnsemble(EnsembleId ensemble, LogBase base) {
     return new LogBase(ensemble, base.begin(), base.membership(), base.epoch(), base.version());
   }
 
-  /** Why it never took part again, if so. */
+  /** Why the replica had stopped permanently, if it had. */
   public Optional<StopReason> retired() {
     return restored.retired;
   }

@@ -14,7 +14,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import java.util.Optional;
 
-/** Which input goes to which role. */
+/** Routes each input to the role that handles it. */
 final class InputDispatcher {
   private final ReplicaRoles roles;
   private final ReplicaContext context;
@@ -24,7 +24,7 @@ final class InputDispatcher {
     this.context = roles.context;
   }
 
-  void take(Input input) {
+  void dispatch(Input input) {
     if (input instanceof Input.Tick) {
       context.tick();
       if (context.journal.isBatchEmpty()) {
@@ -37,16 +37,16 @@ final class InputDispatcher {
     } else if (input instanceof Input.Loaded it) {
       roles.catchUpSender.onLoaded(it);
     } else if (input instanceof Input.Damaged) {
-      context.startAnew(Delivery.StartAnew.Cause.DAMAGED);
+      context.requestReset(Delivery.ResetRequired.Cause.DAMAGED);
     } else {
-      takeRequest(input);
+      dispatchRequest(input);
     }
   }
 
-  /** Takes what a caller asks for; anything else is ignored. */
-  void takeRequest(Input input) {
+  /** Dispatches an application request; ignores other inputs. */
+  void dispatchRequest(Input input) {
     if (input instanceof Input.Acquire it) {
-      enqueue(it.request(), new EpochProposal(it), it.owner().size(), Content.LONGEST_OWNER);
+      enqueue(it.request(), new EpochProposal(it), it.owner().size(), Content.MAX_OWNER_BYTES);
     } else if (input instanceof Input.Propose it) {
 
       int limit = context.config.bounds().entryBytes();
@@ -77,22 +77,24 @@ final class InputDispatcher {
     }
   }
 
-  /** A removal that leaves a membership without a quorum that is there could not be taken back. */
+  /** A removal that leaves no live quorum could not be undone. */
   private boolean hasLiveQuorum(Membership next) {
-    return roles.coordinator.leading().filter(leading -> leading.reaches(next)).isPresent();
+    return roles.coordinator.leading().filter(leading -> leading.hasLiveQuorum(next)).isPresent();
   }
 
   private MembershipProposal.Step step(Input.Change change) {
     if (change instanceof Input.Change.Add add) {
-      return (now, position) ->
+      return (current, position) ->
           roles.coordinator.isSettled()
-              ? roles.replacement.add(add.member(), now, position)
+              ? roles.replacement.add(add.member(), current, position)
               : Optional.empty();
     }
-    MemberId leaves = ((Input.Change.Remove) change).member();
-    return (now, position) ->
-        roles.coordinator.isSettled() && now.voters().size() > 1 && now.at(leaves).isPresent()
-            ? Optional.of(now.without(leaves, position)).filter(this::hasLiveQuorum)
+    MemberId removed = ((Input.Change.Remove) change).member();
+    return (current, position) ->
+        roles.coordinator.isSettled()
+                && current.voters().size() > 1
+                && current.at(removed).isPresent()
+            ? Optional.of(current.without(removed, position)).filter(this::hasLiveQuorum)
             : Optional.empty();
   }
 }

@@ -16,20 +16,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where messages come in. What is let in is well-formed, from who it says, and of this ensemble.
+ * Checks that incoming messages are well-formed, from the claimed sender, and for this ensemble.
  *
  * <ol>
- *   <li>No bytes make it throw, and nothing that is not let in changes anything.
- *   <li>Every message tells what its sender has come to, and what it has seen of others. Who shows
- *       less than has been seen of it is told; this replica, shown to itself so, starts anew.
+ *   <li>No input makes it throw, and a rejected message changes no state.
+ *   <li>Every message carries the sender's durable progress and the progress it has observed of
+ *       others. A sender that is behind its observed progress is notified. If this replica is
+ *       behind its own, it sets its store aside and rejoins.
  * </ol>
  */
 final class MessageValidator {
-  private static final int MOST_TOLD = 1024;
+  private static final int MAX_NOTIFIED = 1024;
 
   private final ReplicaContext context;
   private final ReplicaRoles roles;
-  private final Map<MemberId, Long> told = new TreeMap<>();
+  private final Map<MemberId, Long> nextNoticeAt = new TreeMap<>();
 
   MessageValidator(ReplicaContext context, ReplicaRoles roles) {
     this.context = context;
@@ -40,7 +41,7 @@ final class MessageValidator {
     Envelope envelope;
     try {
       envelope = EnvelopeCodec.decode(frame, context.config.version());
-    } catch (MalformedException notOurs) {
+    } catch (MalformedException malformed) {
       context.notice(Delivery.Notice.MALFORMED, from);
       return;
     }
@@ -49,7 +50,7 @@ final class MessageValidator {
     } else if (isForeign(envelope)) {
       roles.onForeign(envelope);
     } else {
-      context.outbox.heard(envelope);
+      context.outbox.onMessage(envelope);
       admit(envelope);
     }
   }
@@ -64,18 +65,18 @@ final class MessageValidator {
     boolean ours = context.ensemble().isPresent() && context.ensemble().equals(envelope.ensemble());
     Message message = envelope.message();
     if (ours) {
-      look(envelope);
-    } else if (!(message instanceof Message.Standing)
-        && !(message instanceof Message.Initialising)) {
+      checkProgress(envelope);
+    } else if (!(message instanceof Message.MemberStatus)
+        && !(message instanceof Message.Bootstrapping)) {
       return;
     }
     if (context.phase() != Phase.STOPPED) {
-      roles.heard(envelope);
+      roles.onMessage(envelope);
       message.dispatch(roles, envelope);
     }
   }
 
-  private void look(Envelope envelope) {
+  private void checkProgress(Envelope envelope) {
     for (Observation observation : envelope.observations()) {
       if (observation.of().equals(context.self)) {
         checkOwnProgress(observation);
@@ -85,26 +86,27 @@ final class MessageValidator {
     }
     Member from = envelope.from();
     DurableProgress seen = context.observations.of(from);
-    if (envelope.progress().lack(seen)) {
-      tell(from, seen);
+    if (envelope.progress().isBehind(seen)) {
+      notifyRollback(from, seen);
     }
     context.observations.merge(new Observation(from, envelope.progress()));
   }
 
-  /** Late messages look the same: the one that is told knows whether it is true. */
-  private void tell(Member from, DurableProgress seen) {
-    Long last = told.get(from.id());
-    boolean due = last == null ? told.size() < MOST_TOLD : context.now() >= last;
+  /** A delayed message looks like a rollback, so the receiver makes the final check. */
+  private void notifyRollback(Member from, DurableProgress seen) {
+    Long last = nextNoticeAt.get(from.id());
+    boolean due = last == null ? nextNoticeAt.size() < MAX_NOTIFIED : context.now() >= last;
     if (due) {
-      told.put(from.id(), context.now() + context.timing().retry());
-      context.send(from, new Message.SetBack(new Observation(from, seen)));
+      nextNoticeAt.put(from.id(), context.now() + context.timing().retry());
+      context.send(from, new Message.RollbackNotice(new Observation(from, seen)));
     }
   }
 
-  /** What others have seen of this incarnation. */
+  /** Resets this replica if a peer has observed more progress than its disk holds. */
   void checkOwnProgress(Observation observation) {
-    if (observation.of().equals(context.self) && roles.progress().lack(observation.progress())) {
-      context.startAnew(Delivery.StartAnew.Cause.SET_BACK);
+    if (observation.of().equals(context.self)
+        && roles.progress().isBehind(observation.progress())) {
+      context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
     }
   }
 }

@@ -26,97 +26,98 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * One replica of the log as a plain function: {@link #restore} from what its disk has kept, then
- * {@link #step} with one {@link Input} after the other. It has no thread, clock, I/O or randomness
- * of its own: the same inputs and the same entropy give the same outputs.
+ * One replica of the log as a deterministic state machine: {@link #restore} it from its durable
+ * records, then call {@link #step} for each {@link Input}. It has no thread, clock, I/O or
+ * randomness of its own: the same inputs and the same entropy give the same outputs.
  *
- * <p>Life of a replica:
+ * <p>Usage:
  *
  * <pre>
  *   Replica replica = Replica.restore(config, records, Damage.none(), entropy);
- *   Output first = replica.step(new Input.Start());    // writes its start: nothing leaves before
+ *   Output first = replica.step(new Input.Start());    // records the start; sends nothing yet
  *   ... append first.persist(), sync ...
- *   replica.step(new Input.Persisted(first.sequence()));   // now messages come out
+ *   replica.step(new Input.Persisted(first.sequence()));   // releases the messages
  * </pre>
  *
- * <p>A delivery of {@link Delivery.StartAnew} asks the runtime to set the store aside (nothing is
- * deleted) and to restore from no records, as {@link Damage#lost}. After it, and after {@link
+ * <p>A delivery of {@link Delivery.ResetRequired} asks the runtime to set the store aside (nothing
+ * is deleted) and to restore from no records, as {@link Damage#lost}. After it, and after {@link
  * Delivery.Stopped}, every input is ignored.
  *
- * <p>Not thread-safe: one thread at a time. No input makes it throw, but for a caller that breaks
- * the order of {@link Input.Start} and {@link Input.Persisted}.
+ * <p>Not thread-safe: one thread at a time. No input makes it throw, unless the caller violates the
+ * order of {@link Input.Start} and {@link Input.Persisted}.
  */
 public final class Replica {
-  private static final int SELF_MESSAGES = 1000;
+  private static final int MAX_SELF_MESSAGES = 1000;
 
   private final ReplicaContext context;
   private final ReplicaRoles roles;
   private final InputDispatcher dispatcher;
-  private final ReplicaStartup beginning;
+  private final ReplicaStartup startup;
   private final AwaitingSync<DurableProgress> progress;
   private boolean started;
   private boolean ended;
 
-  private Replica(ReplicaContext context, ReplicaRoles roles, ReplicaStartup beginning) {
+  private Replica(ReplicaContext context, ReplicaRoles roles, ReplicaStartup startup) {
     this.context = context;
     this.roles = roles;
     this.dispatcher = new InputDispatcher(roles);
-    this.beginning = beginning;
+    this.startup = startup;
     this.progress = new AwaitingSync<>(context.journal);
   }
 
   /**
    * Restores a replica.
    *
-   * @param config its place, its members, its limits
-   * @param survived every record in the store, in the order written; empty for a new store and for
+   * @param config its member id, peers and limits
+   * @param stored every record in the store, in the order written; empty for a new store and for
    *     one that was set aside. Read twice, and not after this call.
-   * @param damage what the store knows about itself
-   * @param entropy asked now and in later steps
+   * @param damage whether the store has lost data
+   * @param entropy used now and in later steps
    * @throws IllegalArgumentException if the store belongs to another member
    */
   public static Replica restore(
-      ReplicaConfig config, Iterable<DurableRecord> survived, Damage damage, RandomSource entropy) {
-    ReplicaStartup beginning = ReplicaStartup.of(config, survived, damage, entropy);
-    ReplicaRoles roles = new ReplicaRoles(beginning.context());
-    beginning.restore(roles);
-    return new Replica(beginning.context(), roles, beginning);
+      ReplicaConfig config, Iterable<DurableRecord> stored, Damage damage, RandomSource entropy) {
+    ReplicaStartup startup = ReplicaStartup.of(config, stored, damage, entropy);
+    ReplicaRoles roles = new ReplicaRoles(startup.context());
+    startup.restore(roles);
+    return new Replica(startup.context(), roles, startup);
   }
 
   /**
-   * Takes one input, and says what to do.
+   * Processes one input and returns its effects.
    *
    * @throws IllegalStateException if the first input is not {@link Input.Start}, if a later one is,
-   *     or if something is reported as synced that was never handed over
+   *     or if a sequence number that was never issued is reported as synced
    */
   public Output step(Input input) {
     if (started == input instanceof Input.Start) {
-      throw new IllegalStateException("the first input is Start, and no other is: " + input);
+      throw new IllegalStateException(
+          "Start must be the first input and occur only once; got " + input);
     }
     if (input instanceof Input.Start) {
       started = true;
-      beginning.start(roles);
+      startup.start(roles);
     } else if (input instanceof Input.Persisted synced) {
       context.journal.persisted(synced.sequence());
     } else if (context.phase() != Phase.STOPPED) {
-      dispatcher.take(input);
+      dispatcher.dispatch(input);
     } else {
       refuse(input);
     }
-    goOn();
+    runUntilIdle();
     return drain();
   }
 
-  /** Until nothing moves: the replica's messages to itself are heard in the same step. */
-  private void goOn() {
-    showSynced();
-    int heard = 0;
+  /** Runs the roles until they are idle, handling self-addressed messages in the same step. */
+  private void runUntilIdle() {
+    publishSyncedProgress();
+    int handled = 0;
     List<Message> toSelf = List.of();
     do {
       for (Message message : toSelf) {
         if (context.phase() != Phase.STOPPED) {
           Envelope envelope = context.wrap(message);
-          roles.heard(envelope);
+          roles.onMessage(envelope);
           message.dispatch(roles, envelope);
         }
       }
@@ -125,8 +126,8 @@ public final class Replica {
       }
       context.outbox.release();
       toSelf = context.outbox.takeToSelf();
-      heard += toSelf.size();
-    } while (!toSelf.isEmpty() && heard < SELF_MESSAGES);
+      handled += toSelf.size();
+    } while (!toSelf.isEmpty() && handled < MAX_SELF_MESSAGES);
     if (context.phase() == Phase.STOPPED && !ended) {
       ended = true;
       roles.end();
@@ -134,7 +135,7 @@ public final class Replica {
     }
   }
 
-  private void showSynced() {
+  private void publishSyncedProgress() {
     progress.release().forEach(context::synced);
   }
 
@@ -155,18 +156,18 @@ public final class Replica {
         context.deliveries.release());
   }
 
-  /** Whoever still asks is told. */
+  /** Refuses a request that arrives after the replica has stopped. */
   private void refuse(Input input) {
-    dispatcher.takeRequest(input);
+    dispatcher.dispatchRequest(input);
     roles.end();
   }
 
-  /** Where it is in its life. */
+  /** The lifecycle state. */
   public Phase phase() {
     return context.phase();
   }
 
-  /** Its place and incarnation. */
+  /** Its member id and incarnation (disk identity). */
   public Member member() {
     return context.self;
   }
@@ -176,52 +177,52 @@ public final class Replica {
     return context.ensemble();
   }
 
-  /** The last position that it knows to be chosen, with every one before. */
+  /** The end of the log prefix that is known to be chosen. */
   public Position chosen() {
     return context.log.chosen();
   }
 
-  /** What its log stands on, once it has one. */
+  /** The log's base and snapshot range; empty without a log. */
   public Optional<Footing> footing() {
     return context.log.exists() ? Optional.of(context.log.footing()) : Optional.empty();
   }
 
   /**
-   * What would stand for everything through {@link #chosen()}: a snapshot of the application's
-   * state at this moment goes with this base, in {@link Content.Chunk}s with its begin and a {@link
-   * Content.Cut} that carries it. Empty without a log.
+   * The base for a snapshot of the application's state through {@link #chosen()}. The snapshot's
+   * {@link Content.Chunk}s carry its begin, and the {@link Content.Cut} carries the base itself.
+   * Empty without a log.
    */
   public Optional<LogBase> base() {
     return context.log.exists() ? Optional.of(context.log.base()) : Optional.empty();
   }
 
-  /** Whether it coordinates: entries proposed here go straight to the acceptors. */
+  /** Whether it is the Paxos leader: entries proposed here go straight to phase 2. */
   public boolean coordinates() {
     return roles.coordinator.leading().isPresent();
   }
 
-  /** What has been seen of the members, and of this replica itself: how far each has come. */
+  /** The observed durable progress of the members, including this replica. */
   public List<Observation> observations() {
     return context.observations.all();
   }
 
-  /** Who learns and does not vote, as far as this replica has heard of late, and how far. */
+  /** The recently heard learners (non-voting replicas), each with its last learned position. */
   public SortedMap<Member, Position> learners() {
     return roles.replacement.learners();
   }
 
   /**
-   * Whether a member has last shown to speak the newest protocol version that this replica does;
-   * one that was not heard since its start has shown nothing.
+   * Whether the member's last message showed support for this replica's newest protocol version;
+   * false if none has arrived since this replica started.
    */
   public boolean isCurrent(MemberId member) {
     return context.outbox.isCurrent(member);
   }
 
   /**
-   * Records that stand for everything but the entries from the log's begin on: a store writes them
-   * at the head of each new file, so that older ones can be deleted. They hold what has been handed
-   * over so far, synced or not.
+   * Records that capture all state except the retained entries. A store writes them at the start of
+   * each new file, so that older files can be deleted. They reflect all output so far, synced or
+   * not.
    */
   public List<DurableRecord> checkpoint() {
     return roles.checkpoint();

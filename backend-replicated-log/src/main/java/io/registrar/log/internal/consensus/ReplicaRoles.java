@@ -23,7 +23,7 @@ import io.registrar.log.paxos.Phase;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The roles of a replica, and which message goes to which. */
+/** Wires a replica's roles together and routes each message to its role. */
 final class ReplicaRoles implements MessageHandler {
   final ReplicaContext context;
   final Acceptor acceptor;
@@ -55,12 +55,12 @@ final class ReplicaRoles implements MessageHandler {
     this.validator = new MessageValidator(context, this);
   }
 
-  /** What this replica has come to, synced or not. */
+  /** This replica's progress, including unsynced writes. */
   DurableProgress progress() {
     return new DurableProgress(context.start(), acceptor.promised(), context.log.end());
   }
 
-  /** Every role goes on as far as it can. */
+  /** Advances every role as far as possible. */
   void makeProgress() {
     statusGossip.makeProgress();
     bootstrap.makeProgress();
@@ -73,30 +73,30 @@ final class ReplicaRoles implements MessageHandler {
     reads.makeProgress();
     catchUpSender.makeProgress();
     if (context.log.exists()) {
-      context.observations.forgetBut(context.log.membership());
+      context.observations.evictNonVoters(context.log.membership());
     }
   }
 
-  void heard(Envelope envelope) {
-    coordinator.heard(envelope);
-    reads.heard(envelope);
-    identityCheck.heard(envelope);
-    replacement.heard(envelope);
+  void onMessage(Envelope envelope) {
+    coordinator.onMessage(envelope);
+    reads.onMessage(envelope);
+    identityCheck.onMessage(envelope);
+    replacement.onMessage(envelope);
   }
 
   void onForeign(Envelope envelope) {
     memberJoin.onForeign(envelope.message(), envelope);
   }
 
-  /** Ends every request: this replica takes no part any more. */
+  /** Completes all pending requests after the replica has stopped. */
   void end() {
-    // First: a campaign that was won is not refused, it ends.
+    // End the lease first, so that a successful campaign is not reported as refused.
     coordinator.lease().end();
     proposals.refuseAll(RequestResult.Reason.STOPPED);
     reads.refuseAll(RequestResult.Reason.STOPPED);
   }
 
-  /** Records that stand for all but the entries. */
+  /** Records that capture all state except the entries. */
   List<DurableRecord> checkpoint() {
     List<DurableRecord> records = new ArrayList<>();
     records.add(new DurableRecord.Started(context.self, context.start()));
@@ -161,14 +161,14 @@ final class ReplicaRoles implements MessageHandler {
   }
 
   @Override
-  public void onCanvass(Message.Canvass m, Envelope e) {
+  public void onPreVote(Message.PreVote m, Envelope e) {
     learner.hint(e.from().id(), m.chosen());
-    acceptor.onCanvass(m, e);
+    acceptor.onPreVote(m, e);
   }
 
   @Override
-  public void onCanvassed(Message.Canvassed m, Envelope e) {
-    coordinator.onCanvassed(m, e);
+  public void onPreVoteGranted(Message.PreVoteGranted m, Envelope e) {
+    coordinator.onPreVoteGranted(m, e);
   }
 
   @Override
@@ -187,8 +187,8 @@ final class ReplicaRoles implements MessageHandler {
   }
 
   @Override
-  public void onStandsOn(Message.StandsOn m, Envelope e) {
-    learner.onStandsOn(m, e);
+  public void onSnapshotOffer(Message.SnapshotOffer m, Envelope e) {
+    learner.onSnapshotOffer(m, e);
   }
 
   @Override
@@ -238,7 +238,7 @@ final class ReplicaRoles implements MessageHandler {
   }
 
   @Override
-  public void onSetBack(Message.SetBack m, Envelope e) {
+  public void onRollbackNotice(Message.RollbackNotice m, Envelope e) {
     if (context.ensemble().isPresent() && context.ensemble().equals(e.ensemble())) {
       validator.checkOwnProgress(m.seen());
     }

@@ -18,13 +18,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica begins: with a new incarnation, or with what the store of the present one has kept.
+ * Starts a replica from its stored state, or as a new incarnation (disk identity).
  *
  * <ol>
- *   <li>A lost store means a new incarnation, and one that founds nothing. That is the first record
- *       of the new store: whatever prefix of the first batch survives a crash still says so.
- *   <li>Every start has a higher number than the one before, and a nonce; no message leaves before
- *       it is synced.
+ *   <li>After a lost store, the replica is a new incarnation that never bootstraps. The first
+ *       record of the new store says so, so that any prefix of the first batch that survives a
+ *       crash does too.
+ *   <li>Every start has a higher number than the previous one, and a nonce. No message is sent
+ *       before the start is synced.
  * </ol>
  */
 final class ReplicaStartup {
@@ -39,9 +40,9 @@ final class ReplicaStartup {
   }
 
   static ReplicaStartup of(
-      ReplicaConfig config, Iterable<DurableRecord> survived, Damage damage, RandomSource entropy) {
+      ReplicaConfig config, Iterable<DurableRecord> stored, Damage damage, RandomSource entropy) {
     boolean lost = damage.kind() == Damage.Kind.LOST;
-    RestoredState restored = RestoredState.from(lost ? List.of() : survived);
+    RestoredState restored = RestoredState.from(lost ? List.of() : stored);
     @Nullable Member known = restored.member;
     if (known != null && !known.id().equals(config.self())) {
       throw new IllegalArgumentException(
@@ -57,7 +58,7 @@ final class ReplicaStartup {
     return context;
   }
 
-  /** Hands what has survived to the roles. */
+  /** Passes the restored state to the roles. */
   void restore(ReplicaRoles roles) {
     roles.acceptor.restore(restored.promised, restored.votesAfter);
     roles.bootstrap.restore(
@@ -66,19 +67,19 @@ final class ReplicaStartup {
             : restored.held,
         restored.begun);
     context.observations.restore(restored.observations);
-    restored.joined.flatMap(DurableRecord.Joined::ensemble).ifPresent(context::belongTo);
+    restored.joined.flatMap(DurableRecord.Joined::ensemble).ifPresent(context::setEnsemble);
     roles.learner.restore(restored.staging);
     EntryRules rules = restored.rules;
     if (rules != null && restored.footing.isPresent()) {
       Footing footing = restored.footing.get();
-      context.belongTo(footing.base().ensemble());
-      context.log.standOn(footing, rules, restored.chosen, restored.tag);
+      context.setEnsemble(footing.base().ensemble());
+      context.log.install(footing, rules, restored.chosen, restored.tag);
       context.log.restoreAccepted(restored.accepted());
       if (rules.membership().voters().size() > 1) {
         roles.acceptor.lease().block(context.now());
       }
     }
-    context.begins(roles.acceptor.promised());
+    context.recordStartProgress(roles.acceptor.promised());
     context.enter(phase());
   }
 
@@ -92,17 +93,17 @@ final class ReplicaStartup {
     return restored.held.isPresent() ? Phase.HOLDING : Phase.EMPTY;
   }
 
-  /** The first step: writes the start. */
+  /** The first step: writes the start record. */
   void start(ReplicaRoles roles) {
     if (restored.retired.isPresent()) {
       context.deliveries.addAtOnce(new Delivery.Stopped(restored.retired.get()));
       context.enter(Phase.STOPPED);
-    } else if (!restored.isSound()) {
-      context.startAnew(Delivery.StartAnew.Cause.DAMAGED);
+    } else if (!restored.hasAllEntries()) {
+      context.requestReset(Delivery.ResetRequired.Cause.DAMAGED);
     } else {
       boolean lost = damage.kind() == Damage.Kind.LOST;
       if (lost) {
-        rememberTheLoss();
+        recordLoss();
       }
       context.journal.write(new DurableRecord.Started(context.self, context.start()));
       if (lost && context.config.members().size() == 1) {
@@ -111,8 +112,8 @@ final class ReplicaStartup {
     }
   }
 
-  private void rememberTheLoss() {
-    damage.ensemble().ifPresent(context::belongTo);
+  private void recordLoss() {
+    damage.ensemble().ifPresent(context::setEnsemble);
     context.journal.write(new DurableRecord.Joined(damage.ensemble()));
     context.enter(Phase.LEARNING);
   }

@@ -20,9 +20,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the records of a store come to. Two passes: the first finds how far is chosen and what the
- * log stands on, the second reads the entries in between through the entry rules. No more than two
- * entries are held at once.
+ * The state rebuilt from a store's records, in two passes. The first finds the log's base and last
+ * chosen position; the second applies the entry rules to the entries in between. At most two
+ * entries are in memory at once.
  */
 final class RestoredState {
   @Nullable Member member;
@@ -39,7 +39,7 @@ final class RestoredState {
   Optional<ProposalTag> tag = Optional.empty();
   @Nullable EntryRules rules;
   @Nullable SnapshotStaging staging;
-  private boolean entriesAreThere;
+  private boolean entriesComplete;
   private Optional<DurableRecord.Accepted> lastAccepted = Optional.empty();
   private Optional<Footing> stagingOn = Optional.empty();
   private long stagedFrom = -1;
@@ -48,13 +48,13 @@ final class RestoredState {
 
   private RestoredState() {}
 
-  static RestoredState from(Iterable<DurableRecord> survived) {
+  static RestoredState from(Iterable<DurableRecord> stored) {
     RestoredState restored = new RestoredState();
     long index = 0;
-    for (DurableRecord durable : survived) {
-      restored.note(durable, index++);
+    for (DurableRecord durable : stored) {
+      restored.scan(durable, index++);
     }
-    restored.readEntries(survived);
+    restored.readEntries(stored);
     return restored;
   }
 
@@ -62,9 +62,9 @@ final class RestoredState {
     return member == null;
   }
 
-  /** Whether every position from the begin through the last chosen one was there. */
-  boolean isSound() {
-    return footing.isEmpty() || entriesAreThere;
+  /** Whether the store holds every entry from the log's start through the last chosen one. */
+  boolean hasAllEntries() {
+    return footing.isEmpty() || entriesComplete;
   }
 
   Optional<Vote> accepted() {
@@ -73,7 +73,7 @@ final class RestoredState {
         .map(DurableRecord.Accepted::vote);
   }
 
-  private void note(DurableRecord durable, long index) {
+  private void scan(DurableRecord durable, long index) {
     if (durable instanceof DurableRecord.Started it) {
       member = it.member();
       start = it.start();
@@ -95,11 +95,11 @@ final class RestoredState {
     } else if (durable instanceof DurableRecord.Seen it) {
       observations.addAll(it.observations());
     } else {
-      noteOrigin(durable, index);
+      scanOrigin(durable, index);
     }
   }
 
-  private void noteOrigin(DurableRecord durable, long index) {
+  private void scanOrigin(DurableRecord durable, long index) {
     if (durable instanceof DurableRecord.Held it) {
       held = Optional.of(it.founding());
     } else if (durable instanceof DurableRecord.Begun it) {
@@ -125,11 +125,11 @@ final class RestoredState {
     }
   }
 
-  private void readEntries(Iterable<DurableRecord> survived) {
+  private void readEntries(Iterable<DurableRecord> stored) {
     EntryReader entries = footing.map(on -> new EntryReader(on, chosen)).orElse(null);
     SnapshotStaging unfinished = stagingOn.map(SnapshotStaging::new).orElse(null);
     long index = 0;
-    for (DurableRecord durable : survived) {
+    for (DurableRecord durable : stored) {
       if (durable instanceof DurableRecord.Staged it) {
         if (entries != null && index > installedFrom && index < installedAt) {
           entries.read(it.position(), it.entry());
@@ -146,7 +146,7 @@ final class RestoredState {
       entries.finish();
       rules = entries.rules();
       tag = entries.tag();
-      entriesAreThere = entries.isComplete();
+      entriesComplete = entries.isComplete();
     }
     staging = unfinished;
   }

@@ -232,7 +232,7 @@ final class ReplicaDriver {
       replay(it);
     } else if (delivery instanceof Delivery.Truncated it) {
       store.truncate(it.footing());
-    } else if (delivery instanceof Delivery.StartAnew it) {
+    } else if (delivery instanceof Delivery.ResetRequired it) {
       discardAndRecover(it);
     } else {
       if (delivery instanceof Delivery.Stopped it) {
@@ -283,7 +283,7 @@ final class ReplicaDriver {
     }
   }
 
-  private void discardAndRecover(Delivery.StartAnew restart) throws IOException {
+  private void discardAndRecover(Delivery.ResetRequired restart) throws IOException {
     LOG.warn(
         "the log's store is set aside ({}); its entries are fetched from the other members",
         restart.cause());

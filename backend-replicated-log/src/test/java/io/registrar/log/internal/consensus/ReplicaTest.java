@@ -176,7 +176,7 @@ class ReplicaTest {
     List<DurableRecord> disk = new ArrayList<>();
     settle(replica, new Input.Start(), disk);
     assertThat(settle(replica, new Input.Damaged(), disk))
-        .hasAtLeastOneElementOfType(Delivery.StartAnew.class);
+        .hasAtLeastOneElementOfType(Delivery.ResetRequired.class);
     assertThat(replica.phase()).isEqualTo(Phase.STOPPED);
     assertThatCode(() -> replica.step(new Input.Tick())).doesNotThrowAnyException();
     assertThat(settle(replica, new Input.Read(new RequestId(1)), disk))

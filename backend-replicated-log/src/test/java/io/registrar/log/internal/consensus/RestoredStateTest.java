@@ -60,7 +60,7 @@ class RestoredStateTest {
     assertThat(restored.tag).contains(new ProposalTag(1, 1));
     assertThat(restored.accepted().map(vote -> vote.entry().tag().number())).contains(2L);
     assertThat(restored.promised.round()).isEqualTo(1);
-    assertThat(restored.isSound()).isTrue();
+    assertThat(restored.hasAllEntries()).isTrue();
   }
 
   @Test
@@ -79,7 +79,7 @@ class RestoredStateTest {
   @Test
   void aMissingEntryIsDamage() {
     RestoredState restored = RestoredState.from(founded(accepted(1, 1, 1), accepted(3, 1, 3)));
-    assertThat(restored.isSound()).isFalse();
+    assertThat(restored.hasAllEntries()).isFalse();
   }
 
   @Test
@@ -112,7 +112,7 @@ class RestoredStateTest {
                 new DurableRecord.Staged(new Position(9), entry(90)),
                 new DurableRecord.Installed(footing),
                 accepted(10, 2, 100)));
-    assertThat(restored.isSound()).isTrue();
+    assertThat(restored.hasAllEntries()).isTrue();
     assertThat(restored.chosen).isEqualTo(new Position(9));
     assertThat(restored.tag).contains(new ProposalTag(1, 90));
     assertThat(restored.rules).isNotNull();
@@ -142,6 +142,6 @@ class RestoredStateTest {
     assertThat(again.footing).isEqualTo(Optional.of(FOUNDING.footing()));
     assertThat(again.accepted()).isPresent();
     assertThat(again.observations).hasSize(1);
-    assertThat(again.isSound()).isTrue();
+    assertThat(again.hasAllEntries()).isTrue();
   }
 }

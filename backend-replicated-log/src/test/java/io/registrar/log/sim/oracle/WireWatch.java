@@ -121,7 +121,7 @@ final class WireWatch {
       e.requireChosenThrough(it.chosen().value(), disk.name());
     } else if (message instanceof Message.Status it) {
       e.requireChosenThrough(it.chosen().value(), disk.name());
-    } else if (message instanceof Message.StandsOn it) {
+    } else if (message instanceof Message.SnapshotOffer it) {
       e.requireFooting(it.footing(), disk.name());
     } else if (message instanceof Message.Entries it) {
       long position = it.from().value();

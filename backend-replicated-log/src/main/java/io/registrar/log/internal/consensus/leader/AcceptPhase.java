@@ -46,7 +46,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     OWN
   }
 
-  private record Flight(Entry entry, VoteCounter tally, Origin origin, long since) {}
+  private record InFlight(Entry entry, VoteCounter votes, Origin origin, long since) {}
 
   private final Coordinator coordinator;
   private final ReplicaContext context;
@@ -61,7 +61,7 @@ public final class AcceptPhase extends CoordinatorPhase {
 
   private PendingProposal.Barrier barrier;
   private Position position;
-  private Optional<Flight> flight = Optional.empty();
+  private Optional<InFlight> inFlight = Optional.empty();
   private final long began;
   private Position announced = Position.ZERO;
   private long chosenAt;
@@ -72,7 +72,7 @@ public final class AcceptPhase extends CoordinatorPhase {
       Coordinator coordinator,
       Ballot ballot,
       PendingProposal.Barrier barrier,
-      Optional<Vote> toFinish) {
+      Optional<Vote> adopted) {
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.proposals = coordinator.proposals;
@@ -83,7 +83,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     this.followers = new HeartbeatTracker(membership, context.observations);
     this.began = context.now();
     this.heartbeatAt = began;
-    toFinish.ifPresent(vote -> launch(vote.entry(), Origin.ADOPTED));
+    adopted.ifPresent(vote -> startAccept(vote.entry(), Origin.ADOPTED));
   }
 
   @Override
@@ -92,26 +92,26 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   /** The latest round that a member has answered; 0 if none. */
-  public long followed(Member member) {
-    return followers.followed(member);
+  public long lastAckedRound(Member member) {
+    return followers.lastAckedRound(member);
   }
 
   /** Whether a quorum of the given membership has responded recently. */
-  public boolean reaches(Membership next) {
-    return next.members().stream().filter(this::isThere).count() >= next.quorum();
+  public boolean hasLiveQuorum(Membership next) {
+    return next.members().stream().filter(this::isAlive).count() >= next.quorum();
   }
 
-  /** Whether a majority of the other voters has answered lately. */
+  /** Whether a majority of the other voters has answered recently. */
   public boolean hasQuorumWithout(Member one) {
     List<Member> others =
         membership.members().stream().filter(member -> !member.equals(one)).toList();
-    return others.stream().filter(this::isThere).count() > others.size() / 2;
+    return others.stream().filter(this::isAlive).count() > others.size() / 2;
   }
 
   /**
    * Uses the request's send time, because a late reply may come from a member that has died since.
    */
-  private boolean isThere(Member member) {
+  private boolean isAlive(Member member) {
     return answered.getOrDefault(member, -1L) >= context.now() - context.timing().lease();
   }
 
@@ -126,8 +126,8 @@ public final class AcceptPhase extends CoordinatorPhase {
     return followers.leaseUntil(lease);
   }
 
-  void giveBackLease() {
-    followers.giveBack();
+  void discardLeaseGrants() {
+    followers.discardGrants();
   }
 
   /** The latest round that was sent. */
@@ -138,25 +138,25 @@ public final class AcceptPhase extends CoordinatorPhase {
   @Override
   CoordinatorPhase progress() {
     if (!coordinator.isVoter()) {
-      return coordinator.rest();
+      return coordinator.backOff();
     }
     if (!context.log.next().equals(position)) {
-      return new PreparePhase(coordinator, ballot, Message.Haste.AT_ONCE, barrier);
+      return new PreparePhase(coordinator, ballot, Message.Takeover.AT_ONCE, barrier);
     }
-    boolean chosen = flight.filter(open -> open.tally().complete()).isPresent();
+    boolean chosen = inFlight.filter(open -> open.votes().complete()).isPresent();
     if (chosen) {
-      choose(flight.orElseThrow());
+      choose(inFlight.orElseThrow());
       if (!context.log.membership().equals(membership)) {
         heartbeat();
         return coordinator.isVoter()
-            ? new PreparePhase(coordinator, ballot, Message.Haste.AT_ONCE, barrier)
-            : coordinator.rest();
+            ? new PreparePhase(coordinator, ballot, Message.Takeover.AT_ONCE, barrier)
+            : coordinator.backOff();
       }
     }
-    if (flight.isEmpty()) {
+    if (inFlight.isEmpty()) {
       proposeNext();
     }
-    keepUp();
+    retryAndHeartbeat();
     confirm();
     if (proposals.campaign().isPresent()) {
       coordinator.lease().granted(ballot, followers.leaseUntil(context.timing().lease()));
@@ -164,8 +164,8 @@ public final class AcceptPhase extends CoordinatorPhase {
     return this;
   }
 
-  private void choose(Flight open) {
-    flight = Optional.empty();
+  private void choose(InFlight open) {
+    inFlight = Optional.empty();
     barrier = PendingProposal.Barrier.PASSED;
     context.log.learn(open.entry());
     position = context.log.next();
@@ -177,40 +177,40 @@ public final class AcceptPhase extends CoordinatorPhase {
    * Proposes this replica's in-flight entry of an earlier ballot, or else the next eligible one.
    */
   private void proposeNext() {
-    proposals.inFlightAt(position).ifPresent(entry -> launch(entry, Origin.OWN));
+    proposals.inFlightAt(position).ifPresent(entry -> startAccept(entry, Origin.OWN));
     Optional<PendingProposal> proposal = proposals.next();
-    while (flight.isEmpty() && proposal.isPresent()) {
-      PendingProposal.Decision decide = proposal.get().decide(context.log, position, barrier);
-      if (decide instanceof PendingProposal.Decision.Propose propose) {
+    while (inFlight.isEmpty() && proposal.isPresent()) {
+      PendingProposal.Decision decision = proposal.get().decide(context.log, position, barrier);
+      if (decision instanceof PendingProposal.Decision.Propose propose) {
         Entry entry = new Entry(context.newTag(), propose.content());
         proposal.get().markInFlight(position, entry);
-        launch(entry, Origin.OWN);
-      } else if (decide instanceof PendingProposal.Decision.Refuse refuse) {
+        startAccept(entry, Origin.OWN);
+      } else if (decision instanceof PendingProposal.Decision.Refuse refuse) {
         proposals.drop(proposal.get());
         proposal.get().refuse(refuse.reason(), context);
         proposal = proposals.next();
-      } else if (decide instanceof PendingProposal.Decision.Later) {
+      } else if (decision instanceof PendingProposal.Decision.Later) {
         proposal = Optional.empty();
       } else {
-        launch(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
+        startAccept(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
       }
     }
-    if (flight.isEmpty() && proposals.toResolve().isPresent()) {
-      launch(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
+    if (inFlight.isEmpty() && proposals.toResolve().isPresent()) {
+      startAccept(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
     }
   }
 
-  private void launch(Entry entry, Origin origin) {
-    VoteCounter tally = new VoteCounter(membership, context.observations);
-    flight = Optional.of(new Flight(entry, tally, origin, context.now()));
+  private void startAccept(Entry entry, Origin origin) {
+    VoteCounter votes = new VoteCounter(membership, context.observations);
+    inFlight = Optional.of(new InFlight(entry, votes, origin, context.now()));
     sendAccepts();
   }
 
   private void sendAccepts() {
-    flight.ifPresent(
+    inFlight.ifPresent(
         open -> {
           Message accept = new Message.Accept(ballot, position, open.entry(), context.log.tag());
-          open.tally().missing().forEach(member -> context.send(member, accept));
+          open.votes().missing().forEach(member -> context.send(member, accept));
           announced = context.log.chosen();
         });
     resendAt = context.now() + context.timing().retry();
@@ -220,22 +220,22 @@ public final class AcceptPhase extends CoordinatorPhase {
    * Resends unanswered accepts and sends heartbeats. A commit notice waits for the next proposal or
    * tick, which saves a single caller an extra round.
    */
-  private void keepUp() {
-    if (flight.isPresent() && context.now() >= resendAt) {
+  private void retryAndHeartbeat() {
+    if (inFlight.isPresent() && context.now() >= resendAt) {
       sendAccepts();
     }
-    if ((isUntold() && context.now() > chosenAt) || context.now() >= heartbeatAt) {
+    if ((hasPendingCommitNotice() && context.now() > chosenAt) || context.now() >= heartbeatAt) {
       heartbeat();
     }
   }
 
-  private boolean isUntold() {
+  private boolean hasPendingCommitNotice() {
     return context.log.chosen().isAfter(announced);
   }
 
   /** Sends a pending commit notice now, so that a read need not wait for it. */
   public void announce() {
-    if (isUntold()) {
+    if (hasPendingCommitNotice()) {
       heartbeat();
     }
   }
@@ -246,9 +246,9 @@ public final class AcceptPhase extends CoordinatorPhase {
     followers.sent(round, context.now());
     announced = context.log.chosen();
     heartbeatAt = context.now() + context.timing().heartbeat();
-    boolean stands = proposals.campaign().isPresent();
+    boolean campaigning = proposals.campaign().isPresent();
     Message.Heartbeat.Lease lease =
-        stands ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
+        campaigning ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
     Message heartbeat =
         new Message.Heartbeat(ballot, round, context.log.chosen(), context.log.tag(), lease);
     SortedSet<MemberId> all = new TreeSet<>(context.peers());
@@ -259,7 +259,7 @@ public final class AcceptPhase extends CoordinatorPhase {
 
   /** Answers each session confirmation once a quorum has acknowledged a heartbeat sent after it. */
   private void confirm() {
-    if (flight.filter(AcceptPhase::mayFence).isPresent()) {
+    if (inFlight.filter(AcceptPhase::mayFence).isPresent()) {
       return;
     }
     if (rounds.isEmpty() && proposals.confirmations().isEmpty()) {
@@ -283,7 +283,7 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   /** An entry in flight may be chosen already, and may end the session that asks. */
-  private static boolean mayFence(Flight open) {
+  private static boolean mayFence(InFlight open) {
     return open.origin() == Origin.ADOPTED || open.entry().content() instanceof Content.BeginEpoch;
   }
 
@@ -300,8 +300,8 @@ public final class AcceptPhase extends CoordinatorPhase {
   @Override
   void onAccepted(Message.Accepted m, Envelope e) {
     if (m.ballot().equals(ballot) && m.position().equals(position)) {
-      flight.ifPresent(open -> answered.merge(e.from(), open.since(), Math::max));
-      flight.ifPresent(open -> open.tally().count(e));
+      inFlight.ifPresent(open -> answered.merge(e.from(), open.since(), Math::max));
+      inFlight.ifPresent(open -> open.votes().count(e));
     }
   }
 
@@ -314,8 +314,8 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   @Override
-  void heard(Envelope e) {
+  void onMessage(Envelope e) {
     followers.refresh(e);
-    flight.ifPresent(open -> open.tally().refresh(e));
+    inFlight.ifPresent(open -> open.votes().refresh(e));
   }
 }

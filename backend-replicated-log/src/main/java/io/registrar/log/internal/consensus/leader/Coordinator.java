@@ -12,8 +12,9 @@ import io.registrar.log.paxos.Timing;
 import java.util.Optional;
 
 /**
- * The Paxos proposer. When local requests are waiting, it takes over from the current coordinator,
- * learns what may have been chosen, and continues from there (Paxos Made Simple, section 3).
+ * The Paxos proposer, or leader, which Apache Mesos calls the coordinator. When local requests are
+ * waiting, it takes over from the current coordinator, learns what may have been chosen, and
+ * continues from there (Paxos Made Simple, section 3).
  *
  * <ol>
  *   <li>A new ballot exceeds all that this replica has promised or heard of. No two process starts
@@ -25,19 +26,19 @@ import java.util.Optional;
  * </ol>
  */
 public final class Coordinator {
-  private static final int STEPS = 64;
+  private static final int MAX_TRANSITIONS = 64;
 
   final ReplicaContext context;
   public final ProposalQueue proposals;
   final Acceptor acceptor;
   final Learner learner;
   private final LeaderLease lease;
-  private CoordinatorPhase stage;
+  private CoordinatorPhase phase;
   private Ballot highest = Ballot.NONE;
   private long rounds;
-  private int givenUp;
+  private int prepareTimeouts;
   private Position membersSince = Position.ZERO;
-  private long membersKnown;
+  private long membershipLearnedAt;
 
   public Coordinator(
       ReplicaContext context, ProposalQueue proposals, Acceptor acceptor, Learner learner) {
@@ -46,7 +47,7 @@ public final class Coordinator {
     this.acceptor = acceptor;
     this.learner = learner;
     this.lease = new LeaderLease(context, proposals);
-    this.stage = new IdlePhase(this, 0);
+    this.phase = new IdlePhase(this, 0);
   }
 
   /** Whether this replica may vote, and so propose, at the position that is next. */
@@ -55,7 +56,7 @@ public final class Coordinator {
   }
 
   public Optional<AcceptPhase> leading() {
-    return stage instanceof AcceptPhase it ? Optional.of(it) : Optional.empty();
+    return phase instanceof AcceptPhase it ? Optional.of(it) : Optional.empty();
   }
 
   /** Whether it started leading so recently that replies may still be in transit. */
@@ -82,23 +83,23 @@ public final class Coordinator {
    * The prepare timeout of a campaign, in ticks. It doubles after each timeout, because promises
    * must be synced and a disk may stay slow.
    */
-  long patience() {
+  long prepareTimeout() {
     Timing timing = context.timing();
-    return Math.min(3L * timing.retry() << givenUp, timing.silence());
+    return Math.min(3L * timing.retry() << prepareTimeouts, timing.silence());
   }
 
-  /** The promises of a campaign took too long. */
+  /** Abandons a campaign whose prepare phase timed out. */
   CoordinatorPhase giveUp(Ballot ballot) {
-    givenUp = Math.min(givenUp + 1, 16);
+    prepareTimeouts = Math.min(prepareTimeouts + 1, 16);
     releaseLeases(ballot);
-    return rest();
+    return backOff();
   }
 
-  void leads() {
-    givenUp = 0;
+  void resetPrepareTimeout() {
+    prepareTimeouts = 0;
   }
 
-  CoordinatorPhase rest() {
+  CoordinatorPhase backOff() {
     lease.end();
     Timing timing = context.timing();
     return new IdlePhase(
@@ -110,7 +111,7 @@ public final class Coordinator {
     proposals.observe(context.log.takeLearned());
     if (context.log.exists() && !context.log.membership().since().equals(membersSince)) {
       membersSince = context.log.membership().since();
-      membersKnown = context.now();
+      membershipLearnedAt = context.now();
     }
   }
 
@@ -126,22 +127,22 @@ public final class Coordinator {
     boolean neverChanged = membersSince.equals(Position.ZERO);
     return neverChanged
         || granted
-        || context.now() - membersKnown >= timing.lease() + timing.grace();
+        || context.now() - membershipLearnedAt >= timing.lease() + timing.grace();
   }
 
   public void makeProgress() {
     observe();
     lease.makeProgress();
     CoordinatorPhase before = null;
-    for (int i = 0; i < STEPS && before != stage; i++) {
-      before = stage;
-      stage = stage.progress();
+    for (int i = 0; i < MAX_TRANSITIONS && before != phase; i++) {
+      before = phase;
+      phase = phase.progress();
     }
   }
 
   public void resign() {
-    stage.ballot().ifPresent(this::releaseLeases);
-    leading().ifPresent(AcceptPhase::giveBackLease);
+    phase.ballot().ifPresent(this::releaseLeases);
+    leading().ifPresent(AcceptPhase::discardLeaseGrants);
     lease.end();
     proposals
         .campaign()
@@ -158,41 +159,41 @@ public final class Coordinator {
     boolean voter = context.log.exists() && context.log.membership().names(e.from());
     if (voter) {
       highest = Ballot.max(highest, m.promised());
-      if (stage.ballot().filter(m.ballot()::equals).isPresent()) {
-        stage = rest();
+      if (phase.ballot().filter(m.ballot()::equals).isPresent()) {
+        phase = backOff();
       }
     }
   }
 
   public void onAbstained(Message.Abstained m, Envelope e) {
     learner.hint(e.from().id(), m.chosen());
-    boolean mine = stage.ballot().filter(m.ballot()::equals).isPresent();
+    boolean mine = phase.ballot().filter(m.ballot()::equals).isPresent();
     if (mine && m.reason() == Message.Abstained.Reason.LEASED) {
-      stage.onLeased(m);
+      phase.onLeased(m);
     } else if (mine && m.reason() == Message.Abstained.Reason.LEARNER) {
-      stage.onLearner(m);
+      phase.onLearner(m);
     }
   }
 
   public void onPromise(Message.Promise m, Envelope e) {
     learner.hint(e.from().id(), m.chosen());
-    stage.onPromise(m, e);
+    phase.onPromise(m, e);
   }
 
   public void onAccepted(Message.Accepted m, Envelope e) {
-    stage.onAccepted(m, e);
+    phase.onAccepted(m, e);
   }
 
   public void onFollowing(Message.Following m, Envelope e) {
     learner.hint(e.from().id(), m.chosen());
-    stage.onFollowing(m, e);
+    phase.onFollowing(m, e);
   }
 
-  public void onCanvassed(Message.Canvassed m, Envelope e) {
-    stage.onCanvassed(m, e);
+  public void onPreVoteGranted(Message.PreVoteGranted m, Envelope e) {
+    phase.onPreVoteGranted(m, e);
   }
 
-  public void heard(Envelope e) {
-    stage.heard(e);
+  public void onMessage(Envelope e) {
+    phase.onMessage(e);
   }
 }

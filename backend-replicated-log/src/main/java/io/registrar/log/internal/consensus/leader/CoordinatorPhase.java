@@ -26,8 +26,8 @@ abstract class CoordinatorPhase {
 
   void onFollowing(Message.Following m, Envelope e) {}
 
-  void onCanvassed(Message.Canvassed m, Envelope e) {}
+  void onPreVoteGranted(Message.PreVoteGranted m, Envelope e) {}
 
   /** Called for every message, to update the sender's progress. */
-  void heard(Envelope e) {}
+  void onMessage(Envelope e) {}
 }

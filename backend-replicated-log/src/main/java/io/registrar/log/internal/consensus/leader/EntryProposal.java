@@ -16,41 +16,41 @@ import java.util.Optional;
  * follows.
  */
 public final class EntryProposal extends PendingProposal {
-  private final Input.Propose asked;
+  private final Input.Propose input;
 
-  public EntryProposal(Input.Propose asked) {
-    this.asked = asked;
+  public EntryProposal(Input.Propose input) {
+    this.input = input;
   }
 
   @Override
   Optional<RequestId> request() {
-    return Optional.of(asked.request());
+    return Optional.of(input.request());
   }
 
   @Override
   Decision decide(ChosenLog log, Position position, Barrier barrier) {
     EntryRules rules = log.rules();
-    if (rules.epoch() == 0 || asked.content().epoch() != rules.epoch()) {
+    if (rules.epoch() == 0 || input.content().epoch() != rules.epoch()) {
       return new Decision.Refuse(RequestResult.Reason.FENCED);
     }
-    if (asked.content() instanceof Content.Append append && append.follows() != rules.version()) {
+    if (input.content() instanceof Content.Append append && append.follows() != rules.version()) {
       return new Decision.Refuse(RequestResult.Reason.STALE_VERSION);
     }
-    return new Decision.Propose(asked.content());
+    return new Decision.Propose(input.content());
   }
 
   @Override
   void chosen(Delivery.Chosen chosen, ReplicaContext context) {
     if (chosen.effect() == Delivery.Effect.TAKEN) {
-      context.settle(asked.request(), new RequestResult.Taken(chosen.position()));
+      context.settle(input.request(), new RequestResult.Taken(chosen.position()));
     } else {
-      context.refuse(asked.request(), RequestResult.Reason.NO_EFFECT);
+      context.refuse(input.request(), RequestResult.Reason.NO_EFFECT);
     }
   }
 
   @Override
   Optional<RequestResult.Reason> obsolete(EntryRules rules) {
-    return rules.epoch() > asked.content().epoch()
+    return rules.epoch() > input.content().epoch()
         ? Optional.of(RequestResult.Reason.FENCED)
         : Optional.empty();
   }

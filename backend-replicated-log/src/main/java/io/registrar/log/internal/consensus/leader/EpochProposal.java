@@ -11,26 +11,26 @@ import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Position;
 import java.util.Optional;
 
-/** Begins an epoch above every earlier one and above a floor. */
+/** Begins an epoch above every earlier one and above the caller's lower bound, {@code floor}. */
 public final class EpochProposal extends PendingProposal {
-  private final Input.Acquire asked;
+  private final Input.Acquire input;
 
-  public EpochProposal(Input.Acquire asked) {
-    this.asked = asked;
+  public EpochProposal(Input.Acquire input) {
+    this.input = input;
   }
 
   @Override
   Optional<RequestId> request() {
-    return Optional.of(asked.request());
+    return Optional.of(input.request());
   }
 
   @Override
   Decision decide(ChosenLog log, Position position, Barrier barrier) {
-    long highest = Math.max(log.rules().epoch(), asked.floor());
+    long highest = Math.max(log.rules().epoch(), input.floor());
     if (highest == Long.MAX_VALUE) {
       return new Decision.Refuse(RequestResult.Reason.NO_EFFECT);
     }
-    return new Decision.Propose(new Content.BeginEpoch(highest + 1, asked.owner()));
+    return new Decision.Propose(new Content.BeginEpoch(highest + 1, input.owner()));
   }
 
   @Override
@@ -38,9 +38,9 @@ public final class EpochProposal extends PendingProposal {
     Content.BeginEpoch begun = (Content.BeginEpoch) chosen.entry().content();
     if (chosen.effect() == Delivery.Effect.TAKEN) {
       context.deliveries.addAtOnce(
-          new Delivery.Acquired(asked.request(), begun.number(), chosen.position()));
+          new Delivery.Acquired(input.request(), begun.number(), chosen.position()));
     } else {
-      context.refuse(asked.request(), RequestResult.Reason.FENCED);
+      context.refuse(input.request(), RequestResult.Reason.FENCED);
     }
   }
 

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Waits until a request needs a coordinator and the backoff has passed. A replica that is far
- * behind first catches up, for at most the silence timeout; otherwise it would depose the leader
- * while unable to propose.
+ * Waits until a request needs a coordinator (Paxos leader) and the backoff has passed. A replica
+ * that is far behind first catches up, for at most the silence timeout; otherwise it would depose
+ * the leader while unable to propose.
  */
 final class IdlePhase extends CoordinatorPhase {
   private final Coordinator coordinator;
   private final long until;
-  private OptionalLong learnsUntil = OptionalLong.empty();
+  private OptionalLong catchUpDeadline = OptionalLong.empty();
 
   IdlePhase(Coordinator coordinator, long until) {
     this.coordinator = coordinator;
@@ -23,9 +23,9 @@ final class IdlePhase extends CoordinatorPhase {
 
   @Override
   CoordinatorPhase progress() {
-    Optional<Message.Haste> wanted = coordinator.proposals.wanted();
+    Optional<Message.Takeover> wanted = coordinator.proposals.wanted();
     if (wanted.isEmpty()) {
-      learnsUntil = OptionalLong.empty();
+      catchUpDeadline = OptionalLong.empty();
       return this;
     }
     if (!coordinator.isVoter()) {
@@ -33,23 +33,23 @@ final class IdlePhase extends CoordinatorPhase {
       coordinator.proposals.refuseAll(RequestResult.Reason.NOT_A_VOTER);
       return this;
     }
-    if (coordinator.context.now() < until || isLearning()) {
+    if (coordinator.context.now() < until || isCatchingUp()) {
       return this;
     }
-    return wanted.get() == Message.Haste.AT_ONCE
+    return wanted.get() == Message.Takeover.AT_ONCE
         ? new PreparePhase(
             coordinator,
             coordinator.newBallot(),
-            Message.Haste.AT_ONCE,
+            Message.Takeover.AT_ONCE,
             PendingProposal.Barrier.AHEAD)
         : new PreVotePhase(coordinator);
   }
 
-  private boolean isLearning() {
+  private boolean isCatchingUp() {
     ReplicaContext context = coordinator.context;
-    if (learnsUntil.isEmpty()) {
-      learnsUntil = OptionalLong.of(context.now() + context.timing().silence());
+    if (catchUpDeadline.isEmpty()) {
+      catchUpDeadline = OptionalLong.of(context.now() + context.timing().silence());
     }
-    return coordinator.learner.isFarBehind() && context.now() < learnsUntil.getAsLong();
+    return coordinator.learner.isFarBehind() && context.now() < catchUpDeadline.getAsLong();
   }
 }

@@ -18,7 +18,7 @@ public final class LeaderLease {
   private final ReplicaContext context;
   private final ProposalQueue proposals;
   private long until;
-  private Optional<RequestId> told = Optional.empty();
+  private Optional<RequestId> elected = Optional.empty();
 
   LeaderLease(ReplicaContext context, ProposalQueue proposals) {
     this.context = context;
@@ -28,25 +28,25 @@ public final class LeaderLease {
   /** Extends the lease after a quorum's grant, and reports the election once. */
   void granted(Ballot ballot, long newUntil) {
     until = Math.max(until, newUntil);
-    if (told.isEmpty() && context.now() < until) {
-      told = proposals.campaign();
-      told.ifPresent(
+    if (elected.isEmpty() && context.now() < until) {
+      elected = proposals.campaign();
+      elected.ifPresent(
           request -> context.deliveries.addAtOnce(new Delivery.Elected(request, ballot)));
     }
   }
 
   /** Ends the lease if it has expired. */
   void makeProgress() {
-    if (told.isPresent() && context.now() >= until) {
+    if (elected.isPresent() && context.now() >= until) {
       end();
     }
   }
 
   public void end() {
     until = 0;
-    if (told.isPresent()) {
-      context.deliveries.addAtOnce(new Delivery.LeaseEnded(told.get()));
-      told = Optional.empty();
+    if (elected.isPresent()) {
+      context.deliveries.addAtOnce(new Delivery.LeaseEnded(elected.get()));
+      elected = Optional.empty();
       proposals.endCampaign();
     }
   }

@@ -20,7 +20,7 @@ public final class MembershipProposal extends PendingProposal {
 
   private final Optional<RequestId> request;
   private final Step step;
-  private Optional<Position> putOffAt = Optional.empty();
+  private Optional<Position> deferredAt = Optional.empty();
   private final BooleanSupplier tooEarly;
 
   /**
@@ -53,23 +53,23 @@ public final class MembershipProposal extends PendingProposal {
     if (barrier == Barrier.AHEAD) {
       return new Decision.BarrierFirst();
     }
-    Membership now = log.membership();
+    Membership current = log.membership();
     Optional<Membership> next =
-        step.apply(now, position).filter(changed -> !changed.voters().equals(now.voters()));
+        step.apply(current, position).filter(changed -> !changed.voters().equals(current.voters()));
     return next.<Decision>map(
             changed -> new Decision.Propose(new Content.ChangeMembership(changed)))
-        .orElseGet(() -> nothingToDo(position));
+        .orElseGet(() -> deferOrRefuse(position));
   }
 
   /**
    * Defers only within one leadership, which an unchanged position identifies, since nothing else
    * is proposed meanwhile. Otherwise two deferring coordinators would depose each other forever.
    */
-  private Decision nothingToDo(Position position) {
-    if (putOffAt.isEmpty()) {
-      putOffAt = Optional.of(position);
+  private Decision deferOrRefuse(Position position) {
+    if (deferredAt.isEmpty()) {
+      deferredAt = Optional.of(position);
     }
-    boolean first = putOffAt.filter(position::equals).isPresent();
+    boolean first = deferredAt.filter(position::equals).isPresent();
     return first && tooEarly.getAsBoolean()
         ? new Decision.Later()
         : new Decision.Refuse(RequestResult.Reason.NOT_READY);

@@ -25,9 +25,9 @@ import java.util.Optional;
  */
 public abstract class PendingProposal {
   /** An entry that may be chosen at a position. */
-  private record Flight(Position position, Entry entry) {}
+  private record InFlight(Position position, Entry entry) {}
 
-  private Optional<Flight> flight = Optional.empty();
+  private Optional<InFlight> inFlight = Optional.empty();
   private boolean abandoned;
 
   /** The application's request; empty for an internal proposal. */
@@ -43,7 +43,7 @@ public abstract class PendingProposal {
   abstract Optional<RequestResult.Reason> obsolete(EntryRules rules);
 
   final void markInFlight(Position position, Entry entry) {
-    flight = Optional.of(new Flight(position, entry));
+    inFlight = Optional.of(new InFlight(position, entry));
   }
 
   /** Marks it as cancelled by its caller, so that it gets no new entry. */
@@ -56,27 +56,29 @@ public abstract class PendingProposal {
   }
 
   final boolean isInFlight() {
-    return flight.isPresent();
+    return inFlight.isPresent();
   }
 
   /** The entry that was proposed at a position and may have been chosen there. */
   final Optional<Entry> inFlightAt(Position position) {
-    return flight.filter(at -> at.position().equals(position)).map(Flight::entry);
+    return inFlight.filter(at -> at.position().equals(position)).map(InFlight::entry);
   }
 
   /** Observes a chosen entry, and returns whether it is this proposal's. */
   final boolean observe(Delivery.Chosen chosen) {
-    Optional<Flight> here = flight.filter(at -> at.position().equals(chosen.position()));
+    Optional<InFlight> here = inFlight.filter(at -> at.position().equals(chosen.position()));
     if (here.isEmpty()) {
       return false;
     }
-    flight = Optional.empty();
+    inFlight = Optional.empty();
     return here.get().entry().tag().equals(chosen.entry().tag());
   }
 
-  /** Whether the log has gone on past the position in flight without this replica seeing it. */
+  /**
+   * Whether the log has advanced past the in-flight position without that entry being seen here.
+   */
   final boolean isLostBefore(Position next) {
-    return flight.filter(at -> next.isAfter(at.position())).isPresent();
+    return inFlight.filter(at -> next.isAfter(at.position())).isPresent();
   }
 
   final void refuse(RequestResult.Reason reason, ReplicaContext context) {
@@ -91,7 +93,7 @@ public abstract class PendingProposal {
   enum Barrier {
     /** Not yet: no membership may be proposed. */
     AHEAD,
-    /** Yes. */
+    /** Chosen: memberships may be proposed. */
     PASSED
   }
 

@@ -27,61 +27,61 @@ final class PreVotePhase extends CoordinatorPhase {
   private final ReplicaContext context;
   private final Position position;
   private final long round;
-  private final VoteCounter tally;
+  private final VoteCounter votes;
   private final long until;
 
   /** The number of requests sent since the locally granted lease expired. */
-  private int asked;
+  private int attempts;
 
-  private long again;
+  private long retryAt;
 
   PreVotePhase(Coordinator coordinator) {
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.position = context.log.next();
-    this.tally = new VoteCounter(context.log.membership(), context.observations);
+    this.votes = new VoteCounter(context.log.membership(), context.observations);
     this.round = context.entropy.nextLong() & Long.MAX_VALUE;
     this.until = context.now() + 3L * context.timing().retry();
-    ask();
+    sendRequests();
   }
 
-  private void ask() {
+  private void sendRequests() {
     int retry = context.timing().retry();
     if (isFree()) {
-      again = context.now() + Math.min(retry, 1 << asked) + TURN * turn();
-      asked = Math.min(asked + 1, 30);
+      retryAt = context.now() + Math.min(retry, 1 << attempts) + TURN * turn();
+      attempts = Math.min(attempts + 1, 30);
     } else {
-      again = context.now() + context.entropy.between(retry, 2 * retry);
-      asked = 0;
+      retryAt = context.now() + context.entropy.between(retry, 2 * retry);
+      attempts = 0;
     }
-    Message canvass = new Message.Canvass(round, context.log.chosen());
-    tally.missing().forEach(member -> context.send(member, canvass));
+    Message request = new Message.PreVote(round, context.log.chosen());
+    votes.missing().forEach(member -> context.send(member, request));
   }
 
   @Override
   CoordinatorPhase progress() {
-    Optional<Message.Haste> wanted = coordinator.proposals.wanted();
-    if (wanted.filter(haste -> haste == Message.Haste.AFTER_LEASE).isEmpty()) {
+    Optional<Message.Takeover> wanted = coordinator.proposals.wanted();
+    if (wanted.filter(takeover -> takeover == Message.Takeover.AFTER_LEASE).isEmpty()) {
       return new IdlePhase(coordinator, context.now());
     }
     if (!coordinator.isVoter()) {
       return new IdlePhase(coordinator, context.now());
     }
-    if (tally.complete()) {
+    if (votes.complete()) {
       return new PreparePhase(
           coordinator,
           coordinator.newBallot(),
-          Message.Haste.AFTER_LEASE,
+          Message.Takeover.AFTER_LEASE,
           PendingProposal.Barrier.AHEAD);
     }
     if (context.now() >= until || !context.log.next().equals(position)) {
       return new PreVotePhase(coordinator);
     }
-    if (asked == 0 && isFree()) {
-      again = Math.min(again, context.now() + TURN * turn());
+    if (attempts == 0 && isFree()) {
+      retryAt = Math.min(retryAt, context.now() + TURN * turn());
     }
-    if (context.now() >= again) {
-      ask();
+    if (context.now() >= retryAt) {
+      sendRequests();
     }
     return this;
   }
@@ -101,9 +101,9 @@ final class PreVotePhase extends CoordinatorPhase {
   }
 
   @Override
-  void onCanvassed(Message.Canvassed m, Envelope e) {
+  void onPreVoteGranted(Message.PreVoteGranted m, Envelope e) {
     if (m.round() == round) {
-      tally.count(e);
+      votes.count(e);
     }
   }
 }

@@ -29,35 +29,35 @@ final class PreparePhase extends CoordinatorPhase {
   private final Coordinator coordinator;
   private final ReplicaContext context;
   private final Ballot ballot;
-  private final Message.Haste haste;
+  private final Message.Takeover takeover;
   private final PendingProposal.Barrier barrier;
   private final Position position;
-  private final VoteCounter tally;
+  private final VoteCounter votes;
   private final Map<Member, Vote> accepted = new TreeMap<>();
-  private final long giveUp;
+  private final long deadline;
   private boolean leased;
-  private long again;
+  private long retryAt;
 
   PreparePhase(
       Coordinator coordinator,
       Ballot ballot,
-      Message.Haste haste,
+      Message.Takeover takeover,
       PendingProposal.Barrier barrier) {
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.ballot = ballot;
-    this.haste = haste;
+    this.takeover = takeover;
     this.barrier = barrier;
     this.position = context.log.next();
-    this.tally = new VoteCounter(context.log.membership(), context.observations);
-    this.giveUp = context.now() + coordinator.patience();
-    ask();
+    this.votes = new VoteCounter(context.log.membership(), context.observations);
+    this.deadline = context.now() + coordinator.prepareTimeout();
+    sendPrepares();
   }
 
-  private void ask() {
-    Message prepare = new Message.Prepare(ballot, position, haste);
-    tally.missing().forEach(member -> context.send(member, prepare));
-    again = context.now() + context.timing().retry();
+  private void sendPrepares() {
+    Message prepare = new Message.Prepare(ballot, position, takeover);
+    votes.missing().forEach(member -> context.send(member, prepare));
+    retryAt = context.now() + context.timing().retry();
   }
 
   @Override
@@ -68,33 +68,33 @@ final class PreparePhase extends CoordinatorPhase {
   @Override
   CoordinatorPhase progress() {
     if (!coordinator.isVoter()) {
-      return coordinator.rest();
+      return coordinator.backOff();
     }
     if (!context.log.next().equals(position)) {
-      return new PreparePhase(coordinator, ballot, haste, barrier);
+      return new PreparePhase(coordinator, ballot, takeover, barrier);
     }
-    if (tally.complete()) {
-      coordinator.leads();
+    if (votes.complete()) {
+      coordinator.resetPrepareTimeout();
       return new AcceptPhase(coordinator, ballot, barrier, highestAccepted());
     }
-    boolean campaign = haste == Message.Haste.AFTER_LEASE;
+    boolean campaign = takeover == Message.Takeover.AFTER_LEASE;
     if (campaign && leased) {
       coordinator.releaseLeases(ballot);
-      return coordinator.rest();
+      return coordinator.backOff();
     }
-    if (campaign && context.now() >= giveUp) {
+    if (campaign && context.now() >= deadline) {
       return coordinator.giveUp(ballot);
     }
-    if (context.now() >= again) {
-      ask();
+    if (context.now() >= retryAt) {
+      sendPrepares();
     }
     return this;
   }
 
-  /** P2c: the value of the highest-numbered proposal accepted by any of the quorum. */
+  /** The highest-ballot vote in the quorum (invariant P2c of Paxos Made Simple). */
   private Optional<Vote> highestAccepted() {
     return accepted.entrySet().stream()
-        .filter(vote -> tally.counts(vote.getKey()))
+        .filter(vote -> votes.counts(vote.getKey()))
         .map(Map.Entry::getValue)
         .max(Comparator.comparing(Vote::ballot));
   }
@@ -103,7 +103,7 @@ final class PreparePhase extends CoordinatorPhase {
   void onPromise(Message.Promise m, Envelope e) {
     boolean mine = m.ballot().equals(ballot) && m.position().equals(position);
     if (mine && position.isAfter(m.chosen())) {
-      tally.count(e);
+      votes.count(e);
       m.accepted().ifPresent(vote -> accepted.put(e.from(), vote));
     }
   }
@@ -117,12 +117,12 @@ final class PreparePhase extends CoordinatorPhase {
   @Override
   void onLearner(Message.Abstained m) {
     if (m.position().equals(position)) {
-      again = Math.min(again, context.now() + 1);
+      retryAt = Math.min(retryAt, context.now() + 1);
     }
   }
 
   @Override
-  void heard(Envelope e) {
-    tally.refresh(e);
+  void onMessage(Envelope e) {
+    votes.refresh(e);
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The local requests that need a coordinator.
+ * The local requests that need this replica to be the coordinator (Paxos leader).
  *
  * <ol>
  *   <li>At most {@link Bounds#pending} requests wait; further ones are refused.
@@ -83,11 +83,11 @@ public final class ProposalQueue {
   }
 
   /** How urgently a coordinator is needed; empty if none is. */
-  Optional<Message.Haste> wanted() {
+  Optional<Message.Takeover> wanted() {
     if (!queue.isEmpty() || !confirmations.isEmpty() || toResolve.isPresent()) {
-      return Optional.of(Message.Haste.AT_ONCE);
+      return Optional.of(Message.Takeover.AT_ONCE);
     }
-    return campaign.map(waiting -> Message.Haste.AFTER_LEASE);
+    return campaign.map(waiting -> Message.Takeover.AFTER_LEASE);
   }
 
   /** The first proposal that is not in flight. */

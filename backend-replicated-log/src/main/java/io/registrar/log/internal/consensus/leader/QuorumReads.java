@@ -25,41 +25,41 @@ import java.util.Optional;
  *   <li>If a membership is learned meanwhile, later positions may have other voters, so a new round
  *       starts.
  *   <li>A read fences no session and deposes no leader. Only if all but the last position are
- *       learned, and that one stays undecided for lack of a coordinator, does this replica get it
- *       decided, without a new epoch. It first waits for other coordinators, unless it is the only
- *       voter. A larger gap is closed by catching up from a peer.
+ *       learned, and that one stays undecided for lack of a coordinator (Paxos leader), does this
+ *       replica get it decided, without a new epoch. It first waits for other coordinators, unless
+ *       it is the only voter. A larger gap is closed by catching up from a peer.
  * </ol>
  */
 public final class QuorumReads {
-  private static final int MOST_ROUNDS = 8;
+  private static final int MAX_ROUNDS = 8;
 
   private final ReplicaContext context;
   private final ProposalQueue proposals;
   private final Learner learner;
   private final List<RequestId> waiting = new ArrayList<>();
   private Optional<Round> round = Optional.empty();
-  private long numbered;
+  private long lastRound;
 
   /** One query to a position's voters, shared by the reads that were waiting when it began. */
   private static final class Round {
     final long number;
     final Position position;
     final Membership membership;
-    final VoteCounter tally;
-    final List<RequestId> asking;
+    final VoteCounter votes;
+    final List<RequestId> requests;
     final long begun;
     Position end;
-    long again;
+    long retryAt;
 
-    Round(long number, ReplicaContext context, List<RequestId> asking) {
+    Round(long number, ReplicaContext context, List<RequestId> requests) {
       this.number = number;
       this.position = context.log.next();
       this.membership = context.log.membership();
-      this.tally = new VoteCounter(membership, context.observations);
-      this.asking = List.copyOf(asking);
+      this.votes = new VoteCounter(membership, context.observations);
+      this.requests = List.copyOf(requests);
       this.begun = context.now();
       this.end = context.log.chosen();
-      this.again = context.now();
+      this.retryAt = context.now();
     }
   }
 
@@ -68,7 +68,7 @@ public final class QuorumReads {
     this.proposals = proposals;
     this.learner = learner;
     // Late answers to an earlier start must not be taken for answers to this one.
-    this.numbered = context.entropy.nextLong() >>> 2;
+    this.lastRound = context.entropy.nextLong() >>> 2;
   }
 
   public void read(RequestId request) {
@@ -96,7 +96,7 @@ public final class QuorumReads {
         .filter(open -> open.number == m.round() && open.position.equals(m.position()))
         .ifPresent(
             open -> {
-              open.tally.count(e);
+              open.votes.count(e);
               if (open.membership.names(e.from())) {
                 open.end = Position.max(open.end, m.end());
                 learner.hint(e.from().id(), m.end());
@@ -104,15 +104,15 @@ public final class QuorumReads {
             });
   }
 
-  public void heard(Envelope e) {
-    round.ifPresent(open -> open.tally.refresh(e));
+  public void onMessage(Envelope e) {
+    round.ifPresent(open -> open.votes.refresh(e));
   }
 
   public void makeProgress() {
     if (!context.log.exists()) {
       return;
     }
-    for (int i = 0; i < MOST_ROUNDS && step(); i++) {
+    for (int i = 0; i < MAX_ROUNDS && step(); i++) {
       // Each step ends a round or begins one.
     }
   }
@@ -124,15 +124,15 @@ public final class QuorumReads {
       if (waiting.isEmpty()) {
         return false;
       }
-      round = Optional.of(new Round(++numbered, context, waiting));
+      round = Optional.of(new Round(++lastRound, context, waiting));
     }
     Round open = round.orElseThrow();
-    if (!open.tally.complete()) {
-      ask(open);
+    if (!open.votes.complete()) {
+      sendQueries(open);
       return false;
     }
     if (open.end.isAfter(context.log.chosen())) {
-      pursue(open);
+      awaitEnd(open);
       return false;
     }
     round = Optional.empty();
@@ -140,18 +140,18 @@ public final class QuorumReads {
     return true;
   }
 
-  private void ask(Round open) {
-    if (context.now() >= open.again) {
-      open.again = context.now() + context.timing().retry();
-      Message question = new Message.AskEnd(open.number, open.position);
-      open.tally.missing().forEach(member -> context.send(member, question));
+  private void sendQueries(Round open) {
+    if (context.now() >= open.retryAt) {
+      open.retryAt = context.now() + context.timing().retry();
+      Message query = new Message.AskEnd(open.number, open.position);
+      open.votes.missing().forEach(member -> context.send(member, query));
     }
   }
 
   /**
    * Waits to learn the round's end. If that takes too long, gets it decided or starts a new round.
    */
-  private void pursue(Round open) {
+  private void awaitEnd(Round open) {
     boolean isLate =
         context.now() - open.begun >= context.timing().lease() + (long) context.timing().grace();
     boolean isAlone = open.membership.members().equals(List.of(context.self));
@@ -165,7 +165,7 @@ public final class QuorumReads {
   }
 
   private void finish(Round open) {
-    for (RequestId request : open.asking) {
+    for (RequestId request : open.requests) {
       if (waiting.remove(request)) {
         context.deliveries.addAtOnce(new Delivery.Readable(request, context.log.chosen()));
       }

@@ -1,6 +1,6 @@
 /**
- * The proposer: {@link Coordinator} goes from idle through pre-vote and prepare to accept, for what
- * waits in {@link ProposalQueue}. Also the leader lease and quorum reads.
+ * The proposer: {@link Coordinator} goes from idle through pre-vote and prepare to accept, for the
+ * requests in {@link ProposalQueue}. Also the leader lease and quorum reads.
  *
  * <p>Internal: any release may change it.
  */

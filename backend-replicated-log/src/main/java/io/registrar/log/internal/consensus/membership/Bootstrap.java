@@ -23,11 +23,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a new ensemble (auto-initialisation); section 10 of the protocol page.
+ * Creates a new ensemble (auto-initialisation); section 10 of {@code
+ * docs/replicated-log-protocol.md}.
  *
  * <ol>
  *   <li>Only the member with the lowest id, the founder, proposes bootstrap records, each with a
- *       higher attempt than any it has heard of. A record names every member with its incarnation.
+ *       higher attempt than any it has heard of. A record names every member with its incarnation
+ *       (disk identity).
  *   <li>A member without a log syncs a record before it acknowledges it. It returns to a lower
  *       attempt only if a voter shows that this attempt has begun and the held record never can,
  *       because it names that voter or its founder has joined another ensemble.
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Bootstrap {
-  private static final long MOST_ATTEMPTS = Long.MAX_VALUE / 2;
+  private static final long MAX_ATTEMPTS = Long.MAX_VALUE / 2;
 
   private record Seen(Incarnation incarnation, long attempt) {}
 
@@ -52,15 +54,15 @@ public final class Bootstrap {
   private @Nullable BootstrapRecord held;
   private @Nullable BootstrapRecord begun;
   private boolean contested;
-  private boolean deserted;
-  private long freeFrom;
-  private long again;
+  private boolean founderLeft;
+  private long blockedUntil;
+  private long retryAt;
 
   public Bootstrap(ReplicaContext context, Acceptor acceptor) {
     this.context = context;
     this.acceptor = acceptor;
-    // A replica that is alone has nobody to listen to.
-    this.again = context.config.members().size() == 1 ? 0 : context.timing().retry();
+    // A sole member need not wait for gossip.
+    this.retryAt = context.config.members().size() == 1 ? 0 : context.timing().retry();
   }
 
   public void restore(Optional<BootstrapRecord> wasHeld, Optional<BootstrapRecord> wasBegun) {
@@ -80,25 +82,26 @@ public final class Bootstrap {
     return held == null ? 0 : held.attempt();
   }
 
-  private boolean mayBeFounded() {
-    return context.now() >= freeFrom
+  private boolean mayBootstrap() {
+    return context.now() >= blockedUntil
         && (context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING);
   }
 
   private boolean proposes() {
-    return mayBeFounded() && context.config.members().first().equals(context.config.self());
+    return mayBootstrap() && context.config.members().first().equals(context.config.self());
   }
 
   public void onStatus(Message.Status m, Envelope e) {
     boolean empty = m.phase() == Phase.EMPTY || m.phase() == Phase.HOLDING;
     if (empty) {
-      see(e.from(), m.attempt());
+      observe(e.from(), m.attempt());
     }
     boolean another = m.membership().filter(it -> !hasLeft(it)).isPresent() && !isOfHeld(e);
     if (another && isMember(e.from())) {
-      freeFrom = context.now() + context.timing().silence();
+      blockedUntil = context.now() + context.timing().silence();
     }
-    deserted = deserted || m.phase() == Phase.LEARNING && isFounderOfHeld(e.from()) && !isOfHeld(e);
+    founderLeft =
+        founderLeft || m.phase() == Phase.LEARNING && isFounderOfHeld(e.from()) && !isOfHeld(e);
     BootstrapRecord record = begun;
     if (empty && record != null && record.membership().names(e.from())) {
       context.send(e.from(), new Message.Begin(record));
@@ -117,7 +120,7 @@ public final class Bootstrap {
   }
 
   /** Whether an empty process with this member's id but another incarnation has been seen. */
-  boolean sawEmptyBeside(Member member) {
+  boolean sawEmptyDuplicateOf(Member member) {
     Seen shown = seen.get(member.id());
     return shown != null && !shown.incarnation().equals(member.incarnation());
   }
@@ -135,35 +138,35 @@ public final class Bootstrap {
     return context.config.members().contains(member.id());
   }
 
-  private void see(Member member, long attempt) {
-    if (isMember(member) && attempt < MOST_ATTEMPTS) {
+  private void observe(Member member, long attempt) {
+    if (isMember(member) && attempt < MAX_ATTEMPTS) {
       seen.put(member.id(), new Seen(member.incarnation(), attempt));
     }
   }
 
   public void onFound(Message.Found m, Envelope e) {
     BootstrapRecord offered = m.founding();
-    boolean inOrder =
+    boolean valid =
         offered.membership().names(context.self)
             && offered.membership().names(e.from())
             && offered.membership().voters().keySet().equals(context.config.members())
             && e.from().id().equals(context.config.members().first());
-    if (mayBeFounded() && inOrder) {
+    if (mayBootstrap() && valid) {
       if (offered.attempt() > attempt()) {
         hold(offered);
       }
-      BootstrapRecord now = held;
-      if (now != null) {
-        context.send(e.from(), new Message.Holding(now.ensemble(), now.attempt()));
+      BootstrapRecord current = held;
+      if (current != null) {
+        context.send(e.from(), new Message.Holding(current.ensemble(), current.attempt()));
       }
     }
   }
 
-  private void hold(BootstrapRecord founding) {
-    held = founding;
-    deserted = false;
+  private void hold(BootstrapRecord proposal) {
+    held = proposal;
+    founderLeft = false;
     context.enter(Phase.HOLDING);
-    context.journal.write(new DurableRecord.Held(founding));
+    context.journal.write(new DurableRecord.Held(proposal));
   }
 
   public void onHolding(Message.Holding m, Envelope e) {
@@ -171,7 +174,7 @@ public final class Bootstrap {
     if (!proposes() || mine == null) {
       return;
     }
-    see(e.from(), m.attempt());
+    observe(e.from(), m.attempt());
     boolean same = mine.ensemble().equals(m.ensemble()) && mine.attempt() == m.attempt();
     // An earlier founder used this attempt, and members leave a record only for a higher one.
     contested = contested || !same && mine.attempt() == m.attempt();
@@ -191,12 +194,12 @@ public final class Bootstrap {
     }
     if (shown.attempt() > mine.attempt()) {
       // It began, so this incarnation held it. Only a rollback explains the lower attempt here.
-      context.startAnew(Delivery.StartAnew.Cause.SET_BACK);
+      context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
       return;
     }
-    boolean comesToNothing = deserted || mine.membership().names(e.from());
-    boolean goesBack = shown.attempt() < mine.attempt() && comesToNothing;
-    if (shown.equals(mine) || goesBack) {
+    boolean cannotBegin = founderLeft || mine.membership().names(e.from());
+    boolean reverts = shown.attempt() < mine.attempt() && cannotBegin;
+    if (shown.equals(mine) || reverts) {
       begin(shown);
     }
   }
@@ -206,14 +209,14 @@ public final class Bootstrap {
     held().ifPresent(this::begin);
   }
 
-  private void begin(BootstrapRecord founding) {
-    begun = founding;
+  private void begin(BootstrapRecord proposal) {
+    begun = proposal;
     held = null;
-    context.journal.write(new DurableRecord.Begun(founding));
-    context.belongTo(founding.ensemble());
-    Footing footing = founding.footing();
-    context.log.standOn(footing, new EntryRules(founding.base()), Position.ZERO, Optional.empty());
-    acceptor.found();
+    context.journal.write(new DurableRecord.Begun(proposal));
+    context.setEnsemble(proposal.ensemble());
+    Footing footing = proposal.footing();
+    context.log.install(footing, new EntryRules(proposal.base()), Position.ZERO, Optional.empty());
+    acceptor.startVotingAfterBootstrap();
   }
 
   /** Proposes a record, asks again who holds it, and begins it when all do. */
@@ -221,22 +224,22 @@ public final class Bootstrap {
     if (!proposes()) {
       return;
     }
-    see(context.self, attempt());
+    observe(context.self, attempt());
     BootstrapRecord mine = held;
     if (mine != null) {
       holders.put(context.config.self(), mine.ensemble());
     }
-    if (mine != null && fits(mine) && holders.keySet().containsAll(context.config.members())) {
+    if (mine != null && isViable(mine) && holders.keySet().containsAll(context.config.members())) {
       begin(mine);
       announce(new Message.Begin(mine));
-    } else if (context.now() >= again && seen.keySet().containsAll(context.config.members())) {
-      again = context.now() + context.timing().retry();
-      announce(new Message.Found(mine != null && fits(mine) ? mine : renew()));
+    } else if (context.now() >= retryAt && seen.keySet().containsAll(context.config.members())) {
+      retryAt = context.now() + context.timing().retry();
+      announce(new Message.Found(mine != null && isViable(mine) ? mine : renew()));
     }
   }
 
   private BootstrapRecord renew() {
-    BootstrapRecord next = draw();
+    BootstrapRecord next = newRecord();
     hold(next);
     holders.clear();
     contested = false;
@@ -246,21 +249,21 @@ public final class Bootstrap {
   /**
    * Whether the record names all current incarnations and has no rival of equal or higher attempt.
    */
-  private boolean fits(BootstrapRecord founding) {
+  private boolean isViable(BootstrapRecord proposal) {
     if (contested) {
       return false;
     }
     for (Map.Entry<MemberId, Seen> member : seen.entrySet()) {
       Member named = new Member(member.getKey(), member.getValue().incarnation());
-      boolean later = member.getValue().attempt() > founding.attempt();
-      if (later || !founding.membership().names(named)) {
+      boolean later = member.getValue().attempt() > proposal.attempt();
+      if (later || !proposal.membership().names(named)) {
         return false;
       }
     }
     return true;
   }
 
-  private BootstrapRecord draw() {
+  private BootstrapRecord newRecord() {
     long attempt = seen.values().stream().mapToLong(Seen::attempt).max().orElse(0) + 1;
     EnsembleId ensemble = new EnsembleId(context.entropy.nextLong(), context.entropy.nextLong());
     SortedMap<MemberId, Incarnation> voters = new TreeMap<>();

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Lets followers refuse a joining replica that claims their live coordinator's id.
+ * Lets followers refuse a joining replica that claims the id of their live coordinator (Paxos
+ * leader).
  *
  * <ol>
  *   <li>Replicas ignore messages from their own id, so the coordinator cannot refuse it through
@@ -25,18 +26,18 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class LeaderIdentityCheck {
-  private static final int MOST = Membership.MOST;
+  private static final int MAX_CLAIMS = Membership.MOST;
 
   private static final class Claim {
     final Member holder;
-    final long question;
+    final long probe;
     boolean answered;
-    long askAgain;
-    long heard;
+    long retryAt;
+    long lastHeard;
 
-    Claim(Member holder, long question) {
+    Claim(Member holder, long probe) {
       this.holder = holder;
-      this.question = question;
+      this.probe = probe;
     }
   }
 
@@ -72,38 +73,38 @@ public final class LeaderIdentityCheck {
   private void claim(Member joining, Member holder) {
     Claim claim = claims.get(joining);
     if (claim != null && claim.answered) {
-      context.notice(Delivery.Notice.TWIN, joining.id());
+      context.notice(Delivery.Notice.DUPLICATE_ID, joining.id());
       context.send(joining, new Message.NotAdmitted(joining, claim.holder));
     }
     boolean fresh = claim == null || claim.answered || !claim.holder.equals(holder);
-    if (fresh && (claim != null || claims.size() < MOST)) {
+    if (fresh && (claim != null || claims.size() < MAX_CLAIMS)) {
       claim = new Claim(holder, context.entropy.nextLong() >>> 2);
       claims.put(joining, claim);
     }
     if (claim != null) {
-      claim.heard = context.now();
+      claim.lastHeard = context.now();
     }
   }
 
-  public void heard(Envelope e) {
+  public void onMessage(Envelope e) {
     for (Claim claim : claims.values()) {
-      boolean due = !claim.answered && context.now() >= claim.askAgain;
+      boolean due = !claim.answered && context.now() >= claim.retryAt;
       if (due && claim.holder.equals(e.from())) {
-        claim.askAgain = context.now() + context.timing().retry();
-        context.send(e.from(), new Message.AskEnd(claim.question, context.log.next()));
+        claim.retryAt = context.now() + context.timing().retry();
+        context.send(e.from(), new Message.AskEnd(claim.probe, context.log.next()));
       }
     }
   }
 
   public void onEndIs(Message.EndIs m, Envelope e) {
     for (Claim claim : claims.values()) {
-      boolean answers = claim.question == m.round() && claim.holder.equals(e.from());
+      boolean answers = claim.probe == m.round() && claim.holder.equals(e.from());
       claim.answered = claim.answered || answers;
     }
   }
 
   public void makeProgress() {
-    long quiet = context.now() - 4L * context.timing().status();
-    claims.values().removeIf(claim -> claim.heard < quiet);
+    long cutoff = context.now() - 4L * context.timing().status();
+    claims.values().removeIf(claim -> claim.lastHeard < cutoff);
   }
 }

@@ -21,10 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A replica's own side of membership: it joins as a learner, starts voting once admitted, and stops
- * when removed or replaced. A member with a lost disk regains its vote in {@code becomeVoter}.
- * Follows Viewstamped Replication Revisited, section 4.3, except that the joining replica is a new
- * incarnation.
+ * A replica's own side of membership: it joins as a learner (non-voting replica), starts voting
+ * once admitted, and stops when removed or replaced. A member with a lost disk regains its vote in
+ * {@code becomeVoter}. Follows Viewstamped Replication Revisited, section 4.3, except that the
+ * joining replica is a new incarnation: it keeps its member id but has a new, random disk identity.
  *
  * <ol>
  *   <li>A learner votes only after an entry names its incarnation and it has learned every position
@@ -34,7 +34,8 @@ import java.util.TreeSet;
  *   <li>It votes only on positions after the entry.
  *   <li>A replica that a later membership excludes stops coordinating and votes on nothing after
  *       that entry. It keeps running while others may need it to learn the entry. Once a quorum of
- *       the new membership has shown that it knows, the replica stops and draws no new incarnation.
+ *       the new membership has shown that it knows, the replica stops and creates no new
+ *       incarnation.
  * </ol>
  */
 public final class MemberJoin {
@@ -44,9 +45,9 @@ public final class MemberJoin {
   private final TreeMap<Member, Ballot> promises = new TreeMap<>();
   private Position admittedAt = Position.ZERO;
   private Optional<Membership> successor = Optional.empty();
-  private final Set<Member> knowing = new TreeSet<>();
-  private long patientUntil;
-  private long again;
+  private final Set<Member> informedVoters = new TreeSet<>();
+  private long joinAt;
+  private long retryAt;
 
   public MemberJoin(ReplicaContext context, Acceptor acceptor, Bootstrap bootstrap) {
     this.context = context;
@@ -63,9 +64,9 @@ public final class MemberJoin {
     if (m.phase() == Phase.VOTING && theirs.isPresent() && m.membership().isPresent()) {
       Membership membership = m.membership().get();
       if (context.ensemble().isEmpty()) {
-        meet(theirs.get(), membership, e.from());
+        onFirstVoter(theirs.get(), membership, e.from());
       } else if (context.ensemble().equals(theirs)) {
-        checkPlace(membership);
+        checkExclusion(membership);
         stopWhenReplaced(m, e.from());
       }
     }
@@ -76,7 +77,7 @@ public final class MemberJoin {
   }
 
   /** Handles the first voter that a replica without an ensemble meets. */
-  private void meet(EnsembleId ensemble, Membership membership, Member voter) {
+  private void onFirstVoter(EnsembleId ensemble, Membership membership, Member voter) {
     boolean sameRecord = holds(Optional.of(ensemble));
     if (sameRecord && membership.names(context.self)) {
       bootstrap.beginHeld();
@@ -86,7 +87,7 @@ public final class MemberJoin {
     } else if (membership.names(context.self)) {
       if (context.phase() != Phase.HOLDING) {
         // An incarnation is named only after it has synced a record of its ensemble.
-        context.startAnew(Delivery.StartAnew.Cause.SET_BACK);
+        context.requestReset(Delivery.ResetRequired.Cause.ROLLED_BACK);
       }
     } else if (membership.at(context.self.id()).isPresent() || mayLearnFrom(voter)) {
       join(ensemble);
@@ -102,17 +103,17 @@ public final class MemberJoin {
     boolean free = context.phase() == Phase.EMPTY || context.phase() == Phase.LEARNING;
     if (!free
         || !context.config.members().contains(voter.id())
-        || bootstrap.sawEmptyBeside(voter)) {
+        || bootstrap.sawEmptyDuplicateOf(voter)) {
       return false;
     }
-    if (patientUntil == 0) {
-      patientUntil = context.now() + context.timing().silence();
+    if (joinAt == 0) {
+      joinAt = context.now() + context.timing().silence();
     }
-    return context.now() >= patientUntil;
+    return context.now() >= joinAt;
   }
 
   private void join(EnsembleId ensemble) {
-    context.belongTo(ensemble);
+    context.setEnsemble(ensemble);
     context.enter(Phase.LEARNING);
     context.journal.write(new DurableRecord.Joined(context.ensemble()));
   }
@@ -125,13 +126,13 @@ public final class MemberJoin {
     if (message instanceof Message.Status status && status.phase() == Phase.VOTING) {
       boolean named =
           status.membership().flatMap(theirs -> theirs.at(context.self.id())).isPresent();
-      boolean nobodyElse = isAlone() && named;
+      boolean stray = isAlone() && named;
       // A member that votes elsewhere has left our record. If nothing is chosen yet, no quorum of
       // that record has begun or ever will.
       boolean left =
           bootstrap.begun().filter(it -> it.membership().names(e.from())).isPresent()
               && context.log.chosen().equals(Position.ZERO);
-      if (nobodyElse || left) {
+      if (stray || left) {
         context.stop(StopReason.FOUNDED_ALONE);
       }
     }
@@ -163,38 +164,40 @@ public final class MemberJoin {
     if (!context.log.exists()) {
       return;
     }
-    checkPlace(context.log.membership());
+    checkExclusion(context.log.membership());
     if (context.phase() == Phase.LEARNING && context.log.membership().names(context.self)) {
       becomeVoter(context.log.membership());
     }
   }
 
   /** Records a later membership that excludes this replica. */
-  private void checkPlace(Membership membership) {
+  private void checkExclusion(Membership membership) {
     Position known = context.log.exists() ? context.log.membership().since() : Position.ZERO;
-    boolean hadPlace =
+    boolean wasMember =
         acceptor.votesAfter().isPresent()
             || context.log.exists() && context.log.membership().names(context.self);
     boolean later =
         !known.isAfter(membership.since())
             && successor.filter(is -> !membership.since().isAfter(is.since())).isEmpty();
-    if (hadPlace && later && !membership.names(context.self)) {
+    if (wasMember && later && !membership.names(context.self)) {
       successor = Optional.of(membership);
-      knowing.clear();
+      informedVoters.clear();
     }
   }
 
   private void stopWhenReplaced(Message.Status m, Member from) {
     boolean knows =
         successor.filter(is -> is.names(from) && !is.since().isAfter(m.chosen())).isPresent();
-    if (knows && knowing.add(from) && knowing.size() >= successor.orElseThrow().quorum()) {
-      boolean filled = successor.orElseThrow().at(context.self.id()).isPresent();
-      context.stop(filled ? StopReason.REPLACED : StopReason.REMOVED);
+    if (knows
+        && informedVoters.add(from)
+        && informedVoters.size() >= successor.orElseThrow().quorum()) {
+      boolean replaced = successor.orElseThrow().at(context.self.id()).isPresent();
+      context.stop(replaced ? StopReason.REPLACED : StopReason.REMOVED);
     }
   }
 
   /** Whether this id is new, so that no predecessor can have granted a lease. */
-  private boolean isGrowth() {
+  private boolean isNewMemberId() {
     return context
         .log
         .rules()
@@ -207,20 +210,20 @@ public final class MemberJoin {
     if (!membership.since().equals(admittedAt)) {
       admittedAt = membership.since();
       promises.clear();
-      again = context.now();
+      retryAt = context.now();
     }
     List<Member> others =
         membership.members().stream().filter(member -> !member.equals(context.self)).toList();
     if (promises.size() > others.size() / 2) {
       Ballot highest = promises.values().stream().reduce(Ballot.NONE, Ballot::max);
       acceptor.admit(admittedAt, highest);
-      if (isGrowth()) {
+      if (isNewMemberId()) {
         acceptor.lease().grant(highest.proposer(), context.now());
       } else {
         acceptor.lease().block(context.now());
       }
-    } else if (context.now() >= again) {
-      again = context.now() + context.timing().retry();
+    } else if (context.now() >= retryAt) {
+      retryAt = context.now() + context.timing().retry();
       others.forEach(member -> context.send(member, new Message.AskPromise(admittedAt)));
     }
   }

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The coordinator's side of joining: tracks learners, and replaces the incarnation of a lost disk
- * with the new one.
+ * Handles joins at the coordinator (Paxos leader): tracks learners (non-voting replicas), and
+ * replaces the incarnation (disk identity) of a lost disk with the new one.
  *
  * <ol>
  *   <li>An incarnation that still responds is not replaced; the joining replica is refused. Only a
@@ -38,28 +38,28 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class MemberReplacement {
-  private static final int MOST = 64;
+  private static final int MAX_TRACKED = 64;
 
   /**
-   * A learner as it was last heard, in rounds (Ongaro's thesis, section 4.2.1): a round ends when
-   * the learner has all that was chosen when the round began.
+   * A learner's catch-up progress, measured in rounds (Ongaro's thesis, section 4.2.1): a round
+   * ends when the learner has all that was chosen when the round began.
    */
   private record Learner(
       Member member,
       Position chosen,
-      long met,
-      long heard,
+      long firstHeard,
+      long lastHeard,
       Position goal,
       long since,
       long lastRound) {
-    static Learner met(Member member, Position chosen, Position end, long now) {
+    static Learner firstHeard(Member member, Position chosen, Position end, long now) {
       return new Learner(member, chosen, now, now, end, now, Long.MAX_VALUE);
     }
 
-    Learner heard(Position reached, Position end, long now) {
+    Learner updated(Position reached, Position end, long now) {
       return goal.isAfter(reached)
-          ? new Learner(member, reached, met, now, goal, since, lastRound)
-          : new Learner(member, reached, met, now, end, now, now - since);
+          ? new Learner(member, reached, firstHeard, now, goal, since, lastRound)
+          : new Learner(member, reached, firstHeard, now, end, now, now - since);
     }
   }
 
@@ -69,9 +69,9 @@ public final class MemberReplacement {
   private final Coordinator coordinator;
   private final Map<Member, Learner> learners = new TreeMap<>();
   private final Map<Member, Watch> watches = new TreeMap<>();
-  private final Map<Member, Long> empties = new TreeMap<>();
-  private Optional<Member> speaking = Optional.empty();
-  private long askAgain;
+  private final Map<Member, Long> emptyReplicas = new TreeMap<>();
+  private Optional<Member> justHeard = Optional.empty();
+  private long retryAt;
 
   public MemberReplacement(ReplicaContext context, Coordinator coordinator) {
     this.context = context;
@@ -80,19 +80,19 @@ public final class MemberReplacement {
 
   public void onStatus(Message.Status m, Envelope e) {
     boolean ours = context.ensemble().isPresent() && context.ensemble().equals(e.ensemble());
-    boolean room = learners.size() < MOST || learners.containsKey(e.from());
+    boolean room = learners.size() < MAX_TRACKED || learners.containsKey(e.from());
     if (ours && m.phase() == Phase.LEARNING && room) {
-      context.welcome(e.from().id());
-      speaking = Optional.of(e.from());
+      context.addLearner(e.from().id());
+      justHeard = Optional.of(e.from());
       Position end = context.log.chosen();
       Learner before = learners.get(e.from());
       learners.put(
           e.from(),
           before == null
-              ? Learner.met(e.from(), m.chosen(), end, context.now())
-              : before.heard(m.chosen(), end, context.now()));
-    } else if (m.phase() == Phase.EMPTY && empties.size() < MOST) {
-      empties.put(e.from(), context.now());
+              ? Learner.firstHeard(e.from(), m.chosen(), end, context.now())
+              : before.updated(m.chosen(), end, context.now()));
+    } else if (m.phase() == Phase.EMPTY && emptyReplicas.size() < MAX_TRACKED) {
+      emptyReplicas.put(e.from(), context.now());
     }
   }
 
@@ -100,12 +100,12 @@ public final class MemberReplacement {
    * Probes a member whose id is contested right after hearing it. At other times the probe might
    * always be routed to the joining replica.
    */
-  public void heard(Envelope e) {
+  public void onMessage(Envelope e) {
     boolean claimed =
         watches.keySet().stream()
             .anyMatch(it -> it.id().equals(e.from().id()) && !it.equals(e.from()));
-    if (claimed && context.now() >= askAgain) {
-      askAgain = context.now() + context.timing().retry();
+    if (claimed && context.now() >= retryAt) {
+      retryAt = context.now() + context.timing().retry();
       coordinator.leading().ifPresent(AcceptPhase::heartbeat);
     }
   }
@@ -114,22 +114,22 @@ public final class MemberReplacement {
   public Optional<Membership> add(MemberId id, Membership now, Position position) {
     boolean room = now.at(id).isEmpty() && now.voters().size() < Membership.MOST;
     return learners.values().stream()
-        .filter(learner -> room && learner.member.id().equals(id) && isNear(learner))
-        .filter(learner -> isAlone(learner.member))
-        .filter(learner -> wasHeardAgain(learner, learner.met))
+        .filter(learner -> room && learner.member.id().equals(id) && isCaughtUp(learner))
+        .filter(learner -> isOnlyIncarnation(learner.member))
+        .filter(learner -> wasHeardAgain(learner, learner.firstHeard))
         .findFirst()
         .map(learner -> now.with(learner.member, position));
   }
 
   /** Whether no other incarnation of this id was heard recently. */
-  private boolean isAlone(Member member) {
-    return Stream.concat(learners.keySet().stream(), empties.keySet().stream())
+  private boolean isOnlyIncarnation(Member member) {
+    return Stream.concat(learners.keySet().stream(), emptyReplicas.keySet().stream())
         .noneMatch(other -> other.id().equals(member.id()) && !other.equals(member));
   }
 
   /** Requires an interval, because delayed messages tend to arrive in one burst. */
   private boolean wasHeardAgain(Learner learner, long since) {
-    return learner.heard - since >= context.timing().retry();
+    return learner.lastHeard - since >= context.timing().retry();
   }
 
   /** The last learned position of each learner. */
@@ -144,7 +144,7 @@ public final class MemberReplacement {
    * of entries old, so it also qualifies if neither its last nor its current round exceeds a status
    * interval plus a lease.
    */
-  private boolean isNear(Learner learner) {
+  private boolean isCaughtUp(Learner learner) {
     long distance = context.log.chosen().value() - learner.chosen.value();
     long round = Math.max(learner.lastRound, context.now() - learner.since);
     return distance <= context.config.bounds().distance()
@@ -152,15 +152,15 @@ public final class MemberReplacement {
   }
 
   public void makeProgress() {
-    Optional<Member> heardNow = speaking;
-    speaking = Optional.empty();
-    long quiet = context.now() - 4L * context.timing().status();
-    empties.values().removeIf(heard -> heard < quiet);
+    Optional<Member> heardNow = justHeard;
+    justHeard = Optional.empty();
+    long cutoff = context.now() - 4L * context.timing().status();
+    emptyReplicas.values().removeIf(lastHeard -> lastHeard < cutoff);
     if (learners.isEmpty()) {
       watches.clear();
       return;
     }
-    learners.values().removeIf(learner -> learner.heard < quiet);
+    learners.values().removeIf(learner -> learner.lastHeard < cutoff);
     watches.keySet().retainAll(learners.keySet());
     coordinator
         .leading()
@@ -180,13 +180,13 @@ public final class MemberReplacement {
       watch = new Watch(leading, leading.round(), context.now());
       watches.put(joining, watch);
     }
-    boolean answers = leading.followed(before.get()) > watch.round;
+    boolean answers = leading.lastAckedRound(before.get()) > watch.round;
     if (answers && heardNow.filter(joining::equals).isPresent()) {
       refuse(joining, before.get());
       watches.put(joining, new Watch(leading, leading.round(), context.now()));
     } else if (!answers
         && context.now() - watch.since >= context.timing().silence()
-        && isNear(learner)
+        && isCaughtUp(learner)
         && wasHeardAgain(learner, watch.since)
         && leading.hasQuorumWithout(before.get())
         && !coordinator.proposals.changesMembership()) {
@@ -195,7 +195,7 @@ public final class MemberReplacement {
   }
 
   private void refuse(Member joining, Member answering) {
-    context.notice(Delivery.Notice.TWIN, joining.id());
+    context.notice(Delivery.Notice.DUPLICATE_ID, joining.id());
     context.send(joining, new Message.NotAdmitted(joining, answering));
   }
 

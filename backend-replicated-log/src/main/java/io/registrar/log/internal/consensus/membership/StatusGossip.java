@@ -13,7 +13,7 @@ public final class StatusGossip {
   private final ReplicaContext context;
   private final Bootstrap bootstrap;
   private final Learner learner;
-  private long again;
+  private long nextGossipAt;
 
   public StatusGossip(ReplicaContext context, Bootstrap bootstrap, Learner learner) {
     this.context = context;
@@ -23,9 +23,10 @@ public final class StatusGossip {
 
   /** Broadcasts the status when it is due. */
   public void makeProgress() {
-    if (context.now() >= again) {
-      boolean young = context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING;
-      again = context.now() + (young ? context.timing().retry() : context.timing().status());
+    if (context.now() >= nextGossipAt) {
+      boolean bootstrapping = context.phase() == Phase.EMPTY || context.phase() == Phase.HOLDING;
+      nextGossipAt =
+          context.now() + (bootstrapping ? context.timing().retry() : context.timing().status());
       Message status = status(Message.Status.Reply.ANSWER);
       context.peers().forEach(peer -> context.send(peer, status));
     }

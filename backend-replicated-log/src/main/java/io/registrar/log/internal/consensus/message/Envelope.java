@@ -25,7 +25,7 @@ public record Envelope(
     List<Observation> observations,
     Message message) {
   /** The maximum number of observations in one message. */
-  public static final int MOST_OBSERVATIONS = 32;
+  public static final int MAX_OBSERVATIONS = 32;
 
   public Envelope {
     observations = List.copyOf(observations);

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * The frame of an {@link Envelope}: the version it is written in, the newest that the sender
- * speaks, and the rest. Every count and length is checked against its bound before anything is
+ * supports, and the rest. Every count and length is checked against its bound before anything is
  * allocated.
  */
 public final class EnvelopeCodec {
@@ -52,32 +52,32 @@ public final class EnvelopeCodec {
       Optional<EnsembleId> ensemble = in.optional(ValueCodec::readEnsembleId);
       Member member = ValueCodec.readMember(in);
       return ensemble.map(its -> new Sender(its, member));
-    } catch (MalformedException notOurs) {
+    } catch (MalformedException malformed) {
       return Optional.empty();
     }
   }
 
   /** Decodes a frame, rejecting protocol versions above the given one. */
-  public static Envelope decode(Bytes frame, ProtocolVersion spokenHere) throws MalformedException {
+  public static Envelope decode(Bytes frame, ProtocolVersion supported) throws MalformedException {
     WireReader in = new WireReader(frame);
     int written = in.u8();
-    if (written < 1 || written > spokenHere.ordinal() + 1) {
-      throw new MalformedException("a frame in protocol version " + written);
+    if (written < 1 || written > supported.ordinal() + 1) {
+      throw new MalformedException("unsupported protocol version " + written);
     }
     ProtocolVersion version = ProtocolVersion.values()[written - 1];
-    int spoken = in.u8();
-    if (spoken < written) {
-      throw new MalformedException("a frame in a version above what its sender speaks");
+    int senderVersion = in.u8();
+    if (senderVersion < written) {
+      throw new MalformedException("frame version exceeds the sender's newest version");
     }
     ProtocolVersion newest =
-        ProtocolVersion.values()[Math.min(spoken, ProtocolVersion.NEWEST.ordinal() + 1) - 1];
+        ProtocolVersion.values()[Math.min(senderVersion, ProtocolVersion.NEWEST.ordinal() + 1) - 1];
     Envelope envelope =
         new Envelope(
             newest,
             in.optional(ValueCodec::readEnsembleId),
             ValueCodec.readMember(in),
             DurableProgress.read(in),
-            in.many(Envelope.MOST_OBSERVATIONS, Observation::read),
+            in.many(Envelope.MAX_OBSERVATIONS, Observation::read),
             MessageCodec.read(in, version));
     in.end();
     return envelope;

@@ -21,8 +21,8 @@ import java.util.Optional;
  * it must not alter them (a connection is authenticated and its frames are checked).
  *
  * <p>The groups: {@link Voting} decides positions, {@link Leading} maintains leadership, {@link
- * Learning} spreads chosen entries, {@link Initialising} bootstraps an ensemble, {@link Standing}
- * exchanges member status.
+ * Learning} spreads chosen entries, {@link Bootstrapping} bootstraps an ensemble, {@link
+ * MemberStatus} exchanges member status.
  */
 public sealed interface Message {
 
@@ -35,23 +35,23 @@ public sealed interface Message {
 
   /** Heartbeats and leases. */
   sealed interface Leading extends Message
-      permits Heartbeat, Following, Canvass, Canvassed, Resigned {}
+      permits Heartbeat, Following, PreVote, PreVoteGranted, Resigned {}
 
   /** Catching up, and reading the end of the log. */
-  sealed interface Learning extends Message permits Fetch, Entries, StandsOn, AskEnd, EndIs {}
+  sealed interface Learning extends Message permits Fetch, Entries, SnapshotOffer, AskEnd, EndIs {}
 
-  /** Auto-initialisation. */
-  sealed interface Initialising extends Message permits Found, Holding, Begin {}
+  /** Bootstrap of a new ensemble. */
+  sealed interface Bootstrapping extends Message permits Found, Holding, Begin {}
 
   /** Member status: gossip, recovery, refusals. */
-  sealed interface Standing extends Message
-      permits Status, AskPromise, PromiseIs, SetBack, NotAdmitted {}
+  sealed interface MemberStatus extends Message
+      permits Status, AskPromise, PromiseIs, RollbackNotice, NotAdmitted {}
 
   /**
    * Phase 1a: asks for the promise of {@code ballot} for {@code position} and every later one of
    * the same membership, and for what has been accepted there.
    */
-  record Prepare(Ballot ballot, Position position, Haste haste) implements Voting {
+  record Prepare(Ballot ballot, Position position, Takeover takeover) implements Voting {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onPrepare(this, envelope);
@@ -59,7 +59,7 @@ public sealed interface Message {
   }
 
   /** Whether a coordinator waits for the lease of the present one. */
-  enum Haste implements Coded {
+  enum Takeover implements Coded {
     /** A campaign: members that have granted a lease to another abstain. */
     AFTER_LEASE(0),
     /** An acquire: takes over immediately, regardless of any lease. */
@@ -67,7 +67,7 @@ public sealed interface Message {
 
     private final int code;
 
-    Haste(int code) {
+    Takeover(int code) {
       this.code = code;
     }
 
@@ -215,18 +215,18 @@ public sealed interface Message {
   }
 
   /** Pre-vote request: asks whether the lease is free, so a futile campaign disrupts no leader. */
-  record Canvass(long round, Position chosen) implements Leading {
+  record PreVote(long round, Position chosen) implements Leading {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
-      handler.onCanvass(this, envelope);
+      handler.onPreVote(this, envelope);
     }
   }
 
   /** Pre-vote reply: the sender has no unexpired lease granted to another member. */
-  record Canvassed(long round) implements Leading {
+  record PreVoteGranted(long round) implements Leading {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
-      handler.onCanvassed(this, envelope);
+      handler.onPreVoteGranted(this, envelope);
     }
   }
 
@@ -267,10 +267,10 @@ public sealed interface Message {
   }
 
   /** The requested entries were truncated; continue from this snapshot. */
-  record StandsOn(Footing footing, Position chosen) implements Learning {
+  record SnapshotOffer(Footing footing, Position chosen) implements Learning {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
-      handler.onStandsOn(this, envelope);
+      handler.onSnapshotOffer(this, envelope);
     }
   }
 
@@ -291,7 +291,7 @@ public sealed interface Message {
   }
 
   /** The member with the lowest id proposes to bootstrap an ensemble. */
-  record Found(BootstrapRecord founding) implements Initialising {
+  record Found(BootstrapRecord founding) implements Bootstrapping {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onFound(this, envelope);
@@ -299,7 +299,7 @@ public sealed interface Message {
   }
 
   /** The sender holds this record, synced. */
-  record Holding(EnsembleId ensemble, long attempt) implements Initialising {
+  record Holding(EnsembleId ensemble, long attempt) implements Bootstrapping {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onHolding(this, envelope);
@@ -307,7 +307,7 @@ public sealed interface Message {
   }
 
   /** The sender is voting: all members are known to hold this bootstrap record. */
-  record Begin(BootstrapRecord founding) implements Initialising {
+  record Begin(BootstrapRecord founding) implements Bootstrapping {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onBegin(this, envelope);
@@ -324,7 +324,7 @@ public sealed interface Message {
    */
   record Status(
       Phase phase, long attempt, Position chosen, Optional<Membership> membership, Reply reply)
-      implements Standing {
+      implements MemberStatus {
     /** Whether the sender waits for an answer. */
     public enum Reply implements Coded {
       /** An answer is wanted. */
@@ -351,7 +351,7 @@ public sealed interface Message {
   }
 
   /** A new voter, admitted at {@code after}, asks what has been promised. */
-  record AskPromise(Position after) implements Standing {
+  record AskPromise(Position after) implements MemberStatus {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onAskPromise(this, envelope);
@@ -359,7 +359,7 @@ public sealed interface Message {
   }
 
   /** The sender's promise, synced, read after the entry at {@code after} was chosen. */
-  record PromiseIs(Position after, Ballot promised) implements Standing {
+  record PromiseIs(Position after, Ballot promised) implements MemberStatus {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onPromiseIs(this, envelope);
@@ -367,15 +367,15 @@ public sealed interface Message {
   }
 
   /** The receiver shows less progress than was observed of its incarnation: a rollback. */
-  record SetBack(Observation seen) implements Standing {
+  record RollbackNotice(Observation seen) implements MemberStatus {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
-      handler.onSetBack(this, envelope);
+      handler.onRollbackNotice(this, envelope);
     }
   }
 
   /** The member id that the receiver claims belongs to a live incarnation. */
-  record NotAdmitted(Member refused, Member answering) implements Standing {
+  record NotAdmitted(Member refused, Member answering) implements MemberStatus {
     @Override
     public void dispatch(MessageHandler handler, Envelope envelope) {
       handler.onNotAdmitted(this, envelope);

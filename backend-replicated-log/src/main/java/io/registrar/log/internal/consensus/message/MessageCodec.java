@@ -6,25 +6,25 @@ import io.registrar.log.internal.consensus.message.Message.Accepted;
 import io.registrar.log.internal.consensus.message.Message.AskEnd;
 import io.registrar.log.internal.consensus.message.Message.AskPromise;
 import io.registrar.log.internal.consensus.message.Message.Begin;
-import io.registrar.log.internal.consensus.message.Message.Canvass;
-import io.registrar.log.internal.consensus.message.Message.Canvassed;
 import io.registrar.log.internal.consensus.message.Message.EndIs;
 import io.registrar.log.internal.consensus.message.Message.Entries;
 import io.registrar.log.internal.consensus.message.Message.Fetch;
 import io.registrar.log.internal.consensus.message.Message.Following;
 import io.registrar.log.internal.consensus.message.Message.Found;
-import io.registrar.log.internal.consensus.message.Message.Haste;
 import io.registrar.log.internal.consensus.message.Message.Heartbeat;
 import io.registrar.log.internal.consensus.message.Message.Holding;
 import io.registrar.log.internal.consensus.message.Message.NotAdmitted;
+import io.registrar.log.internal.consensus.message.Message.PreVote;
+import io.registrar.log.internal.consensus.message.Message.PreVoteGranted;
 import io.registrar.log.internal.consensus.message.Message.Prepare;
 import io.registrar.log.internal.consensus.message.Message.Promise;
 import io.registrar.log.internal.consensus.message.Message.PromiseIs;
 import io.registrar.log.internal.consensus.message.Message.Rejected;
 import io.registrar.log.internal.consensus.message.Message.Resigned;
-import io.registrar.log.internal.consensus.message.Message.SetBack;
-import io.registrar.log.internal.consensus.message.Message.StandsOn;
+import io.registrar.log.internal.consensus.message.Message.RollbackNotice;
+import io.registrar.log.internal.consensus.message.Message.SnapshotOffer;
 import io.registrar.log.internal.consensus.message.Message.Status;
+import io.registrar.log.internal.consensus.message.Message.Takeover;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.BootstrapRecord;
 import io.registrar.log.internal.consensus.model.Entry;
@@ -40,7 +40,7 @@ import io.registrar.log.paxos.Position;
 /** Reads a message by its kind; {@link MessageWriter} is the other direction. */
 final class MessageCodec {
   /** A message with more entries is malformed. */
-  static final int MOST_ENTRIES = 100_000;
+  static final int MAX_ENTRIES = 100_000;
 
   /** The fetch size assumed for a version 1 replica. */
   static final int FETCH_V1 = 256 << 10;
@@ -51,7 +51,7 @@ final class MessageCodec {
     int kind = in.u8();
     return switch (kind) {
       case 1 ->
-          new Prepare(Ballot.read(in), ValueCodec.readPosition(in), in.choice(Haste.values()));
+          new Prepare(Ballot.read(in), ValueCodec.readPosition(in), in.choice(Takeover.values()));
       case 2 ->
           new Promise(
               Ballot.read(in),
@@ -81,16 +81,16 @@ final class MessageCodec {
               in.natural(),
               ValueCodec.readPosition(in),
               in.choice(Following.Lease.values()));
-      case 9 -> new Canvass(in.natural(), ValueCodec.readPosition(in));
-      case 10 -> new Canvassed(in.natural());
+      case 9 -> new PreVote(in.natural(), ValueCodec.readPosition(in));
+      case 10 -> new PreVoteGranted(in.natural());
       case 11 -> new Resigned(Ballot.read(in), in.natural());
       case 12 -> new Fetch(ValueCodec.readPosition(in), wanted(in, version));
       case 13 ->
           new Entries(
               ValueCodec.readPosition(in),
-              in.many(MOST_ENTRIES, Entry::read),
+              in.many(MAX_ENTRIES, Entry::read),
               ValueCodec.readPosition(in));
-      case 14 -> new StandsOn(ValueCodec.readFooting(in), ValueCodec.readPosition(in));
+      case 14 -> new SnapshotOffer(ValueCodec.readFooting(in), ValueCodec.readPosition(in));
       case 15 -> new AskEnd(in.natural(), ValueCodec.readPosition(in));
       case 16 -> new EndIs(in.natural(), ValueCodec.readPosition(in), ValueCodec.readPosition(in));
       case 17 -> new Found(BootstrapRecord.read(in));
@@ -105,9 +105,9 @@ final class MessageCodec {
               in.choice(Status.Reply.values()));
       case 21 -> new AskPromise(ValueCodec.readPosition(in));
       case 22 -> new PromiseIs(ValueCodec.readPosition(in), Ballot.read(in));
-      case 23 -> new SetBack(Observation.read(in));
+      case 23 -> new RollbackNotice(Observation.read(in));
       case 24 -> new NotAdmitted(ValueCodec.readMember(in), ValueCodec.readMember(in));
-      default -> throw new MalformedException("a message of kind " + kind);
+      default -> throw new MalformedException("unknown message kind " + kind);
     };
   }
 
@@ -115,7 +115,7 @@ final class MessageCodec {
   private static Position entryAt(WireReader in) throws MalformedException {
     Position position = ValueCodec.readPosition(in);
     if (position.equals(Position.ZERO)) {
-      throw new MalformedException("an entry at " + position);
+      throw new MalformedException("invalid entry position " + position);
     }
     return position;
   }
@@ -126,7 +126,7 @@ final class MessageCodec {
     }
     int wanted = in.i32();
     if (wanted < 0) {
-      throw new MalformedException("a fetch of " + wanted + " bytes");
+      throw new MalformedException("invalid fetch size of " + wanted + " bytes");
     }
     return wanted;
   }

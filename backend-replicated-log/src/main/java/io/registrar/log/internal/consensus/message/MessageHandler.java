@@ -6,8 +6,6 @@ import io.registrar.log.internal.consensus.message.Message.Accepted;
 import io.registrar.log.internal.consensus.message.Message.AskEnd;
 import io.registrar.log.internal.consensus.message.Message.AskPromise;
 import io.registrar.log.internal.consensus.message.Message.Begin;
-import io.registrar.log.internal.consensus.message.Message.Canvass;
-import io.registrar.log.internal.consensus.message.Message.Canvassed;
 import io.registrar.log.internal.consensus.message.Message.EndIs;
 import io.registrar.log.internal.consensus.message.Message.Entries;
 import io.registrar.log.internal.consensus.message.Message.Fetch;
@@ -16,13 +14,15 @@ import io.registrar.log.internal.consensus.message.Message.Found;
 import io.registrar.log.internal.consensus.message.Message.Heartbeat;
 import io.registrar.log.internal.consensus.message.Message.Holding;
 import io.registrar.log.internal.consensus.message.Message.NotAdmitted;
+import io.registrar.log.internal.consensus.message.Message.PreVote;
+import io.registrar.log.internal.consensus.message.Message.PreVoteGranted;
 import io.registrar.log.internal.consensus.message.Message.Prepare;
 import io.registrar.log.internal.consensus.message.Message.Promise;
 import io.registrar.log.internal.consensus.message.Message.PromiseIs;
 import io.registrar.log.internal.consensus.message.Message.Rejected;
 import io.registrar.log.internal.consensus.message.Message.Resigned;
-import io.registrar.log.internal.consensus.message.Message.SetBack;
-import io.registrar.log.internal.consensus.message.Message.StandsOn;
+import io.registrar.log.internal.consensus.message.Message.RollbackNotice;
+import io.registrar.log.internal.consensus.message.Message.SnapshotOffer;
 import io.registrar.log.internal.consensus.message.Message.Status;
 
 /** A visitor with one method per message type. */
@@ -43,9 +43,9 @@ public interface MessageHandler {
 
   void onFollowing(Following message, Envelope envelope);
 
-  void onCanvass(Canvass message, Envelope envelope);
+  void onPreVote(PreVote message, Envelope envelope);
 
-  void onCanvassed(Canvassed message, Envelope envelope);
+  void onPreVoteGranted(PreVoteGranted message, Envelope envelope);
 
   void onResigned(Resigned message, Envelope envelope);
 
@@ -53,7 +53,7 @@ public interface MessageHandler {
 
   void onEntries(Entries message, Envelope envelope);
 
-  void onStandsOn(StandsOn message, Envelope envelope);
+  void onSnapshotOffer(SnapshotOffer message, Envelope envelope);
 
   void onAskEnd(AskEnd message, Envelope envelope);
 
@@ -71,7 +71,7 @@ public interface MessageHandler {
 
   void onPromiseIs(PromiseIs message, Envelope envelope);
 
-  void onSetBack(SetBack message, Envelope envelope);
+  void onRollbackNotice(RollbackNotice message, Envelope envelope);
 
   void onNotAdmitted(NotAdmitted message, Envelope envelope);
 }

@@ -19,14 +19,14 @@ final class MessageWriter implements MessageHandler {
 
   @Override
   public void onPrepare(Message.Prepare m, Envelope envelope) {
-    head(1, m.ballot());
+    writeHeader(1, m.ballot());
     ValueCodec.write(m.position(), out);
-    out.choice(m.haste());
+    out.choice(m.takeover());
   }
 
   @Override
   public void onPromise(Message.Promise m, Envelope envelope) {
-    head(2, m.ballot());
+    writeHeader(2, m.ballot());
     ValueCodec.write(m.position(), out);
     ValueCodec.write(m.chosen(), out);
     out.optional(m.accepted(), Vote::write);
@@ -34,7 +34,7 @@ final class MessageWriter implements MessageHandler {
 
   @Override
   public void onAccept(Message.Accept m, Envelope envelope) {
-    head(3, m.ballot());
+    writeHeader(3, m.ballot());
     ValueCodec.write(m.position(), out);
     m.entry().write(out);
     out.optional(m.previous(), ProposalTag::write);
@@ -42,19 +42,19 @@ final class MessageWriter implements MessageHandler {
 
   @Override
   public void onAccepted(Message.Accepted m, Envelope envelope) {
-    head(4, m.ballot());
+    writeHeader(4, m.ballot());
     ValueCodec.write(m.position(), out);
   }
 
   @Override
   public void onRejected(Message.Rejected m, Envelope envelope) {
-    head(5, m.ballot());
+    writeHeader(5, m.ballot());
     m.promised().write(out);
   }
 
   @Override
   public void onAbstained(Message.Abstained m, Envelope envelope) {
-    head(6, m.ballot());
+    writeHeader(6, m.ballot());
     ValueCodec.write(m.position(), out);
     ValueCodec.write(m.chosen(), out);
     out.choice(m.reason());
@@ -62,7 +62,7 @@ final class MessageWriter implements MessageHandler {
 
   @Override
   public void onHeartbeat(Message.Heartbeat m, Envelope envelope) {
-    head(7, m.ballot());
+    writeHeader(7, m.ballot());
     out.i64(m.round());
     ValueCodec.write(m.chosen(), out);
     out.optional(m.tag(), ProposalTag::write).choice(m.lease());
@@ -70,26 +70,26 @@ final class MessageWriter implements MessageHandler {
 
   @Override
   public void onFollowing(Message.Following m, Envelope envelope) {
-    head(8, m.ballot());
+    writeHeader(8, m.ballot());
     out.i64(m.round());
     ValueCodec.write(m.chosen(), out);
     out.choice(m.lease());
   }
 
   @Override
-  public void onCanvass(Message.Canvass m, Envelope envelope) {
+  public void onPreVote(Message.PreVote m, Envelope envelope) {
     out.u8(9).i64(m.round());
     ValueCodec.write(m.chosen(), out);
   }
 
   @Override
-  public void onCanvassed(Message.Canvassed m, Envelope envelope) {
+  public void onPreVoteGranted(Message.PreVoteGranted m, Envelope envelope) {
     out.u8(10).i64(m.round());
   }
 
   @Override
   public void onResigned(Message.Resigned m, Envelope envelope) {
-    head(11, m.ballot());
+    writeHeader(11, m.ballot());
     out.i64(m.round());
   }
 
@@ -111,7 +111,7 @@ final class MessageWriter implements MessageHandler {
   }
 
   @Override
-  public void onStandsOn(Message.StandsOn m, Envelope envelope) {
+  public void onSnapshotOffer(Message.SnapshotOffer m, Envelope envelope) {
     out.u8(14);
     ValueCodec.write(m.footing(), out);
     ValueCodec.write(m.chosen(), out);
@@ -171,7 +171,7 @@ final class MessageWriter implements MessageHandler {
   }
 
   @Override
-  public void onSetBack(Message.SetBack m, Envelope envelope) {
+  public void onRollbackNotice(Message.RollbackNotice m, Envelope envelope) {
     out.u8(23);
     m.seen().write(out);
   }
@@ -183,7 +183,7 @@ final class MessageWriter implements MessageHandler {
     ValueCodec.write(m.answering(), out);
   }
 
-  private void head(int kind, Ballot ballot) {
+  private void writeHeader(int kind, Ballot ballot) {
     out.u8(kind);
     ballot.write(out);
   }

@@ -1,9 +1,9 @@
 package io.registrar.log.internal.consensus.message;
 
 /**
- * A version of the messages. A replica speaks two neighbouring ones, so that an ensemble is
- * upgraded member by member: it writes to a peer in the highest version that both have shown, and
- * in its lowest to one that it has not heard. A new one is added at the end.
+ * A version of the message format. A replica supports two adjacent versions, which allows rolling
+ * upgrades. It uses the highest that it shares with a peer, and its lowest until it has heard from
+ * that peer. Add new versions at the end: the order defines the wire value.
  */
 public enum ProtocolVersion {
   /** The first one. */

@@ -9,9 +9,9 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 
 /**
- * A ballot, totally ordered: by round, then by proposer. It includes the proposer's incarnation and
- * process start, so ballots are unique even among copies of one directory (Paxos Made Simple,
- * section 2.2: "different proposers choose their numbers from disjoint sets").
+ * A ballot, totally ordered: by round, then by proposer. It includes the proposer's incarnation
+ * (disk identity) and process start, so ballots are unique even among copies of one directory
+ * (Paxos Made Simple, section 2.2: "different proposers choose their numbers from disjoint sets").
  *
  * @param round grows; 0 only in {@link #NONE}
  * @param proposer the proposing member

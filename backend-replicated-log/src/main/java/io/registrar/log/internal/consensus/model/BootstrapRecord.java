@@ -45,12 +45,12 @@ public record BootstrapRecord(EnsembleId ensemble, long attempt, Membership memb
             ValueCodec.readEnsembleId(in), in.natural(), ValueCodec.readMembership(in));
     if (founding.membership.since().value() != 0) {
       throw new MalformedException(
-          "a founding membership chosen at " + founding.membership.since());
+          "bootstrap membership must be at position 0, not " + founding.membership.since());
     }
     return founding;
   }
 
-  /** The footing of a log that has never been truncated. */
+  /** The starting point of a log that has never been truncated. */
   public Footing footing() {
     return new Footing(base(), Position.ZERO);
   }

@@ -18,10 +18,10 @@ import io.registrar.log.paxos.Position;
  */
 public sealed interface Content {
   /** The largest payload that any codec reads, in bytes; {@link Bounds} sets the working limit. */
-  int LARGEST_PAYLOAD = 64 << 20;
+  int MAX_PAYLOAD_BYTES = 64 << 20;
 
   /** The longest owner, in bytes. */
-  int LONGEST_OWNER = 1024;
+  int MAX_OWNER_BYTES = 1024;
 
   /** Content that the application proposes with {@link Input.Propose}. */
   sealed interface OfApplication extends Content permits Append, Chunk, Cut {
@@ -37,7 +37,7 @@ public sealed interface Content {
    * session.
    *
    * @param number of the epoch, from 1
-   * @param owner of the session, at most {@value Content#LONGEST_OWNER} bytes
+   * @param owner of the session, at most {@value Content#MAX_OWNER_BYTES} bytes
    */
   record BeginEpoch(long number, Bytes owner) implements Content {}
 
@@ -119,13 +119,14 @@ public sealed interface Content {
     int kind = in.u8();
     return switch (kind) {
       case 0 -> new NoOp();
-      case 1 -> new BeginEpoch(in.natural(), in.bytes(LONGEST_OWNER));
-      case 2 -> new Append(in.natural(), in.natural(), in.natural(), in.bytes(LARGEST_PAYLOAD));
+      case 1 -> new BeginEpoch(in.natural(), in.bytes(MAX_OWNER_BYTES));
+      case 2 -> new Append(in.natural(), in.natural(), in.natural(), in.bytes(MAX_PAYLOAD_BYTES));
       case 3 ->
-          new Chunk(in.natural(), ValueCodec.readPosition(in), in.i32(), in.bytes(LARGEST_PAYLOAD));
+          new Chunk(
+              in.natural(), ValueCodec.readPosition(in), in.i32(), in.bytes(MAX_PAYLOAD_BYTES));
       case 4 -> new Cut(in.natural(), ValueCodec.readLogBase(in), in.i32());
       case 5 -> new ChangeMembership(ValueCodec.readMembership(in));
-      default -> throw new MalformedException("content of kind " + kind);
+      default -> throw new MalformedException("unknown content kind " + kind);
     };
   }
 }

@@ -7,9 +7,9 @@ import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.Position;
 
 /**
- * The progress of an incarnation's durable state. A member reports it in every message, and the
- * others record it. It never decreases on an intact disk, so reporting less than was observed means
- * data loss.
+ * The progress of the durable state of an incarnation (one lifetime of a member's disk). A member
+ * reports it in every message, and the others record it. It never decreases on an intact disk, so
+ * reporting less than was observed means data loss.
  *
  * @param start the latest start
  * @param promised the highest ballot promised
@@ -21,8 +21,8 @@ public record DurableProgress(Start start, Ballot promised, Position end) {
       new DurableProgress(Start.NONE, Ballot.NONE, Position.ZERO);
 
   /** Whether this is behind the observed progress, which indicates a rolled-back or copied disk. */
-  public boolean lack(DurableProgress seen) {
-    return startLacks(seen) || seen.promised.beats(promised) || seen.end.isAfter(end);
+  public boolean isBehind(DurableProgress seen) {
+    return isStartBehind(seen) || seen.promised.beats(promised) || seen.end.isAfter(end);
   }
 
   /**
@@ -30,7 +30,7 @@ public record DurableProgress(Start start, Ballot promised, Position end) {
    * began behind the progress observed earlier. Current progress can hide such a loss: a replica
    * promises its own ballots, and may be partitioned from the members that would notice.
    */
-  private boolean startLacks(DurableProgress seen) {
+  private boolean isStartBehind(DurableProgress seen) {
     return start.number() < seen.start.number()
         || start.number() == seen.start.number() && start.nonce() != seen.start.nonce()
         || start.number() > seen.start.number() && beganBelow(seen);

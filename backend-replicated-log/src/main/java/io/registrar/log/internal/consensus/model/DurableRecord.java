@@ -77,6 +77,6 @@ public sealed interface DurableRecord {
     }
   }
 
-  /** The replica has found itself replaced or refused: it never takes part again. */
+  /** The replica was replaced or refused, and has stopped permanently. */
   record Retired(StopReason reason) implements DurableRecord {}
 }

@@ -6,7 +6,7 @@ import io.registrar.log.internal.consensus.wire.WireReader;
 import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.Member;
 
-/** An incarnation's progress, observed directly or reported by a peer. */
+/** A member's durable progress, observed directly or reported by a peer. */
 public record Observation(Member of, DurableProgress progress) {
   public void write(WireWriter out) {
     ValueCodec.write(of, out);

@@ -27,7 +27,7 @@ import io.registrar.log.paxos.StopReason;
  * sequence number that reveals a missing record.
  */
 public final class RecordCodec {
-  private static final int MOST_SEEN = 1024;
+  private static final int MAX_OBSERVATIONS = 1024;
 
   private RecordCodec() {}
 
@@ -101,9 +101,9 @@ public final class RecordCodec {
       case 11 -> new Installed(ValueCodec.readFooting(in));
       case 12 -> new Truncated(ValueCodec.readFooting(in));
       case 13 -> new VotesAfter(ValueCodec.readPosition(in), Ballot.read(in));
-      case 14 -> new Seen(in.many(MOST_SEEN, Observation::read));
+      case 14 -> new Seen(in.many(MAX_OBSERVATIONS, Observation::read));
       case 15 -> new Retired(in.choice(StopReason.values()));
-      default -> throw new MalformedException("a record of kind " + kind);
+      default -> throw new MalformedException("unknown record kind " + kind);
     };
   }
 }

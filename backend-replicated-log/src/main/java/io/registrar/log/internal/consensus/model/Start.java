@@ -7,9 +7,9 @@ import io.registrar.log.internal.consensus.wire.WireWriter;
 import io.registrar.log.paxos.Position;
 
 /**
- * One start of a replica: a number that grows with each start of an incarnation, and a nonce drawn
- * for this start. Two running copies of one directory show the same number with two nonces, or one
- * of them a number that the other has passed. It is synced before the first message leaves.
+ * One start of a replica: a number that grows with each start of an incarnation (disk identity),
+ * and a random nonce. Two running copies of one directory show the same number with two nonces, or
+ * one of them a number that the other has passed. It is synced before the first message leaves.
  *
  * @param number 1 for the first start of an incarnation
  * @param nonce drawn at random

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Nothing is accepted below the promise, and an accept raises the promise to its ballot.
  *       Otherwise a late accept could overwrite a chosen value.
  *   <li>It votes on a position only after learning all earlier ones, and only beyond the position
- *       at which this incarnation was admitted.
+ *       at which this incarnation (disk identity) was admitted.
  *   <li>It never votes again on a learned position.
  *   <li>Every prepare and accept gets a reply, if only an abstention.
  * </ol>
@@ -73,14 +73,14 @@ public final class Acceptor {
   }
 
   /** Starts voting from the first position, after bootstrap. */
-  public void found() {
+  public void startVotingAfterBootstrap() {
     votesAfter = Position.ZERO;
     context.enter(Phase.VOTING);
   }
 
   public void onPrepare(Message.Prepare m, Envelope e) {
     Optional<Reason> rejectionReason = rejectionReason(e.from(), m.ballot(), m.position());
-    boolean campaign = m.haste() == Message.Haste.AFTER_LEASE;
+    boolean campaign = m.takeover() == Message.Takeover.AFTER_LEASE;
     if (rejectionReason.isEmpty() && campaign && !lease.isFreeFor(e.from(), context.now())) {
       rejectionReason = Optional.of(Reason.LEASED);
     }
@@ -124,9 +124,9 @@ public final class Acceptor {
   }
 
   private void accept(Vote vote) {
-    boolean again =
+    boolean duplicate =
         context.log.accepted().filter(held -> held.ballot().equals(vote.ballot())).isPresent();
-    if (!again) {
+    if (!duplicate) {
       promised = vote.ballot();
       context.log.accept(vote);
     }
@@ -139,12 +139,12 @@ public final class Acceptor {
     }
   }
 
-  private Optional<Reason> rejectionReason(Member asking, Ballot ballot, Position position) {
+  private Optional<Reason> rejectionReason(Member sender, Ballot ballot, Position position) {
     if (!votesAt(position)) {
       return Optional.of(Reason.LEARNER);
     }
-    boolean named = position.isAfter(context.log.next()) || context.log.membership().names(asking);
-    return named && ballot.proposer().equals(asking)
+    boolean named = position.isAfter(context.log.next()) || context.log.membership().names(sender);
+    return named && ballot.proposer().equals(sender)
         ? Optional.empty()
         : Optional.of(Reason.NOT_A_MEMBER);
   }
@@ -171,9 +171,9 @@ public final class Acceptor {
     context.send(e.from(), new Following(m.ballot(), m.round(), context.log.chosen(), answer));
   }
 
-  public void onCanvass(Message.Canvass m, Envelope e) {
+  public void onPreVote(Message.PreVote m, Envelope e) {
     if (votesAt(context.log.next()) && lease.isFreeFor(e.from(), context.now())) {
-      context.send(e.from(), new Message.Canvassed(m.round()));
+      context.send(e.from(), new Message.PreVoteGranted(m.round()));
     }
   }
 

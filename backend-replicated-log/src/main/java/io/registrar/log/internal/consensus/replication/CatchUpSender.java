@@ -27,13 +27,13 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class CatchUpSender {
-  private static final int MOST_FED = 32;
+  private static final int MAX_TRANSFERS = 32;
 
   /** A peer that is catching up: its next position, last activity, and read deadline. */
-  private record Fed(Member peer, Position next, long heard, long readUntil) {}
+  private record Transfer(Member peer, Position next, long lastHeard, long readUntil) {}
 
   private final ReplicaContext context;
-  private final Map<MemberId, Fed> fed = new TreeMap<>();
+  private final Map<MemberId, Transfer> transfers = new TreeMap<>();
   private final List<Output.Load> loads = new ArrayList<>();
 
   public CatchUpSender(ReplicaContext context) {
@@ -48,30 +48,30 @@ public final class CatchUpSender {
     Footing footing = context.log.footing();
     Position begin = footing.base().begin();
     if (begin.isAfter(m.from())) {
-      context.send(peer, new Message.StandsOn(footing, context.log.chosen()));
-      feed(new Fed(e.from(), begin, context.now(), 0));
+      context.send(peer, new Message.SnapshotOffer(footing, context.log.chosen()));
+      track(new Transfer(e.from(), begin, context.now(), 0));
     } else if (m.from().isAfter(context.log.chosen())) {
       context.send(peer, new Message.Entries(m.from(), List.of(), context.log.chosen()));
-      fed.remove(peer);
+      transfers.remove(peer);
     } else {
       load(e.from(), m);
     }
   }
 
   private void load(Member peer, Message.Fetch m) {
-    Fed before = fed.get(peer.id());
+    Transfer before = transfers.get(peer.id());
     boolean reading = before != null && context.now() < before.readUntil;
     if (!reading) {
-      int most = Math.min(m.most(), context.config.bounds().catchUpBytes());
-      loads.add(new Output.Load(peer.id(), m.from(), context.log.chosen(), most));
-      feed(new Fed(peer, m.from(), context.now(), context.now() + context.timing().retry()));
+      int maxBytes = Math.min(m.most(), context.config.bounds().catchUpBytes());
+      loads.add(new Output.Load(peer.id(), m.from(), context.log.chosen(), maxBytes));
+      track(new Transfer(peer, m.from(), context.now(), context.now() + context.timing().retry()));
     }
   }
 
-  private void feed(Fed state) {
+  private void track(Transfer state) {
     MemberId peer = state.peer.id();
-    if (fed.size() < MOST_FED || fed.containsKey(peer)) {
-      fed.put(peer, state);
+    if (transfers.size() < MAX_TRANSFERS || transfers.containsKey(peer)) {
+      transfers.put(peer, state);
     }
   }
 
@@ -79,10 +79,10 @@ public final class CatchUpSender {
     Output.Load load = loaded.load();
     context.send(
         load.to(), new Message.Entries(load.from(), loaded.entries(), context.log.chosen()));
-    Fed before = fed.get(load.to());
+    Transfer before = transfers.get(load.to());
     if (before != null) {
       Position next = new Position(load.from().value() + loaded.entries().size());
-      feed(new Fed(before.peer, next, context.now(), 0));
+      track(new Transfer(before.peer, next, context.now(), 0));
     }
   }
 
@@ -94,8 +94,8 @@ public final class CatchUpSender {
 
   /** Truncates the log if rule 3 allows it. */
   public void makeProgress() {
-    long quiet = context.now() - context.timing().feedSilence();
-    fed.values().removeIf(state -> state.heard < quiet);
+    long cutoff = context.now() - context.timing().feedSilence();
+    transfers.values().removeIf(state -> state.lastHeard < cutoff);
     context
         .log
         .truncatable()
@@ -106,7 +106,7 @@ public final class CatchUpSender {
   /** A peer that has voted on a position has learned all earlier ones, from whatever source. */
   private boolean isNeeded(Footing footing) {
     Position begin = footing.base().begin();
-    return fed.values().stream()
+    return transfers.values().stream()
         .filter(state -> begin.isAfter(state.next))
         .anyMatch(state -> begin.isAfter(context.observations.of(state.peer).end()));
   }

@@ -30,38 +30,38 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Learner {
-  private record Question(MemberId to, Position from, long until) {}
+  private record PendingFetch(MemberId to, Position from, long until) {}
 
   /** Ticks to wait for a commit notice, which the coordinator sends by its next tick. */
-  private static final int TOLD_WITHIN = 2;
+  private static final int COMMIT_NOTICE_TICKS = 2;
 
-  private static final int MOST_AHEAD = 64;
+  private static final int MAX_SOURCES = 64;
 
   /** The minimum fetch size in bytes. A reply holds at least one entry, whatever its size. */
-  private static final int LEAST_PIECE = 16 << 10;
+  private static final int MIN_FETCH_BYTES = 16 << 10;
 
   private final ReplicaContext context;
   private final Map<MemberId, Position> ahead = new TreeMap<>();
-  private @Nullable Question open;
-  private int piece;
+  private @Nullable PendingFetch pending;
+  private int fetchBytes;
   private Position furthest = Position.ZERO;
   private Position awaited = Position.ZERO;
-  private long toldToRead;
+  private long replayMark;
   private long awaitedUntil;
   private @Nullable SnapshotStaging staging;
 
   public Learner(ReplicaContext context) {
     this.context = context;
-    this.piece = context.config.bounds().catchUpBytes();
+    this.fetchBytes = context.config.bounds().catchUpBytes();
   }
 
   /** The restored log is delivered to the application with the first batch. */
   public void restore(@Nullable SnapshotStaging unfinished) {
     staging = unfinished;
-    toldToRead = context.journal.sequence() + 1;
+    replayMark = context.journal.sequence() + 1;
   }
 
-  /** The footing of a snapshot that is being fetched. */
+  /** The base and range of the snapshot that is being fetched. */
   public Optional<Footing> staged() {
     return Optional.ofNullable(staging).map(SnapshotStaging::footing);
   }
@@ -72,7 +72,7 @@ public final class Learner {
    */
   public void hint(MemberId peer, Position chosen) {
     furthest = Position.max(furthest, chosen);
-    boolean room = ahead.size() < MOST_AHEAD || ahead.containsKey(peer);
+    boolean room = ahead.size() < MAX_SOURCES || ahead.containsKey(peer);
     if (isUseful(chosen) && room && !peer.equals(context.self.id())) {
       ahead.merge(peer, chosen, Position::max);
     }
@@ -93,10 +93,10 @@ public final class Learner {
   }
 
   public void onEntries(Message.Entries m, Envelope e) {
-    Question asked = open;
+    PendingFetch asked = pending;
     if (asked != null && asked.to.equals(e.from().id()) && asked.from.equals(m.from())) {
-      open = null;
-      piece = Math.min(2 * piece, context.config.bounds().catchUpBytes());
+      pending = null;
+      fetchBytes = Math.min(2 * fetchBytes, context.config.bounds().catchUpBytes());
     }
     Position at = m.from();
     for (Entry entry : m.entries()) {
@@ -120,30 +120,31 @@ public final class Learner {
   }
 
   /** Installs a complete snapshot, or drops it if it does not match its footing. */
-  private void endStaging(SnapshotStaging now) {
-    if (now.isComplete() && context.journal.synced(toldToRead)) {
+  private void endStaging(SnapshotStaging snapshot) {
+    if (snapshot.isComplete() && context.journal.synced(replayMark)) {
       staging = null;
-      if (now.isWhole()) {
-        context.journal.write(new DurableRecord.Installed(now.footing()));
-        toldToRead = context.journal.mark();
-        context.log.standOn(now.footing(), now.rules(), now.next().previous(), now.tag());
+      if (snapshot.isValid()) {
+        context.journal.write(new DurableRecord.Installed(snapshot.footing()));
+        replayMark = context.journal.mark();
+        context.log.install(
+            snapshot.footing(), snapshot.rules(), snapshot.next().previous(), snapshot.tag());
       }
     }
   }
 
-  public void onStandsOn(Message.StandsOn m, Envelope e) {
-    Question asked = open;
+  public void onSnapshotOffer(Message.SnapshotOffer m, Envelope e) {
+    PendingFetch asked = pending;
     if (asked == null || !asked.to.equals(e.from().id())) {
       return;
     }
-    open = null;
+    pending = null;
     hint(e.from().id(), m.chosen());
     Footing footing = m.footing();
     boolean ours =
         context.ensemble().filter(id -> id.equals(footing.base().ensemble())).isPresent();
     boolean needed = !context.log.exists() || footing.base().begin().isAfter(context.log.next());
     boolean known = staging != null && staging.footing().equals(footing);
-    if (ours && needed && !known && context.journal.synced(toldToRead)) {
+    if (ours && needed && !known && context.journal.synced(replayMark)) {
       staging = new SnapshotStaging(footing);
       context.journal.write(new DurableRecord.Staging(footing));
     }
@@ -151,34 +152,34 @@ public final class Learner {
 
   /** Installs a complete snapshot, and fetches missing entries. */
   public void makeProgress() {
-    SnapshotStaging now = staging;
-    if (now != null
+    SnapshotStaging snapshot = staging;
+    if (snapshot != null
         && context.log.exists()
-        && !now.footing().base().begin().isAfter(context.log.next())) {
+        && !snapshot.footing().base().begin().isAfter(context.log.next())) {
       staging = null;
-    } else if (now != null) {
-      endStaging(now);
+    } else if (snapshot != null) {
+      endStaging(snapshot);
     }
-    if (open != null && context.now() >= open.until) {
-      ahead.remove(open.to);
-      open = null;
-      piece = Math.max(piece / 2, Math.min(piece, LEAST_PIECE));
+    if (pending != null && context.now() >= pending.until) {
+      ahead.remove(pending.to);
+      pending = null;
+      fetchBytes = Math.max(fetchBytes / 2, Math.min(fetchBytes, MIN_FETCH_BYTES));
     }
     ahead.values().removeIf(chosen -> !isUseful(chosen));
-    if (open == null && !isToldSoon()) {
-      ask();
+    if (pending == null && !awaitsCommitNotice()) {
+      fetch();
     }
   }
 
   /** Whether to wait for a commit notice instead of fetching an entry already accepted here. */
-  private boolean isToldSoon() {
+  private boolean awaitsCommitNotice() {
     boolean held =
         context.log.exists()
             && context.log.accepted().isPresent()
             && ahead.values().stream().noneMatch(chosen -> chosen.isAfter(context.log.next()));
     if (held && !context.log.next().equals(awaited)) {
       awaited = context.log.next();
-      awaitedUntil = context.now() + TOLD_WITHIN;
+      awaitedUntil = context.now() + COMMIT_NOTICE_TICKS;
     }
     return held && !ahead.isEmpty() && context.now() < awaitedUntil;
   }
@@ -192,7 +193,7 @@ public final class Learner {
     return isAhead && !wanted().isAfter(chosen);
   }
 
-  private void ask() {
+  private void fetch() {
     boolean isFetched = staging != null && staging.isComplete();
     if (ahead.isEmpty() || isFetched) {
       return;
@@ -203,8 +204,8 @@ public final class Learner {
             .map(Map.Entry::getKey);
     if (peer.isPresent() && context.ensemble().isPresent()) {
       Position from = wanted();
-      open = new Question(peer.get(), from, context.now() + 2L * context.timing().retry());
-      context.send(peer.get(), new Message.Fetch(from, piece));
+      pending = new PendingFetch(peer.get(), from, context.now() + 2L * context.timing().retry());
+      context.send(peer.get(), new Message.Fetch(from, fetchBytes));
     }
   }
 

@@ -29,7 +29,7 @@ public final class SnapshotStaging {
     this.footing = footing;
     this.rules = new EntryRules(footing.base());
     this.next = footing.base().begin();
-    this.cutSeen = isFounding();
+    this.cutSeen = isBootstrap();
   }
 
   /** Takes the entry at {@link #next}. */
@@ -50,7 +50,7 @@ public final class SnapshotStaging {
     return next.isAfter(footing.through());
   }
 
-  boolean isWhole() {
+  boolean isValid() {
     return isComplete() && cutSeen;
   }
 
@@ -70,7 +70,7 @@ public final class SnapshotStaging {
     return tag;
   }
 
-  private boolean isFounding() {
+  private boolean isBootstrap() {
     return footing.base().begin().isAfter(footing.through());
   }
 }

@@ -45,7 +45,7 @@ public final class ChosenLog {
   }
 
   /** Switches to a restored or fetched log, whose entries up to {@code through} are written. */
-  public void standOn(
+  public void install(
       Footing newFooting, EntryRules newRules, Position through, Optional<ProposalTag> at) {
     footing = newFooting;
     rules = newRules;

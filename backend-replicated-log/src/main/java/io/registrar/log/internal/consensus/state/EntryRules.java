@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The result depends only on the base and the entries after it, in order, so all replicas
  *       agree.
  *   <li>Epoch and version never decrease, and each version is produced by one batch.
- *   <li>A batch from a superseded epoch is a no-op, however late it is chosen. This is the fence.
+ *   <li>A batch from a superseded epoch is a no-op, however late it is chosen. This is the fence,
+ *       rule 3.2 of the storage contract.
  *   <li>A cut takes effect only if all chunks of its snapshot precede it in the log.
  *   <li>A membership differs from its predecessor in at most one member id.
  * </ol>
@@ -38,7 +39,7 @@ public final class EntryRules {
     this.begin = base.begin();
   }
 
-  /** Applies the next entry, and says whether it counts. */
+  /** Applies the next entry, and returns whether it took effect. */
   public Delivery.Effect apply(Position position, Content content) {
     boolean taken;
     if (content instanceof Content.BeginEpoch it) {
@@ -66,7 +67,7 @@ public final class EntryRules {
     return true;
   }
 
-  /** Rule 3.2, the fence: only the latest epoch writes, and before the first one nobody does. */
+  /** Rule 3.2, the fence: only the latest epoch may write. Epoch 0 means no session yet. */
   private boolean isCurrent(Content.OfApplication it) {
     return epoch > 0 && it.epoch() == epoch;
   }
@@ -80,7 +81,7 @@ public final class EntryRules {
   }
 
   private boolean chunk(Content.Chunk it) {
-    Snapshot now = open;
+    Snapshot snapshot = open;
     if (!isCurrent(it) || !it.begin().isAfter(begin)) {
       return false;
     }
@@ -88,19 +89,19 @@ public final class EntryRules {
       open = new Snapshot(it.begin(), 1);
       return true;
     }
-    if (now == null || !now.begin.equals(it.begin()) || now.chunks != it.index()) {
+    if (snapshot == null || !snapshot.begin.equals(it.begin()) || snapshot.chunks != it.index()) {
       return false;
     }
-    open = new Snapshot(now.begin, now.chunks + 1);
+    open = new Snapshot(snapshot.begin, snapshot.chunks + 1);
     return true;
   }
 
   private boolean cut(Content.Cut it, Position position) {
-    Snapshot now = open;
+    Snapshot snapshot = open;
     if (!isCurrent(it)
-        || now == null
-        || !now.begin.equals(it.base().begin())
-        || now.chunks != it.chunks()
+        || snapshot == null
+        || !snapshot.begin.equals(it.base().begin())
+        || snapshot.chunks != it.chunks()
         || it.base().begin().isAfter(position)) {
       return false;
     }

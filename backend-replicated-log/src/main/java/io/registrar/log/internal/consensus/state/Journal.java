@@ -56,7 +56,7 @@ public final class Journal {
   public void persisted(long through) {
     if (through > sequence) {
       throw new IllegalStateException(
-          "sequence " + through + " reported as synced, but only " + sequence + " was handed over");
+          "sequence " + through + " reported as synced, but only " + sequence + " was issued");
     }
     persisted = Math.max(persisted, through);
   }

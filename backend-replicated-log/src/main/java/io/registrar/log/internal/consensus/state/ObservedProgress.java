@@ -17,14 +17,14 @@ import java.util.TreeMap;
  * rolled-back and copied disks (compare Protocol-Aware Recovery, FAST '18, section 3.3).
  *
  * <ol>
- *   <li>The recorded progress of an incarnation never decreases.
+ *   <li>The recorded progress of an incarnation (disk identity) never decreases.
  *   <li>It is persisted with the next write and forwarded with every message.
  *   <li>A vote does not count if its sender shows less progress than is recorded.
- *   <li>At most {@value #MOST} incarnations are recorded; voters are always kept.
+ *   <li>At most {@value #MAX_TRACKED} incarnations are recorded; voters are always kept.
  * </ol>
  */
 public final class ObservedProgress {
-  private static final int MOST = 128;
+  private static final int MAX_TRACKED = 128;
 
   private final SortedMap<Member, DurableProgress> seen = new TreeMap<>();
   private final Set<Member> unwritten = new LinkedHashSet<>();
@@ -33,7 +33,8 @@ public final class ObservedProgress {
   public void merge(Observation observation) {
     DurableProgress before = seen.getOrDefault(observation.of(), DurableProgress.NONE);
     DurableProgress after = before.merge(observation.progress());
-    if (!after.equals(before) && (seen.containsKey(observation.of()) || seen.size() < MOST)) {
+    if (!after.equals(before)
+        && (seen.containsKey(observation.of()) || seen.size() < MAX_TRACKED)) {
       seen.put(observation.of(), after);
       unwritten.add(observation.of());
     }
@@ -45,12 +46,12 @@ public final class ObservedProgress {
 
   /** Whether the member shows at least the progress that has been observed of it. */
   public boolean trust(Member member, DurableProgress shown) {
-    return !shown.lack(of(member));
+    return !shown.isBehind(of(member));
   }
 
   /** Evicts non-voters once the table is more than half full. */
-  public void forgetBut(Membership membership) {
-    if (seen.size() > MOST / 2) {
+  public void evictNonVoters(Membership membership) {
+    if (seen.size() > MAX_TRACKED / 2) {
       seen.keySet().removeIf(member -> !membership.names(member));
       unwritten.retainAll(seen.keySet());
     }
@@ -65,12 +66,12 @@ public final class ObservedProgress {
   }
 
   /** The observations to forward: those of voters, up to the limit per message. */
-  List<Observation> toPassOn(ChosenLog log) {
+  List<Observation> toForward(ChosenLog log) {
     List<Observation> passed = new ArrayList<>();
     seen.forEach(
         (member, progress) -> {
           boolean votes = log.exists() && log.membership().names(member);
-          if (votes && passed.size() < Envelope.MOST_OBSERVATIONS) {
+          if (votes && passed.size() < Envelope.MAX_OBSERVATIONS) {
             passed.add(new Observation(member, progress));
           }
         });

@@ -24,56 +24,56 @@ import java.util.TreeMap;
  * </ol>
  */
 public final class Outbox {
-  private static final int MOST_PEERS = 1024;
+  private static final int MAX_PEERS = 1024;
 
-  private record Letter(MemberId to, Message message) {}
+  private record Addressed(MemberId to, Message message) {}
 
   private record Encoded(Message message, ProtocolVersion version, Bytes frame) {
     static Encoded of(Message message, ProtocolVersion version, Envelope envelope) {
       return new Encoded(message, version, EnvelopeCodec.encode(envelope, version));
     }
 
-    @SuppressWarnings("ReferenceEquality") // The same object, or it is encoded again.
+    @SuppressWarnings("ReferenceEquality") // Only the same instance reuses the encoding.
     boolean isOf(Message other, ProtocolVersion as) {
       return message == other && version == as;
     }
   }
 
   private final ReplicaConfig config;
-  private final AwaitingSync<Letter> letters;
-  private final SortedMap<MemberId, ProtocolVersion> spoken = new TreeMap<>();
+  private final AwaitingSync<Addressed> waiting;
+  private final SortedMap<MemberId, ProtocolVersion> peerVersions = new TreeMap<>();
   private final List<Message> toSelf = new ArrayList<>();
-  private final List<Letter> outbound = new ArrayList<>();
+  private final List<Addressed> outbound = new ArrayList<>();
 
   Outbox(ReplicaConfig config, Journal journal) {
     this.config = config;
-    this.letters = new AwaitingSync<>(journal);
+    this.waiting = new AwaitingSync<>(journal);
   }
 
   void send(MemberId to, Message message) {
-    letters.add(new Letter(to, message));
+    waiting.add(new Addressed(to, message));
   }
 
-  public void heard(Envelope envelope) {
+  public void onMessage(Envelope envelope) {
     MemberId peer = envelope.from().id();
-    if (spoken.size() < MOST_PEERS || spoken.containsKey(peer)) {
-      spoken.put(peer, envelope.version());
+    if (peerVersions.size() < MAX_PEERS || peerVersions.containsKey(peer)) {
+      peerVersions.put(peer, envelope.version());
     }
   }
 
   /** Whether the peer's last message showed support for this replica's newest version. */
   public boolean isCurrent(MemberId peer) {
-    ProtocolVersion shown = spoken.get(peer);
+    ProtocolVersion shown = peerVersions.get(peer);
     return shown != null && shown.has(config.version());
   }
 
   /** Releases the messages whose records are synced. */
   public void release() {
-    for (Letter letter : letters.release()) {
-      if (letter.to().equals(config.self())) {
-        toSelf.add(letter.message());
+    for (Addressed addressed : waiting.release()) {
+      if (addressed.to().equals(config.self())) {
+        toSelf.add(addressed.message());
       } else {
-        outbound.add(letter);
+        outbound.add(addressed);
       }
     }
   }
@@ -88,12 +88,13 @@ public final class Outbox {
   public List<Output.Outgoing> takeOutbound(EnvelopeMaker maker) {
     List<Output.Outgoing> frames = new ArrayList<>();
     Optional<Encoded> last = Optional.empty();
-    for (Letter letter : outbound) {
-      ProtocolVersion version = versionFor(letter.to());
-      Optional<Encoded> same = last.filter(it -> it.isOf(letter.message(), version));
+    for (Addressed addressed : outbound) {
+      ProtocolVersion version = versionFor(addressed.to());
+      Optional<Encoded> same = last.filter(it -> it.isOf(addressed.message(), version));
       Encoded encoded =
-          same.orElseGet(() -> Encoded.of(letter.message(), version, maker.wrap(letter.message())));
-      frames.add(new Output.Outgoing(letter.to(), encoded.frame()));
+          same.orElseGet(
+              () -> Encoded.of(addressed.message(), version, maker.wrap(addressed.message())));
+      frames.add(new Output.Outgoing(addressed.to(), encoded.frame()));
       last = Optional.of(encoded);
     }
     outbound.clear();
@@ -101,7 +102,7 @@ public final class Outbox {
   }
 
   void clear() {
-    letters.clear();
+    waiting.clear();
     toSelf.clear();
     outbound.clear();
   }
@@ -109,7 +110,7 @@ public final class Outbox {
   private ProtocolVersion versionFor(MemberId peer) {
     int newest = config.version().ordinal();
     ProtocolVersion lowest = ProtocolVersion.values()[Math.max(0, newest - 1)];
-    return ProtocolVersion.lower(config.version(), spoken.getOrDefault(peer, lowest));
+    return ProtocolVersion.lower(config.version(), peerVersions.getOrDefault(peer, lowest));
   }
 
   /** Puts a message into the envelope of this replica. */

@@ -34,12 +34,12 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public final Outbox outbox;
   public final ChosenLog log = new ChosenLog(journal, deliveries);
   public final ObservedProgress observations = new ObservedProgress();
-  private final SortedSet<MemberId> visitors = new TreeSet<>();
+  private final SortedSet<MemberId> learners = new TreeSet<>();
   private Phase phase = Phase.EMPTY;
   private Optional<EnsembleId> ensemble = Optional.empty();
   private DurableProgress syncedProgress = DurableProgress.NONE;
   private long now;
-  private long numbered;
+  private long lastTag;
   private Runnable stopReport = () -> {};
 
   public ReplicaContext(ReplicaConfig config, RandomSource entropy, Member self, Start start) {
@@ -74,7 +74,7 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     return ensemble;
   }
 
-  public void belongTo(EnsembleId id) {
+  public void setEnsemble(EnsembleId id) {
     ensemble = Optional.of(id);
   }
 
@@ -83,13 +83,13 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   }
 
   /** Records the progress made before this start. */
-  public void begins(Ballot promised) {
+  public void recordStartProgress(Ballot promised) {
     start = start.from(promised, log.end());
   }
 
   /** A tag that no entry has had. */
   public ProposalTag newTag() {
-    return new ProposalTag(start.nonce(), ++numbered);
+    return new ProposalTag(start.nonce(), ++lastTag);
   }
 
   public void send(MemberId to, Message message) {
@@ -121,9 +121,9 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   }
 
   /** Ends this incarnation; the runtime must set its store aside. */
-  public void startAnew(Delivery.StartAnew.Cause cause) {
+  public void requestReset(Delivery.ResetRequired.Cause cause) {
     if (phase != Phase.STOPPED) {
-      quit(() -> deliveries.addAtOnce(new Delivery.StartAnew(cause, ensemble)));
+      quit(() -> deliveries.addAtOnce(new Delivery.ResetRequired(cause, ensemble)));
     }
   }
 
@@ -142,16 +142,16 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   }
 
   /** Adds a learner outside the membership to the peers that receive statuses and heartbeats. */
-  public void welcome(MemberId visitor) {
-    if (visitors.size() < Membership.MOST) {
-      visitors.add(visitor);
+  public void addLearner(MemberId learner) {
+    if (learners.size() < Membership.MOST) {
+      learners.add(learner);
     }
   }
 
   /** All known members except this one. */
   public SortedSet<MemberId> peers() {
     SortedSet<MemberId> peers = new TreeSet<>(config.members());
-    peers.addAll(visitors);
+    peers.addAll(learners);
     if (log.exists()) {
       peers.addAll(log.membership().voters().keySet());
     }
@@ -166,6 +166,6 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   @Override
   public Envelope wrap(Message message) {
     return new Envelope(
-        config.version(), ensemble, self, syncedProgress, observations.toPassOn(log), message);
+        config.version(), ensemble, self, syncedProgress, observations.toForward(log), message);
   }
 }

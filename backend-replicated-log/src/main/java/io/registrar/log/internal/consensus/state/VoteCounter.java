@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * Counts the replies of one position's voters to one request.
  *
  * <ol>
- *   <li>A vote counts only from an incarnation in the position's membership: never from a
- *       non-member, a removed member or a replaced disk, however late it arrives.
+ *   <li>A vote counts only from an incarnation (disk identity) in the position's membership: never
+ *       from a non-member, a removed member or a replaced disk, however late it arrives.
  *   <li>Each member counts once.
  *   <li>A vote does not count while its sender shows less progress than has been observed of it,
  *       which indicates a rolled-back or copied disk. Repeating the request yields a fresh vote.

@@ -18,10 +18,10 @@ public record Bounds(int entryBytes, int pending, int catchUpBytes, int distance
   /** Rejects bounds outside the supported range. */
   public Bounds {
     if (entryBytes < 256
-        || entryBytes > Content.LARGEST_PAYLOAD / 2
+        || entryBytes > Content.MAX_PAYLOAD_BYTES / 2
         || pending < 1
         || catchUpBytes < 1
-        || catchUpBytes > Content.LARGEST_PAYLOAD / 2
+        || catchUpBytes > Content.MAX_PAYLOAD_BYTES / 2
         || distance < 0) {
       throw new IllegalArgumentException("bounds out of range");
     }

@@ -55,13 +55,13 @@ public sealed interface Delivery {
    * The store must be set aside and the replica restored from nothing, as {@link Damage#lost}. It
    * takes no further part until then.
    */
-  record StartAnew(Cause cause, Optional<EnsembleId> ensemble) implements Delivery {
+  record ResetRequired(Cause cause, Optional<EnsembleId> ensemble) implements Delivery {
     /** Why the store must be set aside. */
     public enum Cause {
       /** The store reported damage, or its records do not fit together. */
       DAMAGED,
       /** A member has seen a later state of this incarnation, or a copy of it. */
-      SET_BACK
+      ROLLED_BACK
     }
   }
 
@@ -80,8 +80,8 @@ public sealed interface Delivery {
     /** A message whose sender id differs from the connection's member id. */
     IMPOSTOR,
     /** A member reports less progress than was observed of it. */
-    SET_BACK,
+    ROLLED_BACK,
     /** A joining replica claims the member id of a live incarnation. */
-    TWIN
+    DUPLICATE_ID
   }
 }

@@ -55,8 +55,8 @@ public sealed interface Input {
    * Takes over as coordinator immediately and begins an epoch. Answered by {@link
    * Delivery.Acquired} or {@link Delivery.Settled}.
    *
-   * @param owner of the session, at most {@value Content#LONGEST_OWNER} bytes
-   * @param floor the epoch begun is above this one
+   * @param owner of the session, at most {@value Content#MAX_OWNER_BYTES} bytes
+   * @param floor an exclusive lower bound for the new epoch
    */
   record Acquire(RequestId request, Bytes owner, long floor) implements Input {}
 
@@ -73,8 +73,8 @@ public sealed interface Input {
   record Confirm(RequestId request, long epoch) implements Input {}
 
   /**
-   * Asks for a position that has everything chosen before the call; any replica that learns may
-   * ask. Answered by {@link Delivery.Readable}.
+   * Requests a position that covers everything chosen before the call. Non-voters may read too.
+   * Answered by {@link Delivery.Readable}.
    */
   record Read(RequestId request) implements Input {}
 

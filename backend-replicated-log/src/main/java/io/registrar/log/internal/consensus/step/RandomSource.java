@@ -9,8 +9,8 @@ public interface RandomSource {
   /** Sixty-four random bits. */
   long nextLong();
 
-  /** A number from {@code least} to {@code most}, both included. */
-  default int between(int least, int most) {
-    return least + (int) Long.remainderUnsigned(nextLong(), (long) most - least + 1);
+  /** A number from {@code min} to {@code max}, inclusive. */
+  default int between(int min, int max) {
+    return min + (int) Long.remainderUnsigned(nextLong(), (long) max - min + 1);
   }
 }

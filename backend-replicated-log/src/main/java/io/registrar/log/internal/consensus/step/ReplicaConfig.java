@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *     to contact before it knows a membership
  * @param timing in ticks
  * @param bounds in bytes and counts
- * @param version the newest protocol version that it speaks; it also speaks the one before
+ * @param version the newest protocol version that it supports; it also supports the one before
  */
 public record ReplicaConfig(
     MemberId self,
@@ -61,7 +61,7 @@ public record ReplicaConfig(
     return new ReplicaConfig(self, members, timing, changed, version);
   }
 
-  /** The same, speaking this version and the one before it. */
+  /** A copy that supports this protocol version and the previous one. */
   public ReplicaConfig withVersion(ProtocolVersion newest) {
     return new ReplicaConfig(self, members, timing, bounds, newest);
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The binary form of the public values, kept here so that it is no part of their API. */
+/** The binary form of the public values, kept here so that it is not part of their API. */
 public final class ValueCodec {
   private ValueCodec() {}
 
@@ -76,7 +76,7 @@ public final class ValueCodec {
     SortedMap<MemberId, Incarnation> voters = new TreeMap<>();
     members.forEach(member -> voters.put(member.id(), member.incarnation()));
     if (members.isEmpty() || voters.size() != members.size()) {
-      throw new MalformedException("a membership of nobody, or with a place filled twice");
+      throw new MalformedException("membership is empty or repeats a member id");
     }
     return new Membership(since, voters);
   }
@@ -86,7 +86,7 @@ public final class ValueCodec {
         new LogBase(
             readEnsembleId(in), readPosition(in), readMembership(in), in.natural(), in.natural());
     if (!base.begin().isAfter(base.membership().since())) {
-      throw new MalformedException("a base whose membership is not chosen before it");
+      throw new MalformedException("log base does not follow its membership entry");
     }
     return base;
   }
@@ -94,7 +94,7 @@ public final class ValueCodec {
   public static Footing readFooting(WireReader in) throws MalformedException {
     Footing footing = new Footing(readLogBase(in), readPosition(in));
     if (footing.through().next().compareTo(footing.base().begin()) < 0) {
-      throw new MalformedException("a cut before what it keeps");
+      throw new MalformedException("snapshot range ends before it begins");
     }
     return footing;
   }

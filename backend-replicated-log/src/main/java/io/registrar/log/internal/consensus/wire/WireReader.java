@@ -50,7 +50,7 @@ public final class WireReader {
   public long natural() throws MalformedException {
     long value = i64();
     if (value < 0) {
-      throw new MalformedException("a number below zero at byte " + (at - 8));
+      throw new MalformedException("negative number at byte " + (at - 8));
     }
     return value;
   }
@@ -59,7 +59,7 @@ public final class WireReader {
   public long counter() throws MalformedException {
     long value = natural();
     if (value > Long.MAX_VALUE / 2) {
-      throw new MalformedException("a counter of " + value);
+      throw new MalformedException("counter out of range: " + value);
     }
     return value;
   }
@@ -75,7 +75,7 @@ public final class WireReader {
     return switch (u8()) {
       case 0 -> Optional.empty();
       case 1 -> Optional.of(element.read(this));
-      default -> throw new MalformedException("neither absent nor present at byte " + (at - 1));
+      default -> throw new MalformedException("invalid presence flag at byte " + (at - 1));
     };
   }
 
@@ -112,14 +112,14 @@ public final class WireReader {
   private int count(int limit, int elementBytes) throws MalformedException {
     int count = i32();
     if (count < 0 || count > limit || (long) count * elementBytes > input.size() - at) {
-      throw new MalformedException("a length of " + count + ", limit " + limit);
+      throw new MalformedException("invalid length " + count + ", limit " + limit);
     }
     return count;
   }
 
   private void need(int bytes) throws MalformedException {
     if (input.size() - at < bytes) {
-      throw new MalformedException("cut short at byte " + at);
+      throw new MalformedException("input truncated at byte " + at);
     }
   }
 }

@@ -16,13 +16,13 @@ public final class WireWriter {
   private int size;
 
   public WireWriter u8(int value) {
-    room(1);
+    ensureCapacity(1);
     buffer[size++] = (byte) value;
     return this;
   }
 
   public WireWriter i32(int value) {
-    room(4);
+    ensureCapacity(4);
     buffer[size] = (byte) (value >>> 24);
     buffer[size + 1] = (byte) (value >>> 16);
     buffer[size + 2] = (byte) (value >>> 8);
@@ -41,7 +41,7 @@ public final class WireWriter {
 
   public WireWriter bytes(Bytes value) {
     i32(value.size());
-    room(value.size());
+    ensureCapacity(value.size());
     value.copyTo(buffer, size);
     size += value.size();
     return this;
@@ -63,7 +63,7 @@ public final class WireWriter {
     return Bytes.copyOf(buffer, 0, size);
   }
 
-  private void room(int more) {
+  private void ensureCapacity(int more) {
     if (size + more > buffer.length) {
       buffer = Arrays.copyOf(buffer, Math.max(size + more + TAIL_BYTES, buffer.length * 2));
     }

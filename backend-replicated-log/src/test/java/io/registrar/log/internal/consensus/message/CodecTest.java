@@ -69,7 +69,7 @@ class CodecTest {
   static Stream<Message> messages() {
     Entry entry = new Entry(TAG, new Content.Append(1, 2, 3, Bytes.of((byte) 4)));
     return Stream.of(
-        new Message.Prepare(BALLOT, AT, Message.Haste.AFTER_LEASE),
+        new Message.Prepare(BALLOT, AT, Message.Takeover.AFTER_LEASE),
         new Message.Promise(BALLOT, AT, AT, Optional.of(new Vote(BALLOT, entry))),
         new Message.Promise(BALLOT, AT, AT, Optional.empty()),
         new Message.Accept(BALLOT, AT, entry, Optional.of(TAG)),
@@ -78,12 +78,12 @@ class CodecTest {
         new Message.Abstained(BALLOT, AT, AT, Message.Abstained.Reason.NOT_A_MEMBER),
         new Message.Heartbeat(BALLOT, 5, AT, Optional.of(TAG), Message.Heartbeat.Lease.NOT_ASKED),
         new Message.Following(BALLOT, 5, AT, Message.Following.Lease.WITHHELD),
-        new Message.Canvass(5, AT),
-        new Message.Canvassed(5),
+        new Message.PreVote(5, AT),
+        new Message.PreVoteGranted(5),
         new Message.Resigned(BALLOT, 6),
         new Message.Fetch(AT, 77),
         new Message.Entries(AT, List.of(entry, entry), AT),
-        new Message.StandsOn(FOOTING, AT),
+        new Message.SnapshotOffer(FOOTING, AT),
         new Message.AskEnd(5, AT),
         new Message.EndIs(5, AT, AT),
         new Message.Found(FOUNDING),
@@ -93,7 +93,7 @@ class CodecTest {
             Phase.HOLDING, 3, AT, Optional.of(MEMBERSHIP), Message.Status.Reply.NOTHING),
         new Message.AskPromise(AT),
         new Message.PromiseIs(AT, BALLOT),
-        new Message.SetBack(OBSERVATION),
+        new Message.RollbackNotice(OBSERVATION),
         new Message.NotAdmitted(MEMBER, MEMBER));
   }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.log.StoredForms;
 import io.registrar.log.internal.consensus.message.Message.Abstained;
 import io.registrar.log.internal.consensus.message.Message.Following;
-import io.registrar.log.internal.consensus.message.Message.Haste;
 import io.registrar.log.internal.consensus.message.Message.Heartbeat;
 import io.registrar.log.internal.consensus.message.Message.Status;
+import io.registrar.log.internal.consensus.message.Message.Takeover;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.model.BootstrapRecord;
 import io.registrar.log.internal.consensus.model.Content;
@@ -92,8 +92,8 @@ class StoredFormsTest {
 
   private static Map<String, Message> messages() {
     Map<String, Message> messages = new TreeMap<>();
-    messages.put("prepare-after-lease", new Message.Prepare(BALLOT, AT, Haste.AFTER_LEASE));
-    messages.put("prepare-at-once", new Message.Prepare(BALLOT, AT, Haste.AT_ONCE));
+    messages.put("prepare-after-lease", new Message.Prepare(BALLOT, AT, Takeover.AFTER_LEASE));
+    messages.put("prepare-at-once", new Message.Prepare(BALLOT, AT, Takeover.AT_ONCE));
     messages.put(
         "promise", new Message.Promise(BALLOT, AT, AT, Optional.of(new Vote(BALLOT, ENTRY))));
     messages.put("promise-of-nothing", new Message.Promise(BALLOT, AT, AT, Optional.empty()));
@@ -112,12 +112,12 @@ class StoredFormsTest {
         new Heartbeat(BALLOT, 5, AT, Optional.empty(), Heartbeat.Lease.NOT_ASKED));
     messages.put("following-granted", new Following(BALLOT, 5, AT, Following.Lease.GRANTED));
     messages.put("following-withheld", new Following(BALLOT, 5, AT, Following.Lease.WITHHELD));
-    messages.put("canvass", new Message.Canvass(5, AT));
-    messages.put("canvassed", new Message.Canvassed(5));
+    messages.put("canvass", new Message.PreVote(5, AT));
+    messages.put("canvassed", new Message.PreVoteGranted(5));
     messages.put("resigned", new Message.Resigned(BALLOT, 6));
     messages.put("fetch", new Message.Fetch(AT, 77));
     messages.put("entries", new Message.Entries(AT, List.of(ENTRY, ENTRY), AT));
-    messages.put("stands-on", new Message.StandsOn(FOOTING, AT));
+    messages.put("stands-on", new Message.SnapshotOffer(FOOTING, AT));
     messages.put("ask-end", new Message.AskEnd(5, AT));
     messages.put("end-is", new Message.EndIs(5, AT, AT));
     messages.put("found", new Message.Found(FOUNDING));
@@ -130,7 +130,7 @@ class StoredFormsTest {
     messages.put("status-stopped", status(Phase.STOPPED, Status.Reply.ANSWER));
     messages.put("ask-promise", new Message.AskPromise(AT));
     messages.put("promise-is", new Message.PromiseIs(AT, BALLOT));
-    messages.put("set-back", new Message.SetBack(OBSERVATION));
+    messages.put("set-back", new Message.RollbackNotice(OBSERVATION));
     messages.put("not-admitted", new Message.NotAdmitted(MEMBER, MEMBER));
     return messages;
   }

@@ -24,25 +24,25 @@ class DurableProgressTest {
 
   @Test
   void whoeverBeganWithLessLacksItHoweverFarItHasComeSince() {
-    assertThat(later(HIGH, FIVE).lack(SEEN)).isFalse();
-    assertThat(later(LOW, FIVE).lack(SEEN)).isTrue();
-    assertThat(later(HIGH, FOUR).lack(SEEN)).isTrue();
-    assertThat(later(Ballot.NONE, Position.ZERO).lack(SEEN)).isTrue();
-    assertThat(later(Ballot.NONE, Position.ZERO).lack(DurableProgress.NONE)).isFalse();
+    assertThat(later(HIGH, FIVE).isBehind(SEEN)).isFalse();
+    assertThat(later(LOW, FIVE).isBehind(SEEN)).isTrue();
+    assertThat(later(HIGH, FOUR).isBehind(SEEN)).isTrue();
+    assertThat(later(Ballot.NONE, Position.ZERO).isBehind(SEEN)).isTrue();
+    assertThat(later(Ballot.NONE, Position.ZERO).isBehind(DurableProgress.NONE)).isFalse();
   }
 
   @Test
   void whatWasSeenOfThisStartIsNoMeasureOfHowItBegan() {
     DurableProgress now = later(LOW, FOUR);
-    assertThat(now.lack(new DurableProgress(now.start(), HIGH, FIVE))).isFalse();
+    assertThat(now.isBehind(new DurableProgress(now.start(), HIGH, FIVE))).isFalse();
   }
 
   @Test
   void anEarlierStartOrAnotherProcessLacks() {
-    assertThat(new DurableProgress(new Start(1, 8), HIGH, FIVE).lack(SEEN)).isTrue();
-    assertThat(SEEN.lack(later(HIGH, FIVE))).isTrue();
-    assertThat(new DurableProgress(new Start(1, 7), LOW, FIVE).lack(SEEN)).isTrue();
-    assertThat(new DurableProgress(new Start(1, 7), HIGH, FOUR).lack(SEEN)).isTrue();
-    assertThat(SEEN.lack(SEEN)).isFalse();
+    assertThat(new DurableProgress(new Start(1, 8), HIGH, FIVE).isBehind(SEEN)).isTrue();
+    assertThat(SEEN.isBehind(later(HIGH, FIVE))).isTrue();
+    assertThat(new DurableProgress(new Start(1, 7), LOW, FIVE).isBehind(SEEN)).isTrue();
+    assertThat(new DurableProgress(new Start(1, 7), HIGH, FOUR).isBehind(SEEN)).isTrue();
+    assertThat(SEEN.isBehind(SEEN)).isFalse();
   }
 }

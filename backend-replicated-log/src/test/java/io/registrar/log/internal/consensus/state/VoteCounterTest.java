@@ -31,7 +31,12 @@ class VoteCounterTest {
 
   private static Envelope vote(Member from, DurableProgress progress) {
     return new Envelope(
-        ProtocolVersion.V2, Optional.empty(), from, progress, List.of(), new Message.Canvassed(1));
+        ProtocolVersion.V2,
+        Optional.empty(),
+        from,
+        progress,
+        List.of(),
+        new Message.PreVoteGranted(1));
   }
 
   private static DurableProgress progress(Start start, long end) {
