@@ -13,7 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * Rule 10: what is declared is kept, what is not declared is refused, and the provider is found.
+ * Rule 10: declared capabilities work, undeclared ones are refused, and the provider is
+ * discoverable.
  */
 interface CapabilityRules extends RuleGroup {
   @Rule(
@@ -93,7 +94,7 @@ interface CapabilityRules extends RuleGroup {
             });
   }
 
-  /** Whether a word stands for a name, or for a word of it, as log does for replicated_log. */
+  /** Whether a word abbreviates a name or one of its parts, as log does for replicated_log. */
   private static boolean belongsTo(String word, String name) {
     return standsFor(word, name)
         || Arrays.stream(name.split("_")).anyMatch(part -> standsFor(word, part));

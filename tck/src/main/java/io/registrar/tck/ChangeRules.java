@@ -22,9 +22,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 9.1 and 9.2. Bind storages that declare CHANGES. */
+/** Rules 9.1 and 9.2. Apply to storages that declare CHANGES. */
 interface ChangeRules extends RuleGroup {
-  /** Together more than a storage has reason to keep, each within the least limits. */
+  /** In total more than a storage is likely to retain; each is within the minimum limits. */
   int LARGE_BATCHES = 24;
 
   /** Eight of them are a batch. */
@@ -46,7 +46,8 @@ interface ChangeRules extends RuleGroup {
           session = (SteadySession) storage.acquire("tck", floor, RegistryUnderTest.timeout());
           session.snapshot().close();
         }
-        // By twos, so that one which is not told is seen by the next, and not by waiting for it.
+        // Commit in pairs, so that a missing event is detected by the next one and not by a
+        // timeout.
         long epoch = session.epoch();
         long version = RegistryUnderTest.commit(session, ofEachKind(n));
         RegistryUnderTest.commit(session, ofEachKind(n + 1));
@@ -59,7 +60,7 @@ interface ChangeRules extends RuleGroup {
       feedChecker.mustBeQuiet();
       RegistryContents end = RegistryUnderTest.read(storage);
       feedChecker.state().mustBe(end, "what was told, one after the other");
-      // Several commits wait for whoever begins in the middle.
+      // A feed that starts in the middle has several commits pending.
       for (long version : List.of(end.version() - 3, end.version() - 12)) {
         List<Long> told = FeedChecker.versionsAfter(version, end.version(), followed(storage));
         for (int i = 0; i < told.size(); i++) {
@@ -243,7 +244,7 @@ interface ChangeRules extends RuleGroup {
                       ClosedException.class, "next, beside a close", () -> untilItFails(feed));
                 });
         waits.await();
-        // The instant is the fault itself: before the wait, or in it.
+        // The delay varies when the close happens: before or during the wait.
         LockSupport.parkNanos(all ? 50_000_000 : 5_000_000);
         long began = System.nanoTime();
         if (all) {
@@ -262,7 +263,7 @@ interface ChangeRules extends RuleGroup {
         ClosedException.class, "changes, after close", () -> storage.changes(0));
   }
 
-  /** One that ends a wait by saying that all is quiet must say the truth the next time. */
+  /** A feed that ends the wait with Quiet must fail on the next call. */
   private static void untilItFails(ChangeFeed feed) throws StorageException {
     Assertions.assertInstanceOf(
         ChangeEvent.Quiet.class, feed.next(Deadline.scaled(Workers.WAIT)), "of no commit");
@@ -277,7 +278,7 @@ interface ChangeRules extends RuleGroup {
     return batch.build();
   }
 
-  /** Another opening where several may have the registry open, so that others' commits are told. */
+  /** A second instance if the storage is shared, so that the feed reports another's commits. */
   private Storage followed(Storage storage) throws Exception {
     return storage.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
   }

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process that closes a storage beside a thread that commits and one that reads, again and again,
- * and says {@code ok} at the end. A process of its own, so that a crash is seen as one.
+ * A process that repeatedly closes a storage while one thread commits and another reads, and prints
+ * {@code ok} at the end. It is a separate process so that a crash is detected as such.
  */
 public final class CloseRace {
   private static final int ROUNDS = 25;
@@ -45,7 +45,7 @@ public final class CloseRace {
     System.out.println("ok");
   }
 
-  /** One round; answers the number of the last batch that is there after it. */
+  /** Runs one round, and returns the number of the last stored batch. */
   private int run(Random random, int last) throws Exception {
     Storage storage = target.openSteadily();
     boolean durable = storage.capabilities().contains(Capability.DURABLE);
@@ -59,7 +59,7 @@ public final class CloseRace {
           .await(
               "some commits are acknowledged",
               () -> acknowledged.get() >= first - 1 + BEFORE_CLOSING || writer.isDone());
-      // The instant is the fault itself: anywhere in a commit or a read.
+      // The random delay places the close anywhere in a commit or a read.
       LockSupport.parkNanos(random.nextInt(3_000_000));
       storage.close();
       closed.set(true);

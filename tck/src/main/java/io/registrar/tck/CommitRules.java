@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Assertions;
 
 /** Rules 2.1, 2.3 and 2.5: all of a batch or none, one version each, and deletes. */
 interface CommitRules extends RuleGroup {
-  /** How many reads beside commits, at least, look for a batch that is half there. */
+  /** The minimum number of concurrent reads that look for a partially applied batch. */
   int READS = 50;
 
-  /** Several wait at the same door, so that one gets through in the middle of a commit. */
+  /** Several readers contend, so that one runs in the middle of a commit. */
   int READERS = 3;
 
-  /** A fast storage's few commits are over too soon for a reader to meet one of them half done. */
+  /** On a fast storage, a few commits finish too quickly for a reader to overlap one. */
   Duration GOES_ON = Duration.ofSeconds(1);
 
   /** How often a key is put, deleted, and put again. */
@@ -33,7 +33,7 @@ interface CommitRules extends RuleGroup {
 
   int MOST_TURNS = 150;
 
-  /** For what an engine does by itself, after the commit. */
+  /** Allows for an engine's background work after the commit. */
   Duration A_LITTLE_LATER = Duration.ofMillis(250);
 
   /** Each leaves its record, which every reader has to read. */
@@ -212,7 +212,7 @@ interface CommitRules extends RuleGroup {
       }
     }
     RegistryUnderTest.read(storage).mustBe(state, "after puts and deletes without a pause");
-    // The time is the fault itself: what is carried out late comes in it.
+    // The delay gives deferred writes time to take effect.
     LockSupport.parkNanos(A_LITTLE_LATER.toNanos());
     RegistryUnderTest.read(storage).mustBe(state, "a little later, with no commit since");
   }

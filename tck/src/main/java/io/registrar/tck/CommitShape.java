@@ -8,8 +8,8 @@ import io.registrar.spi.StoredRecord;
 import java.util.Locale;
 
 /**
- * The shapes that a commit may have. A storage may take a way of its own for each, such as a short
- * one where nothing changes, and the fence has to stand on every way (rule 3.2).
+ * The shapes of a commit. A storage may have a separate code path for each, such as a shortcut when
+ * nothing changes, and every path must check the fence (rule 3.2).
  */
 enum CommitShape {
   ITS_OWN_LAST_BATCH_AGAIN,
@@ -31,7 +31,7 @@ enum CommitShape {
    *
    * @param own what the session that is to send it has committed last
    * @param latest what was committed last by anyone
-   * @param now the state that it would meet, of one record at least
+   * @param now the state that it applies to, with at least one record
    */
   Batch batch(Batch own, Batch latest, RegistryContents now) {
     StoredRecord there = now.records().values().iterator().next();
@@ -59,7 +59,7 @@ enum CommitShape {
     return batch.build();
   }
 
-  /** For a sentence. */
+  /** The name as used in messages. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last commits of a registry by this process, and what they were told: so that a failure says
- * it when its cause is a commit that has come late, or twice. Any rule may be the first to fail
- * then, and would have its reader look elsewhere. Thread-safe.
+ * This process's recent commits to a registry and their reported outcomes. Lets a failure name a
+ * late or duplicated commit as its cause. Such a commit can fail any rule, whose message would
+ * otherwise mislead. Thread-safe.
  */
 final class CommitTrail {
   /** Where such a cause is to be found, whatever the rule is about. */
@@ -41,9 +41,9 @@ final class CommitTrail {
   /**
    * A commit.
    *
-   * @param puts nothing if they are too large to be kept, and so the deletes
+   * @param puts empty, like the deletes, if the batch is too large to keep
    * @param version 0 unless it was acknowledged
-   * @param end how it ended, for a sentence
+   * @param end how it ended, for messages
    */
   private record Told(
       Header header, List<StoredRecord> puts, List<RecordKey> deletes, long version, String end) {
@@ -58,7 +58,7 @@ final class CommitTrail {
     }
   }
 
-  /** That of a registry which several may have open here. */
+  /** The trail shared by all instances of a registry in this process. */
   static CommitTrail of(StorageTarget target) {
     synchronized (LATEST) {
       CommitTrail known = LATEST.remove(target);
@@ -71,12 +71,12 @@ final class CommitTrail {
     }
   }
 
-  /** Another process may commit, too, and what it is told is not known here. */
+  /** Records that another process may also commit, with outcomes unknown here. */
   synchronized void othersCommit() {
     othersCommit = true;
   }
 
-  /** The next version need not follow the last one that is known, for there is a floor. */
+  /** Records that a floor may make the next version skip ahead. */
   synchronized void mayJump() {
     mayJump = true;
   }
@@ -113,7 +113,7 @@ final class CommitTrail {
     return commits.stream().mapToLong(Told::version).max().orElse(0);
   }
 
-  /** A read has shown this version, and had begun after another was acknowledged. */
+  /** Records the version that a read returned, and the one acknowledged before it began. */
   synchronized void shown(long version, long acknowledged) {
     if (version < acknowledged && behind == null) {
       behind =
@@ -155,7 +155,7 @@ final class CommitTrail {
         : Optional.empty();
   }
 
-  /** Whether what the last commit wrote is as another commit has it. */
+  /** Detects whether another commit overwrote what the last one wrote. */
   private static Optional<String> overwritten(RegistryContents now, Told last, List<Told> known) {
     for (Told other : known) {
       if (!now.header().equals(last.header) && now.header().equals(other.header)) {

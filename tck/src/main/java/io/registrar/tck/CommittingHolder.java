@@ -9,7 +9,7 @@ import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** The holder of a session, who commits one batch after the other until it is fenced. */
+/** A session holder that commits continuously until it is fenced. */
 final class CommittingHolder implements Callable<Void> {
   private static final int STEADY = 3;
   private static final Duration BEGIN = Duration.ofSeconds(20);
@@ -21,7 +21,7 @@ final class CommittingHolder implements Callable<Void> {
   private volatile boolean overtaken;
   private volatile boolean inDoubt;
 
-  /** One whose first batch follows this one. */
+  /** Creates a holder whose first batch follows batch {@code before}. */
   CommittingHolder(SteadySession session, Markers markers, int before) {
     this.session = session;
     this.markers = markers;
@@ -54,7 +54,7 @@ final class CommittingHolder implements Callable<Void> {
     for (int i = 0; i < STEADY; i++) {
       commitNext(session);
     }
-    // From here on somebody takes over: to acquire again would fence them.
+    // A takeover may happen from here on; reacquiring would fence the new session.
     StorageSession bare = session.bare();
     try {
       while (true) {

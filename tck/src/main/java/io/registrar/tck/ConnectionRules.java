@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 5.2 and 7.3 over a network: connections that are cut. Bind storages that offer one. */
+/** Rules 5.2 and 7.3 over a network: connections that are cut. Apply to storages that offer one. */
 interface ConnectionRules extends RuleGroup {
-  /** For some commits on a connection that stands. */
+  /** The time allowed for a few commits on a healthy connection. */
   Duration WORKS = Duration.ofSeconds(20);
 
-  /** The same storage need not find back: after reopening at the latest. */
+  /** The same instance need not recover; the storage must work after reopening at the latest. */
   Duration WORKS_AGAIN = Duration.ofSeconds(3);
 
   @Rule(
@@ -56,7 +56,7 @@ interface ConnectionRules extends RuleGroup {
       Batch whole = new Markers(10).batch(n - 1);
       Duration timeout = RegistryUnderTest.timeout();
       RetryBudget.with("commit", timeout, () -> session.commit(whole, timeout));
-      // The next one is as long, so the cut is in it: at its first byte, in between, at its last.
+      // The next commit has the same length, so the cut hits its first, middle or last byte.
       long bytes = Math.max(1, proxy.passed(direction) - before);
       proxy.cutAfter(direction, (bytes - 1) * (n / 4 % 3) / 2);
       return OutcomeRules.outcome(session, n, timeout);
@@ -65,7 +65,7 @@ interface ConnectionRules extends RuleGroup {
     }
   }
 
-  /** The answer of an acquire settles what was unknown, and never changes (5.3). */
+  /** An acquire permanently resolves an unknown outcome (5.3). */
   private static void mustStay(Storage direct, Markers markers, int n, OutcomeRules.Outcome told)
       throws StorageException {
     try (StorageSession session = direct.acquire("tck", Floor.NONE, RegistryUnderTest.timeout())) {
@@ -109,7 +109,7 @@ interface ConnectionRules extends RuleGroup {
         mustStay(direct, new Markers(10), 3, told);
         RegistryContents settled = RegistryUnderTest.read(direct);
         proxy.release(Direction.TO_SERVER);
-        // The time is the fault itself: what was held up arrives in it.
+        // The delay gives the held bytes time to arrive.
         LockSupport.parkNanos(OutcomeRules.STRAGGLES.toNanos());
         RegistryUnderTest.read(direct).mustBe(settled, "after the late bytes had arrived");
       } finally {

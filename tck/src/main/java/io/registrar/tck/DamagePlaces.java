@@ -11,31 +11,31 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * Where a changed byte tells most about a file whose format nobody knows here: at its edges, where
- * data ends and nothing begins, and before, in and after the texts that were written, for lengths,
- * checksums and keys stand around them; and anywhere. Each byte before one of the texts is among
- * them, so that its length is, whatever the random numbers are.
+ * Chooses the most revealing offsets to corrupt in a file of unknown format: its ends, the
+ * boundaries between data and padding, random offsets, and offsets in and around the written texts,
+ * where lengths, checksums and keys are stored. Every byte just before one of the texts is
+ * included, so its length field is hit with any seed.
  */
 final class DamagePlaces {
   private static final int AROUND_TEXTS = 12;
   private static final int AT_BORDERS = 4;
   private static final int ANYWHERE = 5;
 
-  /** Lengths and checksums of a record take so many bytes, more or less. */
+  /** The approximate size of a record's lengths and checksums. */
   private static final int BEFORE_A_TEXT = 16;
 
   private static final int DELETE = 0x7f;
 
-  /** So many zeros are no number. */
+  /** A run of this many zeros is padding, not a number. */
   private static final int NOTHING = 16;
 
   private DamagePlaces() {}
 
   /**
-   * Offsets in a file that has a byte.
+   * Offsets in a non-empty file.
    *
-   * @param text what the records that are kept in it hold
-   * @param random the same places for the same numbers and the same bytes
+   * @param text a text that its records contain
+   * @param random the same seed and contents give the same offsets
    */
   static TreeSet<Long> in(Path file, String text, Random random) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
@@ -59,7 +59,7 @@ final class DamagePlaces {
     return places;
   }
 
-  /** Whether something that is no text stands right before it: a length, as a rule. */
+  /** Whether a non-text byte, usually a length, immediately precedes the offset. */
   private static boolean isKey(byte[] bytes, int at) {
     return at > 0 && (bytes[at - 1] < ' ' || bytes[at - 1] == DELETE);
   }
@@ -78,7 +78,7 @@ final class DamagePlaces {
     return found;
   }
 
-  /** The last bytes before so many zeros that nothing stands there. */
+  /** The last data byte before each run of padding. */
   private static List<Integer> bordersIn(byte[] bytes) {
     List<Integer> found = new ArrayList<>();
     int latest = -1;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 7.1 and 7.2: stored bytes that were changed, lost, set back, or are not ours. */
+/** Rules 7.1 and 7.2: stored bytes that were changed, lost, rolled back, or are not ours. */
 interface DamageRules extends RuleGroup {
   @Rule(
       value = "7.1",

@@ -19,15 +19,15 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
  * Refuses to begin a run in which a backend's test of the kit is disabled as a whole, or could be
- * by a condition such as {@code @DisabledOnOs} or {@code @EnabledIf}: such a class is never asked,
- * so it could not fail by itself. JUnit finds this by its service file.
+ * by a condition such as {@code @DisabledOnOs} or {@code @EnabledIf}: such a class is never
+ * invoked, so it could not fail by itself. JUnit finds this by its service file.
  */
 public final class DisabledKits implements PostDiscoveryFilter {
   /** For JUnit. */
   public DisabledKits() {}
 
   /**
-   * Leaves all in.
+   * Includes every test.
    *
    * @throws IllegalStateException for a kit that is disabled, or enabled under a condition
    */
@@ -50,7 +50,7 @@ public final class DisabledKits implements PostDiscoveryFilter {
     }
   }
 
-  /** The class without which this one is not run either: the one that a nested class is in. */
+  /** The enclosing class of an inner class; disabling it also disables the inner one. */
   private static @Nullable Class<?> outer(Class<?> kit) {
     return Modifier.isStatic(kit.getModifiers()) ? null : kit.getEnclosingClass();
   }

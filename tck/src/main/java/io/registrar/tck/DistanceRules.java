@@ -10,11 +10,11 @@ import io.registrar.spi.StorageSession;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * Rules 2.3 and 3.2 with epochs and versions that a narrower number takes for each other. A floor
- * brings about in one call what a registry comes to in years, or by a migration.
+ * Rules 2.3 and 3.2 with epochs and versions that collide in a narrower numeric type. A floor
+ * reaches in one call the values that a registry reaches after years, or by a migration.
  */
 interface DistanceRules extends RuleGroup {
-  /** Where 16 and 32 bits begin anew, 31 change their sign, and a double leaves out numbers. */
+  /** Where 16 and 32 bits wrap, an int changes sign, and a double loses precision. */
   long[] DISTANCES = {1L << 16, 1L << 31, 1L << 32, 1L << 53};
 
   @Rule(
@@ -29,10 +29,10 @@ interface DistanceRules extends RuleGroup {
     Batch first = Samples.put("a", "before");
     RegistryContents state =
         RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(old, first));
-    // Most go by one from an acquire to the next; what they go by, a floor has to leave out.
+    // The epoch's increment per acquire, usually one, must be subtracted from the floor.
     long step = old.epoch();
     for (long distance : DISTANCES) {
-      // A neighbour too: beyond 2^53 that is what a double takes for the same.
+      // Also test the adjacent epoch: above 2^53 a double cannot distinguish them.
       for (long apart : new long[] {distance, step}) {
         long epoch = old.epoch() + apart;
         StorageSession later = acquire(storage, new Floor(epoch - step, 0));
@@ -73,7 +73,7 @@ interface DistanceRules extends RuleGroup {
     RegistryContents state =
         RegistryContents.EMPTY.after(first, RegistryUnderTest.commit(session, first));
     for (long distance : DISTANCES) {
-      // The commit goes beyond the floor by one: once as far as it says, and once one further.
+      // A commit exceeds the floor by one: test exactly the distance, and one more.
       for (long below : new long[] {1, 0}) {
         long floor = state.version() + distance - below;
         session = acquire(storage, new Floor(0, floor));

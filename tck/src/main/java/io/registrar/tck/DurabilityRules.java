@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * Rules 2.1 and 2.2 under SIGKILL and power loss, in real processes. Bind storages that declare
+ * Rules 2.1 and 2.2 under SIGKILL and power loss, in real processes. Apply to storages that declare
  * DURABLE.
  */
 interface DurabilityRules extends RuleGroup {
@@ -84,7 +84,10 @@ interface DurabilityRules extends RuleGroup {
     }
   }
 
-  /** Lets a process commit until it is killed at any instant; answers what was acknowledged. */
+  /**
+   * Lets a process commit until it is killed at a random moment; returns the last acknowledged
+   * batch.
+   */
   private int streamUntilKilled(List<String> launcher, int last, Random random) throws Exception {
     try (ChildJvm child = underTest().child(launcher)) {
       TargetProcess.tell(child, "open", "opened");
@@ -97,7 +100,7 @@ interface DurabilityRules extends RuleGroup {
       for (int more = random.nextInt(60); more > 0; more--) {
         acknowledged = number(TargetProcess.next(child, "committed "));
       }
-      // The instant is the fault itself: anywhere in the commits that follow.
+      // The random delay places the kill anywhere in the following commits.
       LockSupport.parkNanos(random.nextInt(5_000_000));
       child.kill();
       List<String> rest = child.drain();
@@ -105,7 +108,7 @@ interface DurabilityRules extends RuleGroup {
     }
   }
 
-  /** Checks what a new process would find, and answers which batch was the last. */
+  /** Checks what a new process would find, and returns the last batch. */
   private int mustHoldThrough(int least, int most) throws Exception {
     try (Storage storage = underTest().target().openSteadily()) {
       RegistryContents state = RegistryUnderTest.read(storage);
@@ -123,7 +126,7 @@ interface DurabilityRules extends RuleGroup {
     return Integer.parseInt(answer.split(" ")[1]);
   }
 
-  /** The last whole acknowledgement; the very last line may have been cut by the kill. */
+  /** The last complete acknowledgement; the very last line may have been truncated by the kill. */
   private static int lastOf(List<String> lines, int before) {
     int last = before;
     for (String line : lines) {

@@ -13,14 +13,14 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * Rules 8.1 to 8.3. Bind storages that declare ELECTION. On a machine that stands still a leader
- * may lose its lease at any time: whoever has been told so is no leader.
+ * Rules 8.1 to 8.3. Apply to storages that declare ELECTION. On a stalled machine a leader may lose
+ * its lease at any time; once notified, it no longer counts as a leader.
  */
 interface ElectionRules extends RuleGroup {
-  /** Beyond every lease that a test has reason to configure. */
+  /** Longer than any lease that a test is likely to configure. */
   Duration LONGEST_LEASE = Duration.ofSeconds(25);
 
-  /** How long a candidate waits in vain: long enough for a storage on a busy machine to answer. */
+  /** How long a losing candidate waits: long enough for a storage on a busy machine to answer. */
   Duration IN_VAIN = Duration.ofSeconds(3);
 
   Candidate FIRST = new Candidate("first", "http://127.0.0.1:1");

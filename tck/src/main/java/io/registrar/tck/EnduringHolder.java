@@ -14,9 +14,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder of a session who goes on with it after errors of the engine, as a registrar does: the
- * same session after "unavailable", the next one after "unknown". Looks after each commit at what
- * is there.
+ * A session holder that continues after engine errors, as a registrar does: with the same session
+ * after "unavailable", and a new one after "unknown". Verifies the stored state after each commit.
  */
 final class EnduringHolder {
   private final Storage storage;
@@ -27,11 +26,10 @@ final class EnduringHolder {
   private int last;
 
   /**
-   * A holder of a registry that nobody has written.
+   * Creates a holder for an empty registry.
    *
-   * @param timeout what each call is given
-   * @param listener told of each batch what became of it, and of one in doubt again when it is
-   *     settled
+   * @param timeout of each call
+   * @param listener receives each batch's outcome, and again when an unknown outcome is resolved
    */
   EnduringHolder(
       Storage storage,
@@ -52,7 +50,7 @@ final class EnduringHolder {
     }
   }
 
-  /** Tries the next batch, which is another one than the one before, whatever became of that. */
+  /** Tries a new batch, whatever the outcome of the previous one. */
   Outcome commitNext() throws StorageException {
     StorageSession held = session == null ? lead() : session;
     if (held == null) {
@@ -87,7 +85,7 @@ final class EnduringHolder {
     try {
       StorageSession taken = storage.acquire("enduring", Floor.NONE, timeout);
       allow(RegistryContents.drain(taken.snapshot()), "at the fence of the next session");
-      // What the fence does not show can never come.
+      // A commit missing from the acquire's snapshot can never take effect.
       told.inDoubt().ifPresent(n -> tell(n, Outcome.NO_EFFECT));
       session = taken;
       return taken;
@@ -96,7 +94,7 @@ final class EnduringHolder {
     }
   }
 
-  /** What is there must be what was told; a storage that cannot be read now says nothing wrong. */
+  /** Checks the stored state against the reported outcomes; an unreadable storage passes. */
   private void look(String when) throws StorageException {
     RegistryContents seen;
     try {

@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An {@link EnduringHolder} in a process of its own, for an engine may take its process with it
- * when it fails. Told line by line: {@code until-one-fails} (commits until one does, for a time),
- * {@code try COUNT} (that many more commits, whatever becomes of them), {@code close}. Each batch
- * is answered by {@code told}, its number and its outcome, twice if that was unknown, and each
- * command by {@code done}; what the contract does not allow by {@code broken} and the reason. Ends
- * when its input does.
+ * Runs an {@link EnduringHolder} in a separate process, because a failing engine may crash its
+ * process. Reads one command per line: {@code until-one-fails} (commits until one does, with a time
+ * limit), {@code try COUNT} (that many more commits, whatever their outcome), {@code close}. Prints
+ * {@code told} with each batch's number and outcome, twice if that was unknown; {@code done} after
+ * each command; and {@code broken} with the reason on a contract violation. Exits at the end of its
+ * input.
  */
 public final class EnduringProcess {
-  /** An engine may have taken room beforehand; but not for ever. */
+  /** How long an engine may keep writing into preallocated space. */
   private static final Duration LONGEST_RESERVE = Duration.ofSeconds(8);
 
   private static final Duration CALL = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ public final class EnduringProcess {
     for (String line = commands.readLine(); line != null; line = commands.readLine()) {
       process.obey(line.split(" "));
     }
-    // Whoever told it what to do has gone: nothing that is left may keep the process alive.
+    // The parent is gone; remaining threads must not keep this process alive.
     Runtime.getRuntime().halt(0);
   }
 

@@ -12,7 +12,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * The tests that a backend excludes, in the file {@code registrar-tck-exclusions.txt} on its test
- * class path: a test, a reason and a link a line, with | between them. The report shows them.
+ * class path: a test, a reason and a link per line, with | between them. The report shows them.
  */
 final class Exclusions {
   static final String FILE = "registrar-tck-exclusions.txt";

@@ -13,7 +13,7 @@ final class ExpectedFailures {
     void make() throws StorageException;
   }
 
-  /** Fails unless the call fails with this exception, with a message for a person. */
+  /** Fails unless the call fails with this exception, with a readable message. */
   static <E extends StorageException> E refused(Class<E> type, String call, Call made) {
     try {
       made.make();

@@ -29,22 +29,22 @@ public final class Faults {
     this.connection = connection;
   }
 
-  /** Nothing: an engine that is out of the kit's reach. */
+  /** No faults: the kit cannot access the engine. */
   public static Faults none() {
     return NONE;
   }
 
   /**
    * The registry is kept in files below this directory, and in nothing else: the kit may change,
-   * delete and set back any of them while the storage is closed (rule 7.1).
+   * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
     return new Faults(place, diskBytes, foreign, connection);
   }
 
   /**
-   * The registry is kept below the target's work directory: the kit may have that on a small disk,
-   * and fill it (rule 7.3).
+   * The registry is kept below the target's work directory: the kit may put it on a small disk, and
+   * fill it (rule 7.3).
    *
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
@@ -62,7 +62,7 @@ public final class Faults {
    * proxy of its own between, and cut the connection of a commit (rules 5.2, 7.3).
    *
    * @param engine where the engine listens, on this machine
-   * @param detour how a target is reached by way of the proxy
+   * @param detour how a target is reached through the proxy
    */
   public Faults withConnection(InetSocketAddress engine, Detour detour) {
     return new Faults(files, diskBytes, foreign, new Connection(engine, detour));
@@ -91,19 +91,19 @@ public final class Faults {
     Path of(StorageTarget target);
   }
 
-  /** Puts something of another format where a target, never opened so far, would keep itself. */
+  /** Writes data of a foreign format at the location of a target that was never opened. */
   @FunctionalInterface
   public interface Disguise {
     void lay(StorageTarget target) throws Exception;
   }
 
-  /** Leads a target's connections through a proxy. */
+  /** Routes a target's connections through a proxy. */
   @FunctionalInterface
   public interface Detour {
     /** The same registry, with this address in the place of the engine's. */
     StorageTarget through(StorageTarget target, InetSocketAddress proxy);
   }
 
-  /** Where the engine listens, and how it is reached by another way. */
+  /** Where the engine listens, and how it is reached through a proxy. */
   record Connection(InetSocketAddress engine, Detour detour) {}
 }

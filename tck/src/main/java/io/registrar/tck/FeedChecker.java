@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 
-/** Who makes a registry's state out of its changes, and checks each on the way (rule 9). */
+/** Rebuilds a registry's state from its change feed, checking each event (rule 9). */
 final class FeedChecker implements AutoCloseable {
   private static final Duration QUIET = Duration.ofMillis(200);
 
@@ -30,7 +30,7 @@ final class FeedChecker implements AutoCloseable {
     this.state = state;
   }
 
-  /** One who has this state, and follows from there. */
+  /** Creates a checker that follows the feed from this state. */
   static FeedChecker of(Storage storage, RegistryContents state) throws StorageException {
     return new FeedChecker(storage, storage.changes(state.version()), state);
   }
@@ -39,12 +39,12 @@ final class FeedChecker implements AutoCloseable {
     return state;
   }
 
-  /** The epoch of the session that made the last commit that was told. */
+  /** The epoch of the session that made the last delivered commit. */
   long epoch() {
     return epoch;
   }
 
-  /** Fails unless this very commit is told next. */
+  /** Fails unless exactly this commit is delivered next. */
   void mustBeTold(long version, Batch batch) throws StorageException {
     ChangeEvent told = next(feed);
     if (!(told instanceof ChangeEvent.Committed commit)) {
@@ -58,7 +58,7 @@ final class FeedChecker implements AutoCloseable {
     apply(commit);
   }
 
-  /** Takes what is told next; one who is told to start from a snapshot does. */
+  /** Applies the next event, restarting from a snapshot if the feed requires it. */
   void follow() throws StorageException {
     ChangeEvent told = next(feed);
     if (told instanceof ChangeEvent.Committed commit) {
@@ -76,7 +76,7 @@ final class FeedChecker implements AutoCloseable {
     }
   }
 
-  /** Fails if anything more is told. */
+  /** Fails if anything more is delivered. */
   void mustBeQuiet() throws StorageException {
     long began = System.nanoTime();
     ChangeEvent told = feed.next(QUIET);
@@ -92,12 +92,12 @@ final class FeedChecker implements AutoCloseable {
     state = state.after(commit.batch(), commit.version());
   }
 
-  /** What is told next, which is waited for. */
+  /** Waits for the next event. */
   static ChangeEvent next(ChangeFeed feed) throws StorageException {
     return feed.next(RegistryUnderTest.timeout());
   }
 
-  /** The versions told after one, up to another; fails unless all of it is told. */
+  /** The versions delivered after {@code version}, up to {@code last}; fails if any is missing. */
   static List<Long> versionsAfter(long version, long last, Storage storage)
       throws StorageException {
     List<Long> versions = new ArrayList<>();
@@ -114,7 +114,7 @@ final class FeedChecker implements AutoCloseable {
     return versions;
   }
 
-  /** Checks a new feed, and where it says that one could start, that one can. */
+  /** Checks a new feed, and that a feed can start at the oldest version that it reports. */
   static void mustTellAllOrNothing(Storage storage, long after, long last) throws StorageException {
     long oldest;
     try (ChangeFeed feed = storage.changes(after)) {
@@ -127,7 +127,8 @@ final class FeedChecker implements AutoCloseable {
   }
 
   /**
-   * Fails unless all versions are told in order up to the last, or the rest is left to a snapshot.
+   * Fails unless all versions are delivered in order up to the last, or the rest is left to a
+   * snapshot.
    *
    * @return the oldest version after which a feed could start
    */

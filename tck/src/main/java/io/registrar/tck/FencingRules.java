@@ -115,7 +115,7 @@ interface FencingRules extends RuleGroup {
     }
   }
 
-  /** Two where several may have the registry open: a fence is not one opening's own. */
+  /** Two instances if the storage is shared: fencing must work across instances. */
   private List<Storage> openings() throws Exception {
     Storage first = underTest().open();
     return first.capabilities().contains(Capability.SHARED)

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 
-/** Rule 7.3: a disk that runs full. Binds storages that keep their files on this machine. */
+/** Rule 7.3: a full disk. Applies to storages that keep their files on this machine. */
 interface FullDiskRules extends RuleGroup {
   /** Room for a small commit, and for a part of a large one. */
   long A_LITTLE_ROOM = 24 << 10;
 
-  /** Large ones among them. */
+  /** Enough to include large batches. */
   int TRIES = 9;
 
   @Rule(
@@ -63,7 +63,7 @@ interface FullDiskRules extends RuleGroup {
     }
   }
 
-  /** Has the child do something, and answers how its last commit ended. */
+  /** Sends the child a command, and returns the outcome of its last commit. */
   private static Outcome endure(ChildJvm child, ReportedOutcomes told, String command)
       throws Exception {
     child.send(command);
@@ -74,13 +74,13 @@ interface FullDiskRules extends RuleGroup {
       Assertions.assertFalse(
           line.startsWith("broken "), () -> "a process whose disk ran full said: " + said);
       if (!line.startsWith("told ")) {
-        continue; // what else a storage prints is none of our business
+        continue; // ignore the storage's own output
       }
       String[] words = line.split(" ");
       int n = Integer.parseInt(words[1]);
       Outcome outcome = Outcome.valueOf(words[2]);
       told.told(n, outcome);
-      // One that was in doubt is told again: what counts is how its commit had ended.
+      // A batch in doubt is reported twice; its first outcome is the one that counts.
       last = n > latest ? outcome : last;
       latest = n;
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Rules 2 to 6 together: random histories of several clients, which H1 to H11 must explain. */
 interface HistoryRules extends RuleGroup {
-  /** In the place of a rule's number. */
+  /** Used in place of a rule number. */
   String NUMBER = "H";
 
   /**
@@ -23,13 +23,13 @@ interface HistoryRules extends RuleGroup {
   /** How many histories, each on a registry of its own, share the calls. */
   int HISTORIES = 4;
 
-  /** What the clients do follows from it; the system property {@code registrar.tck.seed}. */
+  /** Determines the clients' actions; the system property {@code registrar.tck.seed}. */
   long SEED = Long.getLong("registrar.tck.seed", new Random().nextInt(1_000_000));
 
   /** The time that the ordinary run is given; a longer one is given more. */
   Duration LONGEST = Duration.ofSeconds(Math.max(120, CALLS / 100));
 
-  /** The fewest calls that say something: made however slow the storage is. */
+  /** The minimum number of calls for a meaningful test, made however slow the storage is. */
   int LEAST_CALLS = 300;
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

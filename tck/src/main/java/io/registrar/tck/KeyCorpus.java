@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Ids that have been trouble in some engine: more than 250, each well formed by rule 1.1. */
+/** Ids that have caused problems in some engine: more than 250, each well formed by rule 1.1. */
 final class KeyCorpus {
   private static final List<String> PATHS_AND_PATTERNS =
       List.of(

@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * A registry in files that a {@link Registrar} has written, with the copy to go back to: what harms
- * the files must be noticed by the storage, the digest or the witness, for those protect it
- * together (rule 7.1).
+ * A file-based registry written by a {@link Registrar}, with a pristine copy to restore. Damage to
+ * the files must be detected by the storage, the digest or the witness, which protect it together
+ * (rule 7.1).
  */
 final class LedRegistry {
-  /** Stands in each of its records. */
+  /** Appears in each of its records. */
   static final String A_TEXT = "agent-";
 
   private static final int AGENTS = 40;
@@ -50,7 +50,7 @@ final class LedRegistry {
     witnessDirectory = underTest.directory("witness");
   }
 
-  /** Writes one in two lives, so that a restart has left its traces in the files. */
+  /** Writes a registry in two runs, so that the files reflect a restart. */
   static LedRegistry written(RegistryUnderTest underTest, Path files) throws Exception {
     LedRegistry led = new LedRegistry(underTest, files);
     led.write(0, AGENTS / 2);
@@ -64,25 +64,25 @@ final class LedRegistry {
     return led;
   }
 
-  /** Its files that have a byte to change. */
+  /** Its non-empty files. */
   List<Path> files() throws Exception {
     return FileDamage.filesBelow(files).stream()
         .filter(file -> file.toFile().length() > 0)
         .toList();
   }
 
-  /** Writes on, so that the copy becomes an older state. */
+  /** Writes more, so that the copy becomes an older state. */
   void writeMore() throws Exception {
     write(AGENTS, AGENTS + 5);
   }
 
-  /** Makes files and witness what they were when all was written. */
+  /** Restores the files and the witness to their state after writing. */
   void restore() throws Exception {
     setBack();
     Files.write(Witness.in(witnessDirectory, "tck").file(), witness);
   }
 
-  /** Makes the files what they were in the copy; the witness stays. */
+  /** Restores the files from the copy, but not the witness. */
   void setBack() throws Exception {
     FileDamage.copyTree(pristine, files);
   }
@@ -96,15 +96,15 @@ final class LedRegistry {
     }
   }
 
-  /** Harm to the files, while nobody has them open. */
+  /** Damages the files while they are closed. */
   @FunctionalInterface
   interface Harm {
     void befall() throws IOException;
   }
 
   /**
-   * Fails unless the storage refuses the harmed files as the contract has it, or shows all that was
-   * written; or, where it shows something else, unless a registrar refuses that.
+   * Fails unless the storage refuses the damaged files as the contract requires, or returns all
+   * that was written, or returns something else that a registrar then refuses.
    */
   void mustBearDamage(Harm harm, String what) throws Exception {
     restore();
@@ -133,7 +133,7 @@ final class LedRegistry {
     }
   }
 
-  /** Fails if it is led with other agents than were written. */
+  /** Fails if a registrar recovers agents other than those written. */
   private void mustRefuseOrBeWhole(String harm) throws Exception {
     List<Agent> found;
     try (Storage storage = target.openSteadily();

@@ -11,11 +11,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Rules that are tested beside each other end together if the long ones begin first. An order that
- * the run's configuration names goes before this one.
+ * Starts long tests first, so that parallel tests finish together. An order set in the run's
+ * configuration takes precedence.
  */
 final class LongestFirst implements MethodOrderer {
-  /** Those that start processes, or wait for a server to miss one; the histories are longest. */
+  /**
+   * Those that start processes, or wait for a server to detect that one died; the histories are
+   * longest.
+   */
   private static final List<Class<?>> LONG =
       List.of(
           HistoryRules.class,
@@ -48,7 +51,7 @@ final class LongestFirst implements MethodOrderer {
     return rank < 0 ? LONG.size() : rank;
   }
 
-  /** An order does not mean that the rules follow one another. */
+  /** Ordering does not force sequential execution. */
   @Override
   public Optional<ExecutionMode> getDefaultExecutionMode() {
     return Optional.empty();

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * Numbered batches whose traces tell which of them took effect, and whether each did as a whole:
+ * Numbered batches whose records show which of them took effect, and whether each did atomically:
  * batch n leaves a record of its own, and writes n into its header and into records that all
  * batches share.
  */
@@ -24,7 +24,7 @@ final class Markers {
     this.sharedRecords = sharedRecords;
   }
 
-  /** Batch n; more than 0. */
+  /** Batch n, for n greater than 0. */
   Batch batch(int n) {
     Batch.Builder batch = Batch.of(Header.of(bytes(n))).put(key(n), bytes(n));
     for (int i = 0; i < sharedRecords; i++) {

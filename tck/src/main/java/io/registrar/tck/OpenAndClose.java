@@ -12,14 +12,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A process that opens, uses and closes a storage a hundred times, or for ten seconds where that is
- * slow, and says {@code ok} if that has left no more threads and files than the first times did. A
- * process of its own, so that nobody else's threads and files are counted.
+ * slow, and prints {@code ok} if that has left no more threads and files than the first times did.
+ * It is a separate process so that no unrelated threads and files are counted.
  */
 public final class OpenAndClose {
   private static final int FIRST = 5;
   private static final int CYCLES = 100;
 
-  /** One thread or file that is left at every fifth close is seen by then. */
+  /** Enough to detect a thread or file leaked on every fifth close. */
   private static final int LEAST_CYCLES = 20;
 
   private static final Duration LONGEST = Duration.ofSeconds(10);
@@ -27,7 +27,7 @@ public final class OpenAndClose {
   /** Threads that were told to end may need a moment. */
   private static final Duration SETTLED = Duration.ofSeconds(30);
 
-  /** What has not changed for this long after the last close will not be given back. */
+  /** Resources unchanged for this long after the last close count as leaked. */
   private static final Duration STILL = Duration.ofSeconds(3);
 
   private final StorageTarget target;
@@ -57,11 +57,11 @@ public final class OpenAndClose {
       throw new AssertionError("before: " + before + "\nafter " + done + " cycles: " + after);
     }
     System.out.println("ok");
-    // Whatever the storage's engine keeps for the whole process may not keep the process.
+    // The engine's process-wide threads must not keep this process alive.
     Runtime.getRuntime().halt(0);
   }
 
-  /** What is left when it is no more than before, or does not change any more. */
+  /** Waits until resource use is back at the baseline or stops changing, and returns it. */
   private static ProcessResources settled(ProcessResources before) throws IOException {
     Deadline settled = Deadline.after(SETTLED);
     Deadline still = Deadline.after(STILL);

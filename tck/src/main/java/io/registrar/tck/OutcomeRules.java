@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 5.1 to 5.4: what a call that did not succeed says is true, and it says it in time. */
+/** Rules 5.1 to 5.4: a failed call reports its outcome accurately and in time. */
 interface OutcomeRules extends RuleGroup {
-  /** What a call may take beyond its timeout, on a busy machine. */
+  /** How long a call may overrun its timeout on a busy machine. */
   Duration GRACE = Duration.ofSeconds(5);
 
-  /** How much later a batch of unknown outcome may arrive, and be found out. */
+  /** How much later a batch of unknown outcome may arrive and still be detected. */
   Duration STRAGGLES = Duration.ofMillis(400);
 
   /** After how many unknown outcomes the kit waits for the straggler. */
@@ -83,7 +83,7 @@ interface OutcomeRules extends RuleGroup {
                 return told;
               });
       Thread caller = Workers.result(committing);
-      // The instant is the fault itself: before, in, or after the write.
+      // The random delay places the interrupt before, during or after the write.
       LockSupport.parkNanos(new Random(n).nextInt(1_500_000));
       caller.interrupt();
       sent.set(true);
@@ -126,7 +126,7 @@ interface OutcomeRules extends RuleGroup {
     }
   }
 
-  /** Nobody commits meanwhile: that alone may keep a straggler away. */
+  /** Makes no commit meanwhile, because one could by itself block a straggler. */
   private static RegistryContents mustStaySettled(Storage storage, int unknown)
       throws StorageException {
     if (unknown == 2) {
@@ -136,7 +136,7 @@ interface OutcomeRules extends RuleGroup {
     RegistryContents fence = RegistryContents.drain(session.snapshot());
     RegistryUnderTest.read(storage).mustBe(fence, "read after the acquire that settled it");
     if (unknown <= WAITED_FOR) {
-      // The time is the fault itself: what was under way may arrive in it.
+      // The delay gives a request in flight time to arrive.
       LockSupport.parkNanos(STRAGGLES.toNanos());
       RegistryUnderTest.read(storage)
           .mustBe(fence, "read " + STRAGGLES.toMillis() + " ms later, with no commit since");
@@ -188,7 +188,7 @@ interface OutcomeRules extends RuleGroup {
     RegistryUnderTest.commit(RegistryUnderTest.lead(storage), Samples.put("a", "still works"));
   }
 
-  /** What became of a commit, as its caller was told. */
+  /** A commit's outcome as reported to its caller. */
   enum Outcome {
     COMMITTED,
     NO_EFFECT,

@@ -10,15 +10,15 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assertions;
 
-/** Rule 4.2: reads by those who do not lead. */
+/** Rule 4.2: reads by non-leaders. */
 interface ReadingRules extends RuleGroup {
-  /** How long 100 commits a second of 10 records go on, at least. */
+  /** The minimum duration of the load: 100 commits per second, of 10 records each. */
   Duration LOAD = Duration.ofSeconds(2);
 
-  /** How many reads are made beside them, at least. */
+  /** The minimum number of reads during the load. */
   int READS = 5;
 
-  /** A read that takes longer waits for the commits to end: then they do. */
+  /** A read that takes longer is starved by the commits, which are then stopped. */
   Duration LONGEST_READ = Duration.ofSeconds(5);
 
   @Rule(

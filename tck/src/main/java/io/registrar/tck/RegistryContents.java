@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Assertions;
 
 /**
  * What a registry holds at a version. Two are equal if every byte and the label are; the epoch is
- * not part of it, for it moves without a commit. Immutable, if its arrays are left alone.
+ * not part of it, because it changes without a commit. Immutable, if its arrays are not modified.
  */
 record RegistryContents(long version, Header header, SortedMap<RecordKey, StoredRecord> records) {
   static final RegistryContents EMPTY = new RegistryContents(0, Header.EMPTY, new TreeMap<>());
@@ -99,7 +99,7 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
     }
   }
 
-  /** A record in a message: of a long key its beginning, its end and how long it is. */
+  /** Formats a record for a message, shortening a long key to its start, end and length. */
   static String shown(StoredRecord record) {
     String key = record.key().toString();
     String cut =

@@ -91,7 +91,7 @@ final class RegistryUnderTest {
     return keep(which.openSteadily());
   }
 
-  /** Opens the registry for rules about failed commits: they fail as they fail. */
+  /** Opens the registry for rules about failed commits; commits are not retried. */
   Storage openBare() throws StorageException {
     return keep(target().openPatiently());
   }
@@ -112,7 +112,7 @@ final class RegistryUnderTest {
     return child(List.of(), main, which);
   }
 
-  /** The same by way of another command, as {@link ChildJvm#startBy} has it. */
+  /** Starts the process through a launcher command; see {@link ChildJvm#startBy}. */
   ChildJvm child(List<String> launcher) throws IOException {
     return child(launcher, TargetProcess.class, target());
   }
@@ -143,7 +143,7 @@ final class RegistryUnderTest {
     }
   }
 
-  /** Keeps something that the report shall tell of this run. */
+  /** Records a finding for this run's report. */
   void found(String what, String value) {
     findings.put(what, value);
   }
@@ -171,7 +171,7 @@ final class RegistryUnderTest {
     }
   }
 
-  /** The time that an ordinary call is given. */
+  /** The timeout of an ordinary call. */
   static Duration timeout() {
     return Deadline.scaled(CALL);
   }
@@ -183,7 +183,7 @@ final class RegistryUnderTest {
     return session;
   }
 
-  /** The same of a storage that {@link #open} has opened. */
+  /** Like {@link #lead}, for a storage that {@link #open} has opened. */
   static SteadySession leadSteadily(Storage storage) throws StorageException {
     return (SteadySession) lead(storage);
   }
@@ -218,7 +218,7 @@ final class RegistryUnderTest {
     try {
       return CommitTrail.of(known).cause(read(latest.get()));
     } catch (StorageException | RuntimeException | AssertionError unreadable) {
-      // The rule's own failure says more than one that comes after it.
+      // The rule's own failure is more informative than this later one.
       return Optional.empty();
     }
   }

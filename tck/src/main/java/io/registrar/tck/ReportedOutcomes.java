@@ -8,23 +8,25 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a registry must hold after commits of which some have failed, as their caller was told:
- * those that were acknowledged, and never one that was told as without effect, however much later
- * one looks (rules 5.1, 7.3). Batches are numbered; each leaves a record of its own, replaces one,
- * deletes one, and every fourth is too large for a small rest of a disk.
+ * What a registry must hold, given the reported outcomes of commits: all that were acknowledged,
+ * and at no later time one that was reported to have no effect (rules 5.1, 7.3). Batches are
+ * numbered; each leaves a record of its own, replaces one, deletes one, and every fourth is too
+ * large for a nearly full disk.
  */
 final class ReportedOutcomes {
   private static final int LARGE_BYTES = 48 << 10;
   private static final int LARGE_ONE_IN = 4;
 
-  /** So many leave their record, for an engine with a reserve takes thousands on a full disk. */
+  /**
+   * Only this many keep their record: an engine that preallocates accepts thousands on a full disk.
+   */
   private static final int KEPT = 60;
 
   private final TreeSet<Integer> withoutEffect = new TreeSet<>();
   private RegistryContents sure = RegistryContents.EMPTY;
   private int inDoubt;
 
-  /** Batch n; more than 0. */
+  /** Batch n, for n greater than 0. */
   static Batch batch(int n) {
     byte[] number = Samples.text(Integer.toString(n));
     int size = n % LARGE_ONE_IN == 0 ? LARGE_BYTES : n % LARGE_ONE_IN;
@@ -42,7 +44,7 @@ final class ReportedOutcomes {
     return Samples.key("batch-" + n);
   }
 
-  /** What became of batch n, as its caller was told; once more when a doubt has been settled. */
+  /** Records the reported outcome of batch n; called again when an unknown one is resolved. */
   void told(int n, Outcome outcome) {
     inDoubt = 0;
     switch (outcome) {
@@ -63,7 +65,7 @@ final class ReportedOutcomes {
   }
 
   /**
-   * Fails unless this may be there.
+   * Fails unless this state is consistent with the reported outcomes.
    *
    * @return the batch that was in doubt, if this shows it
    */

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What one call bears before it is given up: a storage may be unavailable now and then, and breaks
- * no rule by saying so. The call is made again, a dozen times at most and within its own time; how
- * often that was is counted for the report. Driven by one thread.
+ * The retry budget of one call. A storage may occasionally report that it is unavailable without
+ * breaking a rule. The call is attempted at most twelve times, within its timeout; retries are
+ * counted for the report. Used by one thread.
  */
 final class RetryBudget {
-  /** One that is unavailable one time in five is so a dozen times running once in 200 million. */
+  /** At a failure rate of one in five, twelve consecutive failures occur once in 200 million. */
   private static final int ATTEMPTS = 12;
 
   private static final long FIRST_PAUSE_NANOS = 50_000;
@@ -29,23 +29,23 @@ final class RetryBudget {
   private int attempts;
 
   /**
-   * Patience with one call.
+   * Creates the budget for one call.
    *
    * @param call its name, for the count
-   * @param time after which it is not made again
+   * @param time after which it is not retried
    */
   RetryBudget(String call, Duration time) {
     this.call = call;
     deadline = Deadline.after(time);
   }
 
-  /** A call on a storage that gives something. */
+  /** A call on a storage that returns a value. */
   @FunctionalInterface
   interface Call<T> {
     T make() throws StorageException;
   }
 
-  /** Makes a call until it is not answered by "unavailable", or patience is over. */
+  /** Retries a call while it fails as unavailable and the budget lasts. */
   static <T> T with(String name, Duration time, Call<T> call) throws StorageException {
     RetryBudget retryBudget = new RetryBudget(name, time);
     while (true) {
@@ -57,19 +57,19 @@ final class RetryBudget {
     }
   }
 
-  /** Returns, after a pause, if the call is to be made again; else throws what it had ended in. */
+  /** Returns after a pause if the call should be retried; otherwise throws the failure. */
   <E extends StorageException> void bear(E failure) throws E {
     attempts++;
     if (attempts == ATTEMPTS || deadline.hasPassed()) {
       throw failure;
     }
     BORNE.computeIfAbsent(call, name -> new LongAdder()).increment();
-    // What was lost a moment ago may need another one to come back.
+    // Back off, to give the storage time to recover.
     LockSupport.parkNanos(pause);
     pause = Math.min(LONGEST_PAUSE_NANOS, 2 * pause);
   }
 
-  /** How many failures were borne so far in this process, by the names of the calls. */
+  /** The number of retries so far in this process, by call name. */
   static Map<String, Long> borne() {
     Map<String, Long> counts = new TreeMap<>();
     BORNE.forEach((name, count) -> counts.put(name, count.sum()));

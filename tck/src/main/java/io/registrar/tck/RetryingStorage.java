@@ -11,8 +11,8 @@ import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
 
 /**
- * A storage whose {@code acquire}, {@code read} and {@code confirm} are made again where they have
- * failed honestly, for rules that are not about that. Its commits end as they end.
+ * A storage whose {@code acquire}, {@code read} and {@code confirm} are retried after failures that
+ * the contract allows, for rules that do not test those. Commits are not retried.
  */
 final class RetryingStorage extends ForwardingStorage {
 

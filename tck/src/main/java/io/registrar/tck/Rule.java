@@ -10,8 +10,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Marks a test of the kit, and gives what a failure tells the backend's author. Where JUnit's
- * parallel execution is switched on, the rules of one storage are tested beside each other.
+ * Marks a test of the kit, and supplies the text of its failure message. Where JUnit's parallel
+ * execution is switched on, the rules of one storage are tested concurrently.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

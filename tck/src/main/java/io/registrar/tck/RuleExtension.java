@@ -19,8 +19,8 @@ import org.opentest4j.TestAbortedException;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the kit honest: a rule that was overridden, disabled or skipped by an assumption of the
- * backend's own is a failure, every failure tells its rule, and all of it is reported.
+ * Enforces the kit: a rule that was overridden, disabled or skipped by an assumption of the
+ * backend's own is a failure, every failure names its rule, and all of it is reported.
  */
 final class RuleExtension implements BeforeAllCallback, AfterAllCallback, InvocationInterceptor {
   private final RunRecord record = new RunRecord();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what one run of the kit finds out, for its report. Thread-safe. */
 final class RunRecord {
-  /** Where to; a Maven build's own directory unless the property says otherwise. */
+  /** The property that names the report directory; the default is Maven's build directory. */
   private static final String DIRECTORY = "registrar.tck.report";
 
   private final List<RuleResult> results = new ArrayList<>();
@@ -39,7 +39,7 @@ final class RunRecord {
         new RuleResult(rule.value(), test, rule.expects(), verdict, detail, nanos / 1_000_000));
   }
 
-  /** Asks an open storage what it is, once, and the test what it has found. */
+  /** Collects the storage's description, once, and the test's findings. */
   synchronized void know(RegistryUnderTest underTest) {
     facts.putAll(underTest.findings());
     String borne =
@@ -96,7 +96,7 @@ final class RunRecord {
     return test.getSimpleName() + " keeps rules " + String.join(", ", kept) + rest;
   }
 
-  /** Writes the report of this run, if there is anything to tell and a place for it. */
+  /** Writes the report of this run, if there is anything to report and a place for it. */
   synchronized Optional<Path> write(Class<?> test, SpeedProfile.Source speeds) throws Exception {
     Optional<Path> directory = directory(test);
     StorageProvider known = provider;
@@ -105,7 +105,7 @@ final class RunRecord {
     }
     List<RuleResult> sorted = new ArrayList<>(results);
     sorted.addAll(notRun());
-    // Not as they ended: they may have run beside each other.
+    // Sort by rule: tests may have run concurrently and finished in any order.
     sorted.sort(
         Comparator.comparing((RuleResult result) -> ContractRules.NUMBERS.indexOf(result.rule()))
             .thenComparing(RuleResult::test));

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 3 and 4 between processes. Bind storages that declare SHARED. */
+/** Rules 3 and 4 between processes. Apply to storages that declare SHARED. */
 interface SharedRules extends RuleGroup {
   @Rule(
       value = "3.2",
@@ -26,7 +26,7 @@ interface SharedRules extends RuleGroup {
         int from = Markers.in(RegistryUnderTest.read(storage)).size() + 1;
         startStreaming(holder, from);
         holder.stop();
-        // Not blocked by the one that stands still (3.4), whatever it was doing.
+        // Not blocked by the stopped process (3.4), whatever it was doing.
         StorageSession later = RegistryUnderTest.lead(storage);
         RegistryContents fence = RegistryUnderTest.read(storage);
         holder.resume();
@@ -153,7 +153,7 @@ interface SharedRules extends RuleGroup {
         "the last batch's header");
   }
 
-  /** The later one acquires after the earlier: chance may not bring that about in a race. */
+  /** Forces the order of the two acquires, which a race might never produce. */
   private static void mustFence(ChildJvm later, ChildJvm earlier) throws Exception {
     for (ChildJvm child : List.of(earlier, later)) {
       TargetProcess.tell(child, "acquire", "acquired");

@@ -15,10 +15,10 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Knows what JUnit has skipped without asking it, as a condition says that holds for every test of
- * a run: a kit of which rules were skipped fails at its end, and for a kit that was skipped as a
- * whole, which has no end of its own, JUnit's session fails at its close. JUnit finds this by its
- * service files, once for each of the two.
+ * Tracks tests that JUnit skips because of a condition that applies to the whole run. A kit with
+ * skipped rules fails when it finishes. A kit skipped entirely has no such callback, so the JUnit
+ * session fails when it closes. JUnit loads this class from its service files, once for each of its
+ * two interfaces.
  */
 public final class SkippedRules implements TestExecutionListener, LauncherSessionListener {
   private static final Map<String, Set<String>> RULES = new ConcurrentHashMap<>();

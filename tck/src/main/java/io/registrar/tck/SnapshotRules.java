@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assertions;
 
 /** Rule 4.3: a snapshot never changes. */
 interface SnapshotRules extends RuleGroup {
-  /** More than any buffer of a stream is likely to hold ahead. */
+  /** More than a stream is likely to prefetch. */
   int RECORDS = 4_000;
 
   @Rule(

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Commits 100 batches a second of 10 records, beside a reader, until it is told to end or one read
- * takes so long that it can only be waiting for the commits to end: so long, and as many commits as
- * belong to that time. Where a machine stands still, commits do too, and a read may take longer.
+ * Commits 100 batches of 10 records per second concurrently with a reader, until it is stopped or a
+ * read is starved. A read counts as starved only after both the time limit and the corresponding
+ * number of commits, because a stalled machine delays commits and reads alike.
  */
 final class SteadyLoad implements Callable<Integer> {
   private static final long PAUSE_NANOS = 10_000_000;
@@ -58,7 +58,7 @@ final class SteadyLoad implements Callable<Integer> {
     return longestRead.toNanos() / PAUSE_NANOS;
   }
 
-  /** Whether it has ended because a read did not. */
+  /** Whether it stopped because a read was starved. */
   boolean gaveUp() {
     return gaveUp;
   }

@@ -11,9 +11,9 @@ import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 
 /**
- * A session as a patient caller keeps it. A commit that certainly had no effect is made again.
- * After one whose outcome is unknown the registry is acquired again, and the version at the new
- * fence tells whether it took effect. Fits where nobody else commits beside it.
+ * A session that retries. A commit that certainly had no effect is retried. After one whose outcome
+ * is unknown the registry is acquired again, and the version at the new fence shows whether it took
+ * effect. Only valid without concurrent writers.
  */
 final class SteadySession implements StorageSession {
   private final Storage storage;
@@ -31,7 +31,7 @@ final class SteadySession implements StorageSession {
     this.version = session.snapshot().version();
   }
 
-  /** The storage's own session of now, which fails as it fails. */
+  /** The current underlying session, which does not retry. */
   StorageSession bare() {
     return session;
   }

@@ -8,7 +8,8 @@ import java.time.Duration;
 
 /**
  * A storage whose sessions are {@link SteadySession}s: for rules that are not about failed commits,
- * so that a storage which fails honestly now and then is not taken for a broken one.
+ * so that a storage with occasional failures that the contract allows is not mistaken for a broken
+ * one.
  */
 final class SteadyStorage extends ForwardingStorage {
   private final Storage storage;

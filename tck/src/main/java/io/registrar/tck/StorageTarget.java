@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A registry described in words, so that it can be opened in this JVM, opened again, and opened in
- * a child JVM. Immutable.
+ * A textual description of a registry, so that it can be opened in this JVM, opened again, and
+ * opened in a child JVM. Immutable.
  *
  * @param provider a public class with a public constructor without arguments
- * @param options texts by option name
+ * @param options values by option name
  * @param registry which registry in the engine
  * @param workDirectory the master's work directory, which exists
  */
@@ -35,7 +35,7 @@ public record StorageTarget(
     return new StorageTarget(provider, Map.of(), RegistryName.DEFAULT, workDirectory);
   }
 
-  /** The same with one more option. */
+  /** A copy with one more option. */
   public StorageTarget with(String option, String text) {
     Map<String, String> more = new TreeMap<>(options);
     more.put(option, text);
@@ -47,7 +47,7 @@ public record StorageTarget(
     return new StorageTarget(provider, options, new RegistryName(name), workDirectory);
   }
 
-  /** Opens it in this JVM; whoever opens it closes it. */
+  /** Opens it in this JVM; the caller must close it. */
   public Storage open() throws StorageException {
     StorageProvider opener = newProvider();
     return opener.open(
@@ -60,7 +60,7 @@ public record StorageTarget(
     return new SteadyStorage(openPatiently());
   }
 
-  /** Opens it for rules about failed commits: those alone end as they end. */
+  /** Opens it for rules about failed commits: other calls are retried, but commits are not. */
   RetryingStorage openPatiently() throws StorageException {
     return new RetryingStorage(open(), CommitTrail.of(this));
   }

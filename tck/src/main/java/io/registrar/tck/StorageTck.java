@@ -22,9 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
  * }</pre>
  *
  * <p>Every test is named by its rule ({@code rule_2_3_...} tests rule 2.3), and a failure says what
- * was expected, what happened and where to look. The storage's declared capabilities decide what
- * binds it: what is declared is tested and cannot be skipped, overridden or disabled; what is not
- * declared is tested to refuse. What a rule needs and a backend alone can do is in {@link #faults}.
+ * was expected, what happened and where to look. The storage's declared capabilities decide which
+ * rules apply: what is declared is tested and cannot be skipped, overridden or disabled; what is
+ * not declared is tested to refuse. Faults that only the backend can provide come from {@link
+ * #faults}.
  *
  * <p>Some rules start the storage in child JVMs, and kill them. On a slow machine, set the system
  * property {@code registrar.tck.timeFactor} to more than 1.
@@ -61,7 +62,7 @@ public abstract class StorageTck
 
   /**
    * A fresh registry, which nobody has ever opened and no other test will. A test may ask for
-   * several, and use them beside each other.
+   * several, and use them concurrently.
    *
    * @param directory an empty directory of this registry's own, deleted after the test
    */
@@ -72,7 +73,7 @@ public abstract class StorageTck
     return Faults.none();
   }
 
-  /** The command that runs one test alone, for whoever reads that it failed. */
+  /** The command that runs a single test, shown in its failure message. */
   protected String repeat(String test) {
     return "mvn -Dtest=" + getClass().getSimpleName() + "#" + test + " test";
   }

@@ -25,13 +25,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that does to a registry what it is told, line by line: {@code open}, {@code acquire},
+ * A process that runs commands against a registry, one per line: {@code open}, {@code acquire},
  * {@code commit N}, {@code stream N} (N, N+1, ... until one fails), {@code hold N} (the same, and
  * no new acquire after an unknown outcome), {@code race N COUNT} (acquire before each of N, N+2,
- * ..., and again where another was faster), {@code follow N} (stream, and tell what is told of
- * changes instead of what is acknowledged), {@code confirm}, {@code campaign}, {@code read}, {@code
- * release} (closes the session), {@code close}. Each call is answered by a line, a failed one by
- * {@code failed}, the exception's simple name and its message. Ends when its input does.
+ * ..., and again where another was faster), {@code follow N} (stream, and print change events
+ * instead of acknowledgements), {@code confirm}, {@code campaign}, {@code read}, {@code release}
+ * (closes the session), {@code close}. Each call is answered by a line, a failed one by {@code
+ * failed}, the exception's simple name and its message. Exits at the end of its input.
  */
 public final class TargetProcess {
   /** How many shared records its batches write. */
@@ -50,7 +50,7 @@ public final class TargetProcess {
   }
 
   /**
-   * Speaks for one registry.
+   * Runs commands for one registry.
    *
    * @param arguments a target, as {@link StorageTarget} writes it
    */
@@ -61,15 +61,15 @@ public final class TargetProcess {
     for (String line = commands.readLine(); line != null; line = commands.readLine()) {
       process.obey(line.split(" "));
     }
-    // Whoever told it what to do has gone: nothing that is left may keep the process alive.
+    // The parent is gone; remaining threads must not keep this process alive.
     Runtime.getRuntime().halt(0);
   }
 
   /**
-   * Tells such a process to do something, and waits for the answer.
+   * Sends such a process a command, and waits for the answer.
    *
    * @param beginning of the answer
-   * @throws AssertionError as soon as the process says that it has failed
+   * @throws AssertionError as soon as the process reports a failure
    */
   static String tell(ChildJvm process, String command, String beginning)
       throws IOException, InterruptedException {
@@ -77,10 +77,10 @@ public final class TargetProcess {
     return next(process, beginning);
   }
 
-  /** The next answer; fails as soon as the process says that it has failed. */
+  /** The next answer; fails as soon as the process reports a failure. */
   static String next(ChildJvm process, String beginning) throws InterruptedException {
     String line = process.readLine();
-    // What else a storage prints, its log above all, is none of our business.
+    // Ignore the storage's own output, such as its log.
     while (!line.startsWith(beginning)) {
       if (line.startsWith("failed ")) {
         throw new AssertionError("where '" + beginning + "' was to come, a process said: " + line);
@@ -183,10 +183,9 @@ public final class TargetProcess {
   }
 
   /**
-   * Lets the other through. Two that acquire anew at once, again and again, can fence each other
-   * before either commits, for as long as they keep step: rule 3.4 promises one session that is
-   * left alive, and not that it is left alone. An election keeps masters from that, chance does
-   * here.
+   * Backs off for a random time. Two processes that reacquire in lockstep can keep fencing each
+   * other before either commits: rule 3.4 guarantees one surviving session, but not that it makes
+   * progress. Masters avoid this livelock with an election.
    */
   private static void stepAside(long longestMillis) {
     long nanos = ThreadLocalRandom.current().nextLong(longestMillis * 1_000_000);
@@ -222,7 +221,7 @@ public final class TargetProcess {
     out.println("state " + state.version() + " " + markers.last(state, "a child's read"));
   }
 
-  /** Leads until it is killed: what it has won is renewed by the storage, and never resigned. */
+  /** Leads until it is killed: its lease is renewed by the storage, and never resigned. */
   private void campaign() throws StorageException {
     Candidate candidate = new Candidate("child", "http://127.0.0.1:1");
     Optional<Leadership> won = opened().election().campaign(candidate, RegistryUnderTest.timeout());

@@ -10,9 +10,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Threads that do something beside the test's own, all ended at its end. */
+/** A test's background threads, all stopped when it ends. */
 final class Workers implements AutoCloseable {
-  /** What a thread beside the test is waited for. */
+  /** How long to wait for a background thread. */
   static final Duration WAIT = Duration.ofSeconds(30);
 
   private final ExecutorService threads =
@@ -27,7 +27,7 @@ final class Workers implements AutoCloseable {
     return threads.submit(task);
   }
 
-  /** What the task answered, or the very exception that it threw; waits with a deadline. */
+  /** Waits with a deadline, and returns the task's result or rethrows its exception. */
   static <T> T result(Future<T> task) throws Exception {
     try {
       return task.get(Deadline.scaled(WAIT).toMillis(), TimeUnit.MILLISECONDS);

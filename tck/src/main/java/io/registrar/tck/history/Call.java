@@ -44,7 +44,7 @@ sealed interface Call {
       long version)
       implements Call {}
 
-  /** What a commit's caller was told. */
+  /** A commit's outcome as reported to its caller. */
   enum Outcome {
     COMMITTED,
     NO_EFFECT,

@@ -3,7 +3,7 @@ package io.registrar.tck.history;
 import io.registrar.record.Digest;
 import java.util.Locale;
 
-/** A call as a line of words, between a process that may be killed and the one that checks it. */
+/** Encodes a call as a line of text, sent from a process that may be killed to the checker. */
 final class CallText {
   private static final String END = " .";
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The commits that took effect, in their order, as the final markers tell: each names the version
+ * The commits that took effect, in their order, as the final markers show: each names the version
  * that it followed (rule H1).
  */
 final class Chain {

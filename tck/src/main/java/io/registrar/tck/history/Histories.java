@@ -15,14 +15,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /**
- * Long histories beside each other, each of a registry of its own and checked by itself: most of a
- * history is waiting for a disk or a server, and one fills the pauses of the other. The first has
- * the seed that is given, each further one the seed after it; any of them can be repeated by giving
- * its own. Immutable.
+ * Runs long histories concurrently, each on its own registry and checked separately. A history
+ * mostly waits for a disk or a server, so they overlap well. The first has the seed that is given,
+ * each further one the seed after it; any of them can be repeated by giving its own. Immutable.
  *
  * @param targets fresh registries, one for each history
  * @param steady the storage for a history's own commits, between its segments: one whose sessions
- *     settle what is in doubt
+ *     resolve unknown outcomes
  */
 public record Histories(List<StorageTarget> targets, UnaryOperator<Storage> steady, long seed) {
   public Histories {

@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks a history against rules H1 to H11, in time linear in calls and bytes but for sorting.
+ * Checks a history against rules H1 to H11, in time linear in calls and bytes except for sorting.
  *
  * <ul>
  *   <li>H1 the batches that took effect form one chain of versions ({@link Chain})
  *   <li>H2 what was acknowledged is in it, at its version
  *   <li>H3 what failed is not
- *   <li>H4 what was unknown is settled by the next acquire, for good
+ *   <li>H4 the next acquire permanently resolves an unknown outcome
  *   <li>H5 a commit that ended before another began comes before it
  *   <li>H6 reads and acquires see all that was acknowledged before, and nothing not yet begun
- *   <li>H7 the versions that a client sees never fall
- *   <li>H8 nobody is fenced but by an acquire
+ *   <li>H7 the versions that a client sees never decrease
+ *   <li>H8 only an acquire fences a session
  *   <li>H9 nothing of an earlier session follows a later session's fence; epochs grow
  *   <li>H10 every snapshot shows exactly its version's header and records
  *   <li>H11 every call ends in time
  * </ul>
  *
- * <p>There is no conflict in the contract: H8 is about fences in its place.
+ * <p>The contract has no write conflicts, so H8 covers fencing instead.
  */
 final class HistoryCheck {
   private final History history;
@@ -43,7 +43,7 @@ final class HistoryCheck {
   /**
    * Everything that is wrong with a history; empty if nothing is.
    *
-   * @param longest what a call may take
+   * @param longest the time limit of a call
    */
   static List<Violation> of(History history, Duration longest) {
     HistoryCheck check = new HistoryCheck(history, longest);
@@ -73,7 +73,7 @@ final class HistoryCheck {
         }
       }
       case UNKNOWN -> {
-        // Either is true; that it does not change is seen by the fences and the contents.
+        // Either outcome is valid; the fence and content checks verify that it is stable.
       }
     }
   }

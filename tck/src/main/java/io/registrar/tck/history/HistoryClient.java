@@ -13,14 +13,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** One client: acquires, commits, reads, confirms and gives up, as its random numbers say. */
+/** A client that randomly acquires, commits, reads, confirms and closes its session. */
 final class HistoryClient implements Callable<Void> {
   private static final int FAULT_ONE_IN = 60;
   private static final Duration SHORT = Duration.ofNanos(100_000);
 
   private static final int ATTEMPTS = 50;
 
-  /** What befalls a commit. */
+  /** The fault injected into a commit. */
   private enum Fault {
     NONE,
     INTERRUPT,
@@ -119,7 +119,7 @@ final class HistoryClient implements Callable<Void> {
       State state = State.of(storage.read(timeout));
       recorder.ended(new Call.Read(number, invoked, System.nanoTime(), state.seen()));
     } catch (UnavailableException allowed) {
-      // A read that tells nothing is nothing to check.
+      // A failed read leaves nothing to check.
       Thread.onSpinWait();
     }
   }
@@ -171,7 +171,7 @@ final class HistoryClient implements Callable<Void> {
       session = null;
       ended(begun, Call.Outcome.UNKNOWN, 0);
     } finally {
-      // The fault is over; what the storage does with the flag is rule 5.2's.
+      // Clear the injected interrupt; rule 5.2 tests how the storage treats the flag.
       Thread.interrupted();
     }
     return false;

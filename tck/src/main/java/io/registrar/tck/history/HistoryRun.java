@@ -28,11 +28,11 @@ import java.util.function.UnaryOperator;
  * A long history in segments: each begins and ends with a state that nobody is writing to, so that
  * the markers of one can be deleted before the next, and the registry stays small.
  *
- * <p>Every third segment ends with all that is open closed and opened again; the first of every
- * thirteen runs in a process that is killed, where the storage is durable: by turns as soon as a
- * commit has been acknowledged, with nothing after it, and at any instant; an even seed begins with
- * the former. What each client does follows from the seed; how their calls fall together does not,
- * so a seed repeats the load and not every interleaving. Driven by one thread.
+ * <p>Every third segment ends by closing and reopening everything; the first of every thirteen runs
+ * in a process that is killed, where the storage is durable: alternately as soon as a commit has
+ * been acknowledged, with nothing after it, and at a random moment; an even seed begins with the
+ * former. The seed determines each client's actions but not their timing, so a seed repeats the
+ * load and not every interleaving. Driven by one thread.
  */
 final class HistoryRun {
   private static final int SEGMENT_CALLS = 200;
@@ -57,8 +57,8 @@ final class HistoryRun {
    * A run on a fresh registry.
    *
    * @param steady the storage for the run's own commits, between the segments: one whose sessions
-   *     settle what is in doubt
-   * @param stopped asked before each segment; once it is true, no other begins
+   *     resolve unknown outcomes
+   * @param stopped checked before each segment; once it is true, no other begins
    */
   HistoryRun(
       StorageTarget target, UnaryOperator<Storage> steady, BooleanSupplier stopped, long seed)
@@ -166,7 +166,7 @@ final class HistoryRun {
     }
     storage = target.open();
     List<Call> calls = new ArrayList<>(callsOf(lines));
-    // An acquire that was under way at the kill left no line, and may have fenced.
+    // An acquire that was in flight at the kill left no line, and may have fenced.
     long begun = calls.stream().mapToLong(Call::invoked).min().orElse(Call.NEVER);
     calls.add(new Call.AcquireFailed(0, begun, Call.NEVER));
     return calls;
@@ -177,7 +177,7 @@ final class HistoryRun {
     Map<Integer, Call.Commit> commits = new LinkedHashMap<>();
     for (String line : lines) {
       if (!CallText.isWhole(line)) {
-        continue; // cut by the kill, before its call was made or after it had ended
+        continue; // truncated by the kill, before its call was made or after it had ended
       }
       Call call = CallText.read(line);
       if (call instanceof Call.Commit commit) {
@@ -196,7 +196,7 @@ final class HistoryRun {
     storage = target.open();
   }
 
-  /** Everything that is open, whatever sessions are. */
+  /** Closes all storages, even those with open sessions. */
   private void close() {
     beside.forEach(Storage::close);
     beside.clear();

@@ -20,24 +20,24 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A process that makes its part of a history, while somebody else does harm to it and to its
- * fellows, and is told line by line what to do ({@link JoinedHistory}):
+ * A process that contributes to a history while faults are injected into it and its peers. It reads
+ * one command per line ({@link JoinedHistory}):
  *
  * <ul>
  *   <li>{@code run SEED FIRST-BATCH FIRST-CLIENT MILLIS}: clients begin, each call with that
- *       timeout, and each is told as it begins and ends
+ *       timeout, and each is printed as it begins and ends
  *   <li>{@code rest}: they end; answered by {@code rested}
  *   <li>{@code settle}: the batches' markers are deleted; answered by {@code state} and the state
  *   <li>{@code fence}: acquires; answered by {@code state} and the state at the fence
  * </ul>
  *
- * <p>Says {@code opened} when its storage is, and {@code broken} with the reason when a call ended
- * in what the contract does not allow. Ends when its input does.
+ * <p>Prints {@code opened} when its storage is open, and {@code broken} with the reason when a call
+ * ended in what the contract does not allow. Exits at the end of its input.
  */
 public final class HistoryWorker {
   static final int CLIENTS = 2;
 
-  /** Several processes compete, and a session is to live for some commits. */
+  /** Several processes compete, and a session should last for several commits. */
   private static final int ACQUIRE_ONE_IN = 500;
 
   private static final Duration CALL = Duration.ofSeconds(10);
@@ -115,7 +115,7 @@ public final class HistoryWorker {
     }
   }
 
-  /** What a patient caller repeats until it succeeds. */
+  /** A step that is retried until it succeeds. */
   private interface Step {
     State take() throws StorageException;
   }

@@ -13,8 +13,8 @@ import java.util.Map;
  * checked against rules H1 to H11. A segment begins with {@link #begin} and ends with {@link
  * #check}, both with a state that nobody was writing to.
  *
- * <p>Each start of a worker's clients is given numbers of its own ({@link #nextRun}), so that no
- * two batches and no two clients are taken for one, whoever was killed in between. Thread-safe.
+ * <p>Each start of a worker's clients is given numbers of its own ({@link #nextRun}), so that batch
+ * and client numbers stay unique even if workers are killed. Thread-safe.
  */
 public final class JoinedHistory {
   private static final int SHOWN = 10;
@@ -30,7 +30,7 @@ public final class JoinedHistory {
   /**
    * An empty history.
    *
-   * @param seed what the clients do follows from it
+   * @param seed determines the clients' actions
    * @param timeout of each call
    */
   public JoinedHistory(long seed, Duration timeout) {
@@ -61,7 +61,9 @@ public final class JoinedHistory {
     before = StateText.read(state);
   }
 
-  /** Takes up a line that a worker has written; what is no call, or was cut by a kill, is not. */
+  /**
+   * Adds a line of a worker's output. Ignores lines that are not calls or were truncated by a kill.
+   */
   public synchronized Progress add(String line) {
     if (!CallText.isWhole(line)) {
       return Progress.NONE;
@@ -80,7 +82,7 @@ public final class JoinedHistory {
   }
 
   /**
-   * What a line tells about the worker that wrote it.
+   * What a line shows about the worker that wrote it.
    *
    * @param invoked when the call was made, by {@link System#nanoTime}
    */
@@ -111,13 +113,14 @@ public final class JoinedHistory {
    * Checks the segment.
    *
    * @param state what a worker answered to {@code fence}, without its first word
-   * @param longest for which a fault kept a process from going on, at most
-   * @return what is wrong, as sentences, the first of it if it is much; empty if nothing is
+   * @param longest the longest time that a fault stalled a process
+   * @return descriptions of the violations, only the first few if there are many; empty if there
+   *     are none
    */
   public synchronized List<String> check(String state, Duration longest) {
     List<Call> all = new ArrayList<>(calls);
     all.addAll(commits.values());
-    // An acquire that was under way at a kill left no line, and may have fenced.
+    // An acquire that was in flight at a kill left no line, and may have fenced.
     long begun = all.stream().mapToLong(Call::invoked).min().orElse(Call.NEVER);
     all.add(new Call.AcquireFailed(0, begun, Call.NEVER));
     return HistoryCheck.of(new History(before, all, StateText.read(state)), timeout.plus(longest))

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The digest of the value that each record was last seen with. A history reads the same records
- * thousands of times, and to hash them was a third of what it computed. Thread-safe.
+ * thousands of times, and hashing them each time would take a third of its CPU time. Thread-safe.
  */
 final class KnownDigests {
   /** Histories use a few hundred names; more are not kept. */

@@ -8,9 +8,9 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * The numbered batches of a history. A batch follows from its number and the version that it is to
- * follow: it changes some of a few records, names itself in the header, and leaves a marker record,
- * so that the state itself tells which batches took effect, on top of what.
+ * The numbered batches of a history. A batch is determined by its number and the version that it is
+ * to follow: it changes some of a few records, names itself in the header, and leaves a marker
+ * record, so that the state itself shows which batches took effect, and on which version.
  */
 final class NumberedBatch {
   static final String MARKER = "op";
@@ -46,7 +46,7 @@ final class NumberedBatch {
     return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The number that these bytes are; 0 if there are none. */
+  /** Parses a decimal number; 0 for no bytes. */
   static long number(byte[] text) {
     return text.length == 0 ? 0 : Long.parseLong(new String(text, StandardCharsets.US_ASCII));
   }

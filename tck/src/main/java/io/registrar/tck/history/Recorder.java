@@ -3,19 +3,19 @@ package io.registrar.tck.history;
 import java.io.PrintStream;
 import java.util.Collection;
 
-/** Who keeps what clients do. Called by many threads. */
+/** Records the clients' calls. Called by many threads. */
 interface Recorder {
-  /** A commit is about to be made; what it ends in is not known yet. */
+  /** A commit is about to be made; its outcome is not known yet. */
   void begun(Call.Commit commit);
 
   void ended(Call call);
 
-  /** Keeps the calls that have ended, where nobody can kill this process in the middle of one. */
+  /** Collects completed calls, for a process that is not killed during one. */
   static Recorder into(Collection<Call> calls) {
     return new Recorder() {
       @Override
       public void begun(Call.Commit commit) {
-        // Its end will tell.
+        // Recorded when it ends.
       }
 
       @Override
@@ -25,7 +25,7 @@ interface Recorder {
     };
   }
 
-  /** Tells each call as a line, before and after it. */
+  /** Prints each call as a line, before and after it. */
   static Recorder onto(PrintStream out) {
     return new Recorder() {
       @Override

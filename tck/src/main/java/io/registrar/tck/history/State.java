@@ -54,7 +54,7 @@ record State(
     return new Call.Seen(version, digest, headOp);
   }
 
-  /** The state after a batch; this one's map goes over to it. */
+  /** The state after a batch; it takes ownership of this state's map. */
   State after(Batch batch, long newVersion) {
     Digest sum = digest;
     for (RecordKey key : batch.deletes()) {

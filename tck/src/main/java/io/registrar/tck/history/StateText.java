@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A state as a line of words, from the process that has read it to the one that checks. */
+/** Encodes a state as a line of text, sent from the process that read it to the checker. */
 final class StateText {
   private StateText() {}
 

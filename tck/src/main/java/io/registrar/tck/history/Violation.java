@@ -4,7 +4,7 @@ package io.registrar.tck.history;
  * What a history shows to be wrong.
  *
  * @param rule the check that found it, H1 to H11
- * @param what the calls and versions concerned, for a person
+ * @param what the calls and versions concerned, in readable form
  */
 record Violation(String rule, String what) {
   @Override

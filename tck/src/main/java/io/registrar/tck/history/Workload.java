@@ -15,9 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Some calls of several clients at once, who share a budget of calls and the numbers of batches.
+ * Concurrent clients that share a call budget and a batch counter.
  *
- * @param timeout what each call is given, but for those that are cut short
+ * @param timeout of each call, except those deliberately cut short
  * @param acquireOneIn how many calls a client without a session makes for each acquire
  */
 record Workload(
@@ -26,7 +26,7 @@ record Workload(
     Recorder recorder,
     Duration timeout,
     int acquireOneIn) {
-  /** Few, so that takeovers are many. */
+  /** A low value, so that takeovers are frequent. */
   static final int ACQUIRE_OFTEN = 30;
 
   static final int CLIENTS = 4;
@@ -57,7 +57,7 @@ record Workload(
     }
   }
 
-  /** One client more, whose commit is acknowledged: the last call of all. */
+  /** Runs one more client, so that the very last call is an acknowledged commit. */
   void endAcknowledged(Storage storage) throws StorageException {
     new HistoryClient(CLIENTS, storage, new Random(CLIENTS), this).commitAcknowledged();
   }

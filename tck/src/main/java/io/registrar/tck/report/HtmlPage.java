@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** The report as one page without anything beside it: no script, no font, no network. */
+/** The report as one self-contained page: no script, no font, no network. */
 final class HtmlPage {
   private static final String STYLE =
       """

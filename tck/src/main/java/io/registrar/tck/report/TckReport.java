@@ -38,7 +38,7 @@ public record TckReport(
     results = List.copyOf(results);
   }
 
-  /** How many tests ended so. */
+  /** The number of tests with this verdict. */
   public long count(Verdict verdict) {
     return results.stream().filter(result -> result.verdict() == verdict).count();
   }
@@ -51,12 +51,12 @@ public record TckReport(
         .reduce((one, other) -> other.countsBefore(one) ? other : one);
   }
 
-  /** Whether every test that binds the storage was run, and none showed a broken rule. */
+  /** Whether every test that applies to the storage was run, and none showed a broken rule. */
   public boolean contractKept() {
     return count(Verdict.KEPT) > 0 && count(Verdict.BROKEN) == 0 && count(Verdict.NOT_RUN) == 0;
   }
 
-  /** The first line: what somebody who reads nothing else must know. */
+  /** The one-line summary. */
   public String headline() {
     long broken = count(Verdict.BROKEN);
     long notRun = count(Verdict.NOT_RUN);
@@ -83,7 +83,7 @@ public record TckReport(
   /**
    * Writes {@code report.html}, {@code report.json} and {@code report.md}.
    *
-   * @param directory made if it is not there
+   * @param directory created if missing
    */
   public void write(Path directory) throws IOException {
     Files.createDirectories(directory);

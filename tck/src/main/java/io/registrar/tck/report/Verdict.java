@@ -17,12 +17,12 @@ public enum Verdict {
     this.words = words;
   }
 
-  /** For people. */
+  /** The verdict as shown in reports. */
   public String words() {
     return words;
   }
 
-  /** Whether it counts, where a rule's tests ended in this and in the other. */
+  /** Whether this verdict takes precedence over the other for the same rule. */
   public boolean countsBefore(Verdict other) {
     return compareTo(other) > 0;
   }
