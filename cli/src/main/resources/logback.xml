@@ -5,7 +5,7 @@
       <pattern>%-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>
-  <!-- Engines that are killed, cut off and filled up on purpose have much to say. -->
+  <!-- Engines log heavily under injected faults. -->
   <root level="ERROR">
     <appender-ref ref="STDERR"/>
   </root>

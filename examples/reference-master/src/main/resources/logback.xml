@@ -9,7 +9,7 @@
   <logger name="com.zaxxer.hikari" level="ERROR"/>
   <logger name="org.apache.curator" level="WARN"/>
   <logger name="org.apache.zookeeper" level="WARN"/>
-  <!-- What goes wrong there is thrown as well, and told by the master in its own words. -->
+  <!-- These errors are also thrown, and the master reports them itself. -->
   <logger name="io.javalin" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="STDERR"/>

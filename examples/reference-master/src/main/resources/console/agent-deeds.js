@@ -1,4 +1,4 @@
-/** What can be done to an agent, by how it stands. */
+/** The actions available for an agent in each state. */
 import {path} from "./ask.js";
 
 export function deedsOf(agent) {

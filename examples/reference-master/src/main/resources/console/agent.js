@@ -1,4 +1,4 @@
-/** One agent: all that is known of it, what was done to it, and what can be. */
+/** One agent's details, history and actions. */
 import {element} from "./element.js";
 import {path, tryToAsk} from "./ask.js";
 import {to} from "./place.js";

@@ -1,4 +1,4 @@
-/** All agents, searched and filtered by the master, a page at a time: there may be very many. */
+/** The agent list. The master searches, filters and paginates, because it may be long. */
 import {element} from "./element.js";
 import {ask, path} from "./ask.js";
 import {to} from "./place.js";
@@ -31,12 +31,12 @@ export async function agents({parameters}) {
   };
 }
 
-/** An attribute, which leads to all agents that have it. */
+/** An attribute, linked to all agents that have it. */
 export function attribute(name, value) {
   return [element("a", {class: "chip", href: to("agents", undefined, {attribute: `${name}=${value}`})}, `${name}=${value}`), " "];
 }
 
-/** Each change is a new address, so that what was found can be sent to somebody. */
+/** Filters are kept in the URL, so that results can be shared. */
 function form(filters) {
   const field = (name, label, input) => element("label", null, element("span", null, label), input);
   const typed = (name, label, hint) => field(name, label,

@@ -1,13 +1,13 @@
-/** Asks this master, and nobody else. */
+/** The HTTP client. It contacts only this master. */
 const PATIENCE_MILLIS = 10_000;
 
-/** Longer than a commit may take, or nobody would know what has become of it. */
+/** Longer than the commit timeout, so that the outcome of a change is known. */
 const PATIENCE_FOR_CHANGES_MILLIS = 60_000;
 
-/** Without a name and a secret, with which an address may have been opened. */
+/** Omits any credentials in the URL that the page was opened with. */
 const HERE = location.origin + location.pathname;
 
-/** What went wrong, in a sentence for people; the status is 0 where no answer came. */
+/** A failed request with a readable message; the status is 0 if there was no response. */
 export class Problem extends Error {
   constructor(sentence, status) {
     super(sentence);
@@ -26,12 +26,12 @@ export function path(name, parameters) {
   return name + (given.length > 0 ? "?" + new URLSearchParams(given) : "");
 }
 
-/** What there is to know; throws a Problem. */
+/** Reads a resource; throws a Problem. */
 export function ask(what) {
   return send("GET", what);
 }
 
-/** What there is to know, or the Problem. */
+/** Reads a resource; returns a Problem on failure. */
 export function tryToAsk(what) {
   return ask(what).catch(problem => {
     if (problem instanceof Problem) return problem;
@@ -39,7 +39,7 @@ export function tryToAsk(what) {
   });
 }
 
-/** Has something changed, as whoever has logged in; throws a Problem. */
+/** Sends a change as the logged-in user; throws a Problem. */
 export function change(method, what, body) {
   return send(method, what, body);
 }

@@ -1,16 +1,16 @@
 /**
- * Changes what is shown only where it differs from what is to be shown, so that focus, selection,
+ * Patches the DOM only where it differs from the new content, so that focus, selection,
  * scrolling and a half-typed word survive while the page is kept up to date, and a screen reader
- * hears what is new alone. Elements with different keys (data-key) are never made into each other.
+ * announces only changes. Elements with different keys (data-key) are never reused for each other.
  */
 import {present} from "./element.js";
 
 const LISTENERS = ["onclick", "onsubmit", "oninput", "onchange"];
 
-/** Whether something is folded out belongs to whoever sits at the page. */
+/** The user controls whether an element is expanded. */
 const THEIRS = new Set(["open"]);
 
-/** Makes the children of an element these. */
+/** Patches an element's children to match these. */
 export function show(parent, children) {
   const wanted = document.createElement("div");
   wanted.append(...present(children));
@@ -50,7 +50,7 @@ function become(there, wanted) {
     if (there.getAttribute(name) !== value && !THEIRS.has(name)) there.setAttribute(name, value);
   }
   LISTENERS.forEach(name => there[name] = wanted[name]);
-  const typed = wanted.value; // a list's is lost with its children
+  const typed = wanted.value; // a select loses its value with its children
   becomeChildren(there, wanted);
   if (there.matches("input, select") && there !== document.activeElement) there.value = typed;
 }

@@ -1,4 +1,4 @@
-/** What a person can have done, as whoever has logged in, with a question before. */
+/** Actions that run as the logged-in user, after a confirmation. */
 import {element} from "./element.js";
 import {question} from "./question.js";
 import {change, Problem} from "./ask.js";
@@ -6,10 +6,10 @@ import {sentence} from "./words.js";
 import {toLeader} from "./head.js";
 
 /**
- * Buttons for deeds, or why there are none.
+ * Action buttons, or the reason why there are none.
  *
- * @param deeds each {name, asks, does, done}: what the button says, what is asked before, what is
- *     then sent ([method, path, body], made from the answers), and what is said afterwards
+ * @param deeds each {name, asks, does, done}: the button's label, the confirmation, the request
+ *     ([method, path, body], built from the dialog's values), and the success message
  */
 export function deeds(master, deeds, again) {
   if (deeds.length === 0) return null;
@@ -18,14 +18,14 @@ export function deeds(master, deeds, again) {
     buttons(master, deeds, again), why && element("p", {class: "soft"}, why));
 }
 
-/** The buttons alone. */
+/** Only the buttons. */
 export function buttons(master, deeds, again) {
   return deeds.map(deed => element("button", {
     type: "button", "data-key": deed.name, disabled: hindrance(master) !== null, onclick: () => perform(deed, again),
   }, deed.name));
 }
 
-/** Why this master would not do it for whoever asks. */
+/** Why this master would refuse the user's actions. */
 function hindrance(master) {
   if (!master.leads) {
     return master.leader === undefined ? "Nothing can be changed while no master leads."
@@ -51,7 +51,7 @@ async function perform(deed, again) {
   if (document.activeElement === document.body) document.getElementById("main").focus({preventScroll: true}); // its button has gone
 }
 
-/** Says what has become of it, until something else is said or another page is shown. */
+/** Shows an action's result until the next result or navigation. */
 export function say(text, tone) {
   const said = document.getElementById("said");
   said.textContent = text;

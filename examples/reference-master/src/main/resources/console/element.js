@@ -1,5 +1,5 @@
 /**
- * Makes elements. What is not an element becomes text: nothing from a record is ever markup.
+ * Creates elements. Other children become text, so record content is never parsed as markup.
  * Attributes that are functions are listeners, such as onclick; those that are false, null or
  * undefined are left out.
  */
@@ -7,7 +7,7 @@ export function element(name, attributes, ...children) {
   return filled(document.createElement(name), attributes, children);
 }
 
-/** The same for drawings. */
+/** Creates SVG elements. */
 export function drawn(name, attributes, ...children) {
   return filled(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
 }
@@ -24,7 +24,7 @@ function filled(made, attributes, children) {
   return made;
 }
 
-/** Those that are there, however they are nested: what is null, undefined or false is not. */
+/** Flattens nested children, dropping null, undefined and false. */
 export function present(children) {
   return [children].flat(Infinity).filter(child => child !== null && child !== undefined && child !== false);
 }

@@ -1,4 +1,4 @@
-/** The head of every page: which master this is, who leads, how old a copy is, and who has logged in. */
+/** The page header: this master, the leader, the age of a standby's copy, and the user. */
 import {element} from "./element.js";
 import {show} from "./become.js";
 import {number, sentence, span} from "./words.js";
@@ -15,14 +15,14 @@ const PAGES = [
 
 const byId = id => document.getElementById(id);
 
-/** Shows where one is. */
+/** Marks the current page in the navigation. */
 export function showPages() {
   const page = here().page;
   show(byId("pages"), PAGES.map(([name, title]) =>
     element("a", {href: to(name), "aria-current": name === page && "page"}, title)));
 }
 
-/** Shows how this master stands, by what it says of itself. */
+/** Shows this master's reported role. */
 export function showMaster(master) {
   const place = master.hostname || location.host;
   const tone = master.leads ? "good" : "warn";
@@ -36,16 +36,16 @@ export function showMaster(master) {
 }
 
 /**
- * Shows how old the records are that a standby tells of, and where the leader is.
+ * Shows the age of a standby's copy, and the leader's address.
  *
- * @param summary what it tells, or the Problem
+ * @param summary the state summary, or the Problem
  */
 export function showCopy(master, summary) {
   show(byId("notice"), master.leads ? [] : element("p", {class: "warn"},
     "This master stands by. ", copy(summary), leader(master)));
 }
 
-/** Shows that what is on the page may be old. That there is no answer is heard once, and its age never. */
+/** Marks the page as stale. Screen readers announce the failure once, and never its age. */
 export function showSilence(problem, since) {
   show(byId("master"), element("span", {class: "state bad"}, "no answer"));
   show(byId("notice"), element("p", {class: "bad"},

@@ -21,7 +21,7 @@ export async function history({parameters}) {
   };
 }
 
-/** Entries of an answer, which has the oldest first. */
+/** Renders the entries of a response, which lists the oldest first. */
 export function entries({entries}) {
   return table("entries", ["When", "Who", "What", "To", "More"], [...entries].reverse().map(entry =>
     [String(entry.sequence), moment(entry.at), entry.principal, entry.action, subjects(entry), entry.detail]));

@@ -1,4 +1,4 @@
-/** Shows the page that the address names, and keeps it up to date while somebody can see it. */
+/** Renders the page that the URL names, and refreshes it while it is visible. */
 import {element} from "./element.js";
 import {show} from "./become.js";
 import {here} from "./place.js";
@@ -22,7 +22,7 @@ let turn = 0;
 let timer;
 let answeredAt;
 
-/** Each page is a function of where one is and of what all pages need; it gives its title and its content. */
+/** Each page maps the location and the shared context to a title and content. */
 function page(place) {
   return place.page === "agents" && place.id !== undefined ? agent : PAGES[place.page] ?? nowhere;
 }
@@ -31,7 +31,7 @@ function nowhere(place) {
   return {title: "Nothing here", content: element("p", null, `There is no page '${place.page}'.`)};
 }
 
-/** What is to be shown there, which may be why it cannot be. */
+/** The page for a location, or an error page. */
 async function shownAt(place, shared) {
   try {
     return await page(place)(place, shared);
@@ -41,13 +41,13 @@ async function shownAt(place, shared) {
   }
 }
 
-/** Asks and shows; only the latest turn may show anything. */
+/** Fetches and renders; only the latest refresh may render. */
 async function again() {
   clearTimeout(timer);
   const mine = ++turn;
   const place = here();
   try {
-    const coming = tryToAsk("state-summary"); // of a standby it may take a while
+    const coming = tryToAsk("state-summary"); // may be slow on a standby
     const master = await ask("master");
     if (mine !== turn) return;
     showMaster(master);
@@ -57,7 +57,7 @@ async function again() {
     answeredAt = Date.now();
     showCopy(master, summary);
     show(main, [element("h1", null, shown.title), shown.content]);
-    main.dataset.shows = location.hash; // for whoever waits for it
+    main.dataset.shows = location.hash; // signals that the page has rendered
   } catch (problem) {
     if (mine !== turn) return;
     showSilence(problem, answeredAt);
@@ -67,7 +67,7 @@ async function again() {
   }
 }
 
-/** Another page begins at its top; the same one with other parameters stays where it is. */
+/** Scrolls to the top for a new page, but not when only parameters change. */
 let shownPage = here().page + here().id;
 
 addEventListener("hashchange", async () => {

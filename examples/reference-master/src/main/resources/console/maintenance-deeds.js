@@ -1,4 +1,4 @@
-/** What can be done to machines: planned, taken down, brought up, and left alone after all. */
+/** Maintenance actions: schedule, take down, bring up and cancel. */
 import {machine} from "./words.js";
 
 const TIME_TO_LEAVE_MILLIS = 3_600_000;

@@ -1,4 +1,4 @@
-/** Machines that are to go down, or are. */
+/** Machines that are scheduled for maintenance or down. */
 import {element} from "./element.js";
 import {ask} from "./ask.js";
 import {to} from "./place.js";

@@ -17,7 +17,7 @@ export function members({members}) {
   ]));
 }
 
-/** As the leader judges it. A position alone says nothing: that of a member that has died stays. */
+/** The leader's assessment. The position is not enough: a dead member keeps its last one. */
 function health({state, lag, lastHeardMillis, position}) {
   if (state === undefined) return position === undefined ? "not heard" : `last seen at position ${number(position)}`;
   const more = [

@@ -1,4 +1,4 @@
-/** How the cluster stands: its agents, the last hour, who keeps the registry, and what was done last. */
+/** The cluster overview: agents, the last hour, members and recent history. */
 import {element} from "./element.js";
 import {tryToAsk} from "./ask.js";
 import {to} from "./place.js";
@@ -36,7 +36,7 @@ function agents({agents}) {
   ]);
 }
 
-/** Since this master leads. */
+/** Counted since this master became leader. */
 function comeBack(failover) {
   if (failover.recovered === 0) return null;
   const parts = [`${number(failover.reregistered)} of ${number(failover.recovered)} agents have come back since this master leads`];
@@ -46,7 +46,7 @@ function comeBack(failover) {
   return element("p", {class: failover.missing + failover.unreachable > 0 ? "warn" : "soft"}, parts.join("; ") + ".");
 }
 
-/** Those of which something is known: a standby knows little. */
+/** Only plots that have data; a standby has little. */
 function plots(hour) {
   const all = [
     ["Operations a second", "", ["", hour.operationsPerSecond]],
@@ -72,7 +72,7 @@ function records(summary, metrics) {
   ]);
 }
 
-/** Of a leader alone. */
+/** Available only on the leader. */
 function work(metrics) {
   const of = name => metrics[`registrar/${name}`];
   return of("queued_operations") === undefined ? [] : [

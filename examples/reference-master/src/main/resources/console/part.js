@@ -1,4 +1,4 @@
-/** What pages are put together from. */
+/** Reusable page components. */
 import {element} from "./element.js";
 import {ago, time} from "./words.js";
 
@@ -7,7 +7,7 @@ export function part(title, ...content) {
   return element("section", {"data-key": title}, element("h2", null, title), content);
 }
 
-/** What an answer tells, or why it is not there: never a zero for what is not known. */
+/** Renders a response or its error, so that an unknown value never appears as zero. */
 export function known(answer, tell) {
   if (!(answer instanceof Error)) return tell(answer);
   return element("p", {class: "soft"}, answer.isTheLeaders ? "Only the leader knows this." : `Not known: ${answer.message}.`);
@@ -20,7 +20,7 @@ export function tiles(numbers) {
       element("dd", {class: tone}, address ? element("a", {href: address}, text) : text))));
 }
 
-/** Names and what they stand for, one below the other. */
+/** A list of names and values. */
 export function facts(rows) {
   return element("dl", {class: "facts"}, rows.filter(([, value]) => value !== undefined).map(([name, value]) =>
     [element("dt", null, name), element("dd", null, value)]));
@@ -28,9 +28,9 @@ export function facts(rows) {
 
 /**
  * A table. On a narrow screen each row becomes a block, in which each value has its column's name;
- * the roles keep it a table for who hears it.
+ * ARIA roles keep it a table for screen readers.
  *
- * @param caption what it lists, for those who hear it
+ * @param caption a description for screen readers
  * @param rows each with its key first, then a value a column
  */
 export function table(caption, columns, rows) {
@@ -49,7 +49,7 @@ export function moment(iso) {
   return element("time", {datetime: iso, title: time(iso)}, ago(iso));
 }
 
-/** How an agent stands: a word, and a colour that says nothing more. */
+/** An agent's state as text; the colour adds no information. */
 export function standing(agent) {
   const tones = {REGISTERED: "good", UNREACHABLE: "warn", GONE: "soft"};
   const work = agent.drain ? agent.drain.state.toLowerCase() : agent.deactivated ? "deactivated" : undefined;

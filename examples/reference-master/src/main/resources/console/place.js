@@ -1,4 +1,4 @@
-/** Where in the console one is: what stands behind the # of the address, such as #/agents?state=gone. */
+/** The location within the console, taken from the URL fragment, such as #/agents?state=gone. */
 export function here() {
   const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const [page, ...rest] = path.split("/");
@@ -16,12 +16,12 @@ export function to(page, id, parameters) {
     + (given.length > 0 ? "?" + new URLSearchParams(given) : "");
 }
 
-/** The same page of another master's console; only what is a web address is made one. */
+/** The same page on another master's console. Only web addresses become links. */
 export function at(master) {
   return /^https?:/.test(master) ? master.replace(/\/$/, "") + "/" + location.hash : undefined;
 }
 
-/** Somebody may have typed it. */
+/** Tolerates malformed input, since the URL may be typed by hand. */
 function decoded(text) {
   try {
     return decodeURIComponent(text);

@@ -7,7 +7,7 @@ const HEIGHT = 60;
 const LEAST_MILLIS = 600_000;
 
 /**
- * A plot of what is known at some time at least. What was not known is a gap, not a zero.
+ * Plots series with at least one sample. A missing sample is a gap, not a zero.
  *
  * @param unit what the numbers count, such as "ms"; may be empty
  * @param at when each of them was taken
@@ -48,7 +48,7 @@ function drawing(at, values, most, shownMillis) {
     const x = WIDTH * (1 - (now - Date.parse(at[place])) / shownMillis);
     const y = HEIGHT - 2 - (most === 0 ? 0 : (HEIGHT - 4) * value / most);
     drawing += pen + x.toFixed(1) + " " + y.toFixed(1);
-    if (pen === "M") drawing += "h1"; // a moment alone shows too
+    if (pen === "M") drawing += "h1"; // makes an isolated sample visible
     pen = "L";
   });
   return drawing;

@@ -1,14 +1,14 @@
-/** Asks before something is done. */
+/** The confirmation dialog. */
 import {element} from "./element.js";
 
 /**
- * Asks, and waits for the answer: the values of the fields by their names, or undefined where it is
- * not to be done.
+ * Opens the dialog, and resolves to the field values by name, or to undefined if the user
+ * cancels.
  *
  * @param title the question
  * @param about what will happen, a paragraph each
  * @param fields inputs, each with a label: [name, label, attributes]
- * @param yes what the button says that has it done
+ * @param yes the label of the confirm button
  */
 export function question({title, about, fields = [], yes, tone}) {
   const inputs = fields.map(([name, label, attributes]) => {

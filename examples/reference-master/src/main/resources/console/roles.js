@@ -1,4 +1,4 @@
-/** What roles are guaranteed and may have, and how much they count. */
+/** The quotas and weights of roles. */
 import {tryToAsk} from "./ask.js";
 import {known, part, table} from "./part.js";
 import {pairs, rough} from "./words.js";

@@ -1,4 +1,4 @@
-/** How this one master is, beside the records that all share: what else an operator looks after. */
+/** The local status of this master, as opposed to the shared records. */
 import {element} from "./element.js";
 import {facts, moment} from "./part.js";
 import {bytes, span} from "./words.js";

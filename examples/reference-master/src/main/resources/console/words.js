@@ -9,12 +9,12 @@ export function number(value, digits = 0) {
   return value === undefined || value === null ? NOT_KNOWN : value.toLocaleString("en", {maximumFractionDigits: digits});
 }
 
-/** What the master says, which begins small and has no full stop. */
+/** Turns a master's message, which is lower case with no full stop, into a sentence. */
 export function sentence(text) {
   return text.charAt(0).toUpperCase() + text.slice(1) + ".";
 }
 
-/** Of one it is "1 agent", of others "5 agents". */
+/** Pluralizes: "1 agent", "5 agents". */
 export function count(value, noun) {
   return `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
@@ -28,7 +28,7 @@ export function bytes(value) {
   return value >= 1e9 ? `${rough(value / 1e9)} GB` : value >= 1e6 ? `${rough(value / 1e6)} MB` : `${rough(value / 1e3)} kB`;
 }
 
-/** In the one unit that says most. */
+/** Formats a duration in the most suitable unit. */
 export function span(seconds) {
   if (seconds < 2 * MINUTE) return `${number(seconds)} s`;
   if (seconds < 2 * HOUR) return `${number(seconds / MINUTE)} min`;

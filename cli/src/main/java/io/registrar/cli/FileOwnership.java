@@ -66,7 +66,7 @@ public final class FileOwnership implements AutoCloseable {
         tree.restore();
       } catch (IOException | DirectoryIteratorException e) {
         LOG.error(
-            "files were left to root ({}); before the master starts, run: {}",
+            "some files are still owned by root ({}); before the master starts, run: {}",
             e,
             tree.chownCommand());
       }

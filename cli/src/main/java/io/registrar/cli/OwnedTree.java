@@ -56,8 +56,8 @@ final class OwnedTree {
   }
 
   /**
-   * Hands over each top-level entry that has a new file in it, including what a killed run left
-   * there. Root's other entries are not part of the storage and keep their owner.
+   * Restores the owner of each top-level entry that has a new file in it, including what a killed
+   * run left there. Root's other entries are not part of the storage and keep their owner.
    */
   void restore() throws IOException {
     try (SecureDirectoryStream<Path> directory = open(top)) {

@@ -128,7 +128,7 @@ public final class RegistryLocation {
   public Storage open() throws CannotRunException {
     Path directory = workDirectory;
     if (directory != null && !Files.isDirectory(directory)) {
-      throw new CannotRunException("--work_dir=" + directory + " is no directory", null);
+      throw new CannotRunException("--work_dir=" + directory + " is not a directory", null);
     }
     return open(storage.provider());
   }
@@ -146,7 +146,7 @@ public final class RegistryLocation {
         Files.createDirectories(directory);
       }
     } catch (IOException e) {
-      throw new CannotRunException("--work_dir=" + directory + " cannot be made (" + e + ")", e);
+      throw new CannotRunException("--work_dir=" + directory + " cannot be created (" + e + ")", e);
     }
     return open(provider);
   }
@@ -160,12 +160,12 @@ public final class RegistryLocation {
       throw new CannotRunException(
           "the storage is in use: "
               + e.getMessage()
-              + "; a running master is asked by --master=URL",
+              + "; to query a running master, use --master=URL",
           e);
     } catch (StorageException | IllegalArgumentException e) {
       throw cannotOpen(provider, e);
     } catch (IOException e) {
-      throw new CannotRunException("there is no place for temporary files (" + e + ")", e);
+      throw new CannotRunException("cannot create a temporary directory (" + e + ")", e);
     }
   }
 
@@ -218,7 +218,7 @@ public final class RegistryLocation {
       }
     } catch (IOException e) {
       throw new CannotRunException(
-          "the registry is there, but --work_dir cannot be written (" + e.getMessage() + ")", e);
+          "the registry was written, but --work_dir cannot be written (" + e.getMessage() + ")", e);
     }
   }
 

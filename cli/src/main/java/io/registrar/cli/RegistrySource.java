@@ -44,7 +44,7 @@ public final class RegistrySource {
   /** Whether the source is a master rather than a storage. */
   public boolean isMaster() {
     if (master.isGiven() && place.isGiven()) {
-      throw misused("give --master or --registry, not both: which is to be read?");
+      throw misused("give --master or --registry, not both");
     }
     return !place.isGiven();
   }

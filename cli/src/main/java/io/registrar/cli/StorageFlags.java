@@ -84,7 +84,7 @@ public final class StorageFlags {
     }
   }
 
-  /** The storages' options that were given: texts by name. */
+  /** The storage options that were given, unparsed, by name. */
   public Map<String, String> options() {
     Map<String, String> given = new TreeMap<>();
     for (StorageProvider provider : catalog.providers()) {
@@ -101,7 +101,7 @@ public final class StorageFlags {
   private CommandSpec verb() {
     CommandSpec spec = verb;
     if (spec == null) {
-      throw new IllegalStateException("the flags belong to no verb yet");
+      throw new IllegalStateException("the flags have not been added to a verb");
     }
     return spec;
   }

@@ -31,7 +31,7 @@ public abstract class VerbGroup implements Callable<Integer> {
 
   @Override
   public final Integer call() {
-    throw misused("what is to be done? " + verbs);
+    throw misused("a verb is needed: " + verbs);
   }
 
   /** A usage error of the group itself. */

@@ -124,7 +124,7 @@ public final class CredentialVerb implements Callable<Integer> {
       told.forEach(line -> spec.commandLine().getOut().println(line));
       return ExitStatus.OK.status();
     } catch (IOException e) {
-      throw new CannotRunException("nobody was added: " + e, e);
+      throw new CannotRunException("no credential was added: " + e, e);
     }
   }
 
@@ -134,7 +134,7 @@ public final class CredentialVerb implements Callable<Integer> {
         return role;
       }
     }
-    throw misused("--role is agent, reader, operator or administrator; got '" + role + "'");
+    throw misused("--role must be agent, reader, operator or administrator; got '" + role + "'");
   }
 
   private String proof(String name, List<String> told) throws IOException {
@@ -157,7 +157,7 @@ public final class CredentialVerb implements Callable<Integer> {
     if (given.length() < LEAST_PASSWORD
         || given.getBytes(StandardCharsets.UTF_8).length > MOST_PASSWORD_BYTES) {
       throw misused(
-          "a password is "
+          "a password must be "
               + LEAST_PASSWORD
               + " characters to "
               + MOST_PASSWORD_BYTES

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** A verb that reads records, of a running master or in a storage, and prints them. */
+/** A verb that reads records from a running master or a storage, and prints them. */
 abstract class LookVerb implements Callable<Integer> {
   private final CommandSpec spec;
   private final RegistrySource source;

@@ -61,7 +61,7 @@ public final class WatchVerb extends LookVerb {
     if (seconds < 1 || times < 1) {
       throw new ParameterException(
           spec().commandLine(),
-          "--seconds and --times are 1 or more; got " + seconds + ", " + times);
+          "--seconds and --times must be 1 or more; got " + seconds + ", " + times);
     }
     int status = super.call();
     for (int looked = 1; looked < times; looked++) {

@@ -49,7 +49,7 @@ final class ClusterProbe {
         next = told;
       }
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a master could not be asked", e);
+      throw new IllegalStateException("cannot query a master", e);
     } finally {
       threads.shutdownNow();
     }

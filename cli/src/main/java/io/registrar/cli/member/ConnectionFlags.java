@@ -87,7 +87,7 @@ public final class ConnectionFlags {
       String scheme = String.valueOf(master.getScheme());
       if (!scheme.equals("http") && !scheme.equals("https") || master.getHost() == null) {
         throw new ParameterException(
-            verb, "--master is a URL such as " + DEFAULT_MASTER + "; got " + master);
+            verb, "--master must be a URL such as " + DEFAULT_MASTER + "; got " + master);
       }
     }
     try {
@@ -98,7 +98,7 @@ public final class ConnectionFlags {
               System.getenv());
       return new MasterClient(given, access, telling, patience);
     } catch (IOException e) {
-      throw new CannotRunException("no master was asked: " + e.getMessage(), e);
+      throw new CannotRunException("no request was sent: " + e.getMessage(), e);
     }
   }
 }

@@ -41,7 +41,7 @@ final class IdleTimeoutStream extends FilterInputStream {
       try {
         in.close();
       } catch (IOException e) {
-        throw new UncheckedIOException("a connection cannot be given up", e);
+        throw new UncheckedIOException("cannot close a stalled connection", e);
       }
       return;
     }
@@ -60,7 +60,7 @@ final class IdleTimeoutStream extends FilterInputStream {
     try {
       return super.read(into, from, most);
     } catch (IOException e) {
-      throw stalled ? new IOException("nothing has come for " + patience.toSeconds() + " s", e) : e;
+      throw stalled ? new IOException("no data received for " + patience.toSeconds() + " s", e) : e;
     } finally {
       waitsSince = NOT_WAITING;
     }

@@ -50,7 +50,7 @@ public final class LeaderVerb extends MasterVerb {
           int seconds)
       throws CannotRunException, InterruptedException {
     if (seconds < 1 || seconds > 3600) {
-      throw misused("transfer", "--seconds is 1 to 3600; got " + seconds);
+      throw misused("transfer", "--seconds must be 1 to 3600; got " + seconds);
     }
     String query =
         Optional.ofNullable(to)
@@ -68,15 +68,15 @@ public final class LeaderVerb extends MasterVerb {
       throw new CannotRunException(
           "the master at "
               + from
-              + " has handed over, and no other leads within "
+              + " stepped down, but no other master took over within "
               + seconds
-              + " seconds; it may lead again. 'registrar status' tells",
+              + " seconds; it may lead again. Check with 'registrar status'",
           null);
     }
     out().println(next.get() + " leads");
     String wished = handed.path("to").asText(next.get());
     if (!wished.equals(next.get())) {
-      err().println("it was faster than " + wished + ", which was to lead");
+      err().println("it was elected instead of " + wished + ", the requested successor");
       return ExitStatus.NOT_KEPT.status();
     }
     return ExitStatus.OK.status();

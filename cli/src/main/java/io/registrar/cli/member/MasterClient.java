@@ -175,11 +175,11 @@ public final class MasterClient {
 
   private CannotRunException brokenOff(@Nullable UncheckedIOException cause) {
     return new CannotRunException(
-        "the answer of "
+        "the response from "
             + master
-            + " broke off, so it is not known whether it was done; '"
+            + " broke off, so the outcome is unknown; check with '"
             + telling
-            + "' tells",
+            + "'",
         cause);
   }
 
@@ -203,21 +203,22 @@ public final class MasterClient {
           e);
     } catch (SSLException e) {
       throw new CannotRunException(
-          "the master at "
+          "the TLS handshake with the master at "
               + master
-              + " and this program could not agree on TLS ("
+              + " failed ("
               + e.getMessage()
-              + "); is --tls_ca the authority of its certificate, and is that for this address?",
+              + "); check that --tls_ca signed its certificate, and that the certificate"
+              + " covers this address",
           e);
     } catch (IOException e) {
       throw new CannotRunException(
           "the master at "
               + master
-              + " was asked and has not answered ("
+              + " has not answered ("
               + e
-              + "), so it is not known whether it was done; '"
+              + "), so the outcome is unknown; check with '"
               + telling
-              + "' tells, if --master=URL is its address",
+              + "', and make sure that --master=URL is its address",
           e);
     }
     // The request timeout covers only the headers, so the body needs its own.
@@ -269,9 +270,9 @@ public final class MasterClient {
 
   private String hint(HttpResponse<?> response) {
     return response.statusCode() == UNAUTHORIZED && access.keepsBack(response.uri())
-        ? "; no secret was shown to "
+        ? "; no secret was sent to "
             + response.uri().resolve("/")
-            + ", for that address was not given: add it to --master, or give --tls_ca"
+            + ", because that address was not given: add it to --master, or give --tls_ca"
         : "";
   }
 
@@ -290,21 +291,22 @@ public final class MasterClient {
         return said.asText();
       }
     } catch (JsonProcessingException e) {
-      return "what is at "
+      return "the server at "
           + master
           + " answers "
           + status
-          + ", and is no master: "
+          + ", and is not a master: "
           + e.getOriginalMessage();
     }
-    return "what is at " + master + " answers " + status + ", and is no master";
+    return "the server at " + master + " answers " + status + ", and is not a master";
   }
 
   private JsonNode read(String text) throws CannotRunException {
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new CannotRunException("what is at " + master + " does not answer as a master does", e);
+      throw new CannotRunException(
+          "the server at " + master + " is not a master: its response is not JSON", e);
     }
   }
 }

@@ -78,7 +78,9 @@ public final class MemberVerb extends MasterVerb {
     if (at < 1) {
       throw misused(
           "add",
-          "a new member is given as ID@HOST:PORT, such as 4@10.0.0.4:5051; got '" + place + "'");
+          "a new member must be given as ID@HOST:PORT, such as 4@10.0.0.4:5051; got '"
+              + place
+              + "'");
     }
     int id = id("add", place.substring(0, at));
     JsonNode answer = client().ask("PUT", "/members/" + id, address(place, at));
@@ -114,7 +116,7 @@ public final class MemberVerb extends MasterVerb {
     if (at < 1) {
       throw misused(
           "move",
-          "a member that moves is given as ID@HOST:PORT, such as 2@10.0.0.9:5051; got '"
+          "a member to move must be given as ID@HOST:PORT, such as 2@10.0.0.9:5051; got '"
               + place
               + "'");
     }
@@ -159,7 +161,7 @@ public final class MemberVerb extends MasterVerb {
   private void change(String command, String method, String id, String suffix, int seconds)
       throws CannotRunException, InterruptedException {
     if (seconds < 1 || seconds > 3600) {
-      throw misused(command, "--seconds is 1 to 3600; got " + seconds);
+      throw misused(command, "--seconds must be 1 to 3600; got " + seconds);
     }
     client()
         .askAndFollow(
@@ -182,6 +184,7 @@ public final class MemberVerb extends MasterVerb {
   }
 
   private ParameterException notAnId(String command, String text) {
-    return misused(command, "a member's id is a whole number from 1 to 65535; got '" + text + "'");
+    return misused(
+        command, "a member's id must be a whole number from 1 to 65535; got '" + text + "'");
   }
 }

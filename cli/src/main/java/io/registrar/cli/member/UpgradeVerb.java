@@ -45,7 +45,7 @@ public final class UpgradeVerb extends MasterVerb {
           int seconds)
       throws CannotRunException, InterruptedException {
     if (seconds < 1 || seconds > 3600) {
-      throw misused("finish", "--seconds is 1 to 3600; got " + seconds);
+      throw misused("finish", "--seconds must be 1 to 3600; got " + seconds);
     }
     JsonNode answer =
         client(ANSWERS_WITHIN.plusSeconds(seconds))

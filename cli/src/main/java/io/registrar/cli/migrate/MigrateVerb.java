@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code registrar migrate}: by the master that leads, or without one. */
+/** {@code registrar migrate}: moves a registry through the leader, or offline. */
 @Command(
     name = "migrate",
     customSynopsis = {
@@ -149,7 +149,7 @@ public final class MigrateVerb implements Callable<Integer> {
         throw new CannotRunException(
             "a master leads at "
                 + leader.get().address()
-                + ": have it move the registry, by --master="
+                + ": to move the registry through it, use --master="
                 + leader.get().address(),
             null);
       }

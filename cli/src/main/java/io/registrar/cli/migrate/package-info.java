@@ -1,5 +1,5 @@
 /**
- * {@code registrar migrate}: a registry moves to another storage.
+ * {@code registrar migrate}: moves a registry to another storage.
  *
  * <p>Internal: any release may change it.
  */

@@ -24,15 +24,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar snapshot restore}: a file into an empty registry of any storage. */
+/** {@code registrar snapshot restore}: restores a file into an empty registry of any storage. */
 @Command(
     name = "restore",
     customSynopsis = "registrar snapshot restore FILE --registry=NAME [--replace] OPTION...",
     sortOptions = false,
     description = {
       "Fills an empty registry, in any storage, with the records of a snapshot.",
-      "It gets an id of its own: masters that know the registry that was saved refuse it, unless it"
-          + " is restored to replace that one. What was cut off is finished by the same command."
+      "The restored registry gets a new id, so masters that know the original refuse it"
+          + " unless --replace is given. Repeat the command to finish an interrupted restore."
     })
 final class RestoreVerb implements Callable<Integer> {
   private final CommandSpec spec;
@@ -44,8 +44,8 @@ final class RestoreVerb implements Callable<Integer> {
   @Option(
       names = "--replace",
       description =
-          "It takes the place of the registry that was saved: masters that know that one accept it,"
-              + " unless they have seen more than is in the file.")
+          "Replaces the original registry: masters that know the original accept the"
+              + " restored one, unless they have seen a later version than the snapshot's.")
   private boolean replace;
 
   RestoreVerb(StorageCatalog catalog) {
@@ -65,7 +65,8 @@ final class RestoreVerb implements Callable<Integer> {
     try (FileOwnership owner = place.preserveOwnership();
         Storage target = place.make()) {
       if (!target.capabilities().contains(Capability.DURABLE)) {
-        throw new CannotRunException("the storage forgets all when this command ends", null);
+        throw new CannotRunException(
+            "the storage is not durable, so the restored registry would be lost", null);
       }
       Imported made =
           new RegistryImport(
@@ -79,11 +80,11 @@ final class RestoreVerb implements Callable<Integer> {
       tell(made);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
-      throw new CannotRunException("nothing can be led there: " + e.getMessage(), e);
+      throw new CannotRunException("the restore failed: " + e.getMessage(), e);
     }
   }
 
-  /** Before a storage is made, perhaps, for nothing. */
+  /** Runs first, so that a damaged file does not leave a new, empty storage behind. */
   private static void verify(Path file, PrintWriter err) throws CannotRunException {
     try {
       SnapshotFile.verify(file, new ProgressReporter(err, "verified"));

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar snapshot save}: a registry into a file. */
+/** {@code registrar snapshot save}: saves a registry to a file. */
 @Command(
     name = "save",
     customSynopsis = "registrar snapshot save FILE [--master=URL | --registry=NAME OPTION...]",
@@ -51,7 +51,7 @@ final class SaveVerb implements Callable<Integer> {
     Path target = Objects.requireNonNull(file);
     Path directory = target.toAbsolutePath().getParent();
     if (directory == null || !Files.isDirectory(directory)) {
-      throw new CannotRunException(directory + " is no directory: make it first", null);
+      throw new CannotRunException(directory + " is not a directory: create it first", null);
     }
     Progress progress = new ProgressReporter(spec.commandLine().getErr(), "saved");
     try {

@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** What a snapshot says of itself. */
+/** Prints a snapshot's header. */
 final class SnapshotTable {
   private static final JsonCodec<SnapshotHeader> JSON = JsonCodec.of(SnapshotHeader.class);
 

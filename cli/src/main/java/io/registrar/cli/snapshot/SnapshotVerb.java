@@ -17,22 +17,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar snapshot}: what there is to do with a registry in a file. */
+/** {@code registrar snapshot}: saves, inspects and restores snapshot files. */
 @Command(
     name = "snapshot",
     sortOptions = false,
     synopsisSubcommandLabel = "save|status|verify|restore",
     description = {
-      "Saves a registry to a file, whole and verified, while its masters go on, and brings it back.",
-      "The file is gzip over lines of JSON: 'zcat FILE | jq' shows it."
+      "Saves a registry to a verified snapshot file while its masters run, and restores it.",
+      "The file is gzip-compressed JSON lines: 'zcat FILE | jq' shows it."
     })
 public final class SnapshotVerb extends VerbGroup {
-  /** Made by the command line. */
+  /** Creates the verb group. */
   public SnapshotVerb() {
     super("save, status, verify or restore");
   }
 
-  /** The verb with those that need to know the storages. */
+  /** Builds the command, adding the verbs that need the storage catalog. */
   public CommandLine with(StorageCatalog catalog) {
     CommandLine line = new CommandLine(this);
     line.addSubcommand(new SaveVerb(catalog).spec());
@@ -40,7 +40,7 @@ public final class SnapshotVerb extends VerbGroup {
     return line;
   }
 
-  @Command(name = "status", description = "Shows what a file says of itself; reads its beginning.")
+  @Command(name = "status", description = "Shows a snapshot's header without reading its records.")
   int status(
       @Parameters(paramLabel = "FILE", description = "A snapshot.") Path file,
       @Option(
@@ -60,7 +60,7 @@ public final class SnapshotVerb extends VerbGroup {
 
   @Command(
       name = "verify",
-      description = "Reads all of a file. Ends in 4 if anything of it is changed or missing.")
+      description = "Reads the whole file. Exits with status 4 if it is damaged or truncated.")
   int verify(@Parameters(paramLabel = "FILE", description = "A snapshot.") Path file)
       throws CannotRunException {
     try {

@@ -1,5 +1,5 @@
 /**
- * {@code registrar snapshot}: a registry is saved to a file, looked at there, and brought back.
+ * {@code registrar snapshot}: saves, inspects and restores snapshot files.
  *
  * <p>Internal: any release may change it.
  */

@@ -6,7 +6,7 @@ import io.registrar.tck.StorageTck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The kit's class for a storage of which only the name and the options are known. */
+/** Runs the kit on a storage selected by name and options. */
 final class StorageByName extends StorageTck {
   /** Static, because JUnit creates the instances. */
   private static final AtomicReference<KitPlan> PLAN = new AtomicReference<>();
@@ -31,7 +31,7 @@ final class StorageByName extends StorageTck {
   private static KitPlan plan() {
     KitPlan plan = PLAN.get();
     if (plan == null) {
-      throw new IllegalStateException("the class is run by the verb tck alone");
+      throw new IllegalStateException("this class can only be run by 'registrar tck'");
     }
     return plan;
   }

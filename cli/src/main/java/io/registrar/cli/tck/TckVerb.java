@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code registrar tck}: whether a storage on the class path keeps the storage contract. */
+/** {@code registrar tck}: checks that a storage on the class path meets the storage contract. */
 @Command(
     name = "tck",
     customSynopsis =
@@ -133,7 +133,8 @@ public final class TckVerb implements Callable<Integer> {
     KitRun run = KitRun.of(plan, out);
     if (run.tests() == 0) {
       throw new ParameterException(
-          spec.commandLine(), "the kit has no test " + only + "; a rule's number is such as 2.3");
+          spec.commandLine(),
+          "the kit has no test " + only + "; give a test name or a rule number such as 2.3");
     }
     if (Files.notExists(directory.resolve("report.json"))) {
       out.println("Proves nothing: no test has opened the storage.");
@@ -167,9 +168,9 @@ public final class TckVerb implements Callable<Integer> {
           spec.commandLine(),
           "--files="
               + below
-              + " lies outside the work directories that the kit makes, and it damages and deletes"
-              + " what is there; give the directory as the storage names it in its work directory,"
-              + " such as --files=registry.leveldb");
+              + " is outside the kit's work directories, and the kit corrupts and deletes"
+              + " these files; give a path relative to the work directory, such as"
+              + " --files=registry.leveldb");
     }
   }
 
@@ -211,7 +212,7 @@ public final class TckVerb implements Callable<Integer> {
     } catch (StorageException | IllegalArgumentException e) {
       throw new CannotRunException("the storage cannot be opened: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new CannotRunException("the kit has no place for temporary files: " + e, e);
+      throw new CannotRunException("cannot create a temporary directory: " + e, e);
     }
   }
 

@@ -31,13 +31,13 @@ class LeaderVerbTest {
     answers.to("GET /status", "{'leader':'http://m3'}");
     assertThat(masters.run(new LeaderVerb(), "transfer", "http://m2", "--master=" + master))
         .isEqualTo(ExitStatus.NOT_KEPT.status());
-    assertThat(masters.printed()).contains("http://m3 leads", "faster than http://m2");
+    assertThat(masters.printed()).contains("http://m3 leads", "elected instead of http://m2");
     answers
         .to("GET /status", "{'leader':'http://m1'}")
         .to("POST /leader/transfer", "{'from':'http://m1'}");
     assertThat(masters.run(new LeaderVerb(), "transfer", "--seconds=1", "--master=" + master))
         .isEqualTo(ExitStatus.CANNOT_RUN.status());
-    assertThat(masters.printed()).contains("no other leads within 1 seconds");
+    assertThat(masters.printed()).contains("no other master took over within 1 seconds");
   }
 
   @Test

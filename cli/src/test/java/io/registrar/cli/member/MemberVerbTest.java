@@ -164,7 +164,7 @@ class MemberVerbTest {
   @Test
   void aMasterThatIsKilledBeforeItAnswersMayHaveDoneIt() {
     assertThat(run(leader, "promote", "5")).isEqualTo(ExitStatus.CANNOT_RUN.status());
-    assertThat(err.toString()).contains("not known whether it was done", "registrar member list");
+    assertThat(err.toString()).contains("the outcome is unknown", "registrar member list");
   }
 
   @Test
@@ -180,7 +180,7 @@ class MemberVerbTest {
     assertThatThrownBy(
             () -> client.askAndFollow("POST", "/silent", Duration.ofSeconds(1), heard::add))
         .isInstanceOf(CannotRunException.class)
-        .hasMessageContaining("not known whether it was done");
+        .hasMessageContaining("the outcome is unknown");
     assertThat(heard).containsExactly("it is 9 behind");
     assertThatThrownBy(() -> client.ask("GET", "/silent", BodyPublishers.noBody()))
         .isInstanceOf(CannotRunException.class);

@@ -55,7 +55,7 @@ final class ExpectedStates {
       }
     }
 
-    /** The master said that the last request is done, and durable. */
+    /** The master acknowledged the last request as durable. */
     void acknowledged() {
       possible = List.of(asked);
     }

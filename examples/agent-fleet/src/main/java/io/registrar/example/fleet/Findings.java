@@ -17,7 +17,7 @@ final class Findings {
   private int either;
   private int problemCount;
 
-  /** How many agents the master has marked unreachable, as it may if they do not come back. */
+  /** Agents that the master legitimately marked unreachable for not re-registering. */
   int givenUp;
 
   /** The number of agents outside this fleet, which are not compared. */

@@ -42,7 +42,7 @@ final class FleetCheck {
   }
 
   private void readTop(JsonParser json) throws IOException {
-    expect(json.nextToken() == JsonToken.START_OBJECT, "no JSON object");
+    expect(json.nextToken() == JsonToken.START_OBJECT, "not a JSON object");
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       String field = json.currentName();
       json.nextToken();
@@ -52,7 +52,7 @@ final class FleetCheck {
         findings.about(field, json.getText());
       }
     }
-    expect(json.currentToken() == JsonToken.END_OBJECT, "an object that does not end");
+    expect(json.currentToken() == JsonToken.END_OBJECT, "truncated");
   }
 
   private void readKinds(JsonParser json) throws IOException {

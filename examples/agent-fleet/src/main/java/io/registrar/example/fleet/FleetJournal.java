@@ -73,14 +73,14 @@ final class FleetJournal implements AutoCloseable {
       journalReader = JournalReader.of(file);
       journalReader.tell(expectedStates);
     } catch (IOException e) {
-      throw new IOException(path + " cannot be gone on with: " + e.getMessage(), e);
+      throw new IOException(path + " cannot be resumed: " + e.getMessage(), e);
     }
     if (journalReader.seed() != seed) {
       throw new IOException(
           path
-              + " is of the fleet with --seed="
+              + " belongs to the fleet with --seed="
               + journalReader.seed()
-              + "; give that, or another file");
+              + "; give that seed, or another file");
     }
     return journalReader.bytes();
   }

@@ -75,7 +75,7 @@ final class HttpConnection implements AutoCloseable {
    */
   AgentClient.Answer.Status exchange(
       String method, String path, Optional<String> authorization, byte[] body) throws IOException {
-    reusable = false; // until the answer is there
+    reusable = false; // until the response has been read
     byte[] head =
         (method
                 + " "
@@ -105,11 +105,11 @@ final class HttpConnection implements AutoCloseable {
       }
     }
     if (length < 0 || length > MAX_BODY_BYTES) {
-      throw new IOException("an answer of unknown or unreasonable length: " + length);
+      throw new IOException("the response length is unknown or too large: " + length);
     }
     byte[] answer = in.readNBytes(length);
     if (answer.length < length) {
-      throw new EOFException("the answer ended early");
+      throw new EOFException("the response is truncated");
     }
     reusable = kept;
     return new AgentClient.Answer.Status(code, new String(answer, StandardCharsets.UTF_8));
@@ -129,7 +129,7 @@ final class HttpConnection implements AutoCloseable {
   private static int status(String line) throws IOException {
     String[] parts = line.split(" ", 3);
     if (parts.length < 2 || !parts[0].startsWith("HTTP/1.") || !parts[1].matches("[1-5][0-9]{2}")) {
-      throw new IOException("no HTTP answer: '" + line + "'");
+      throw new IOException("not an HTTP response: '" + line + "'");
     }
     return Integer.parseInt(parts[1]);
   }
@@ -138,7 +138,7 @@ final class HttpConnection implements AutoCloseable {
     StringBuilder line = new StringBuilder();
     for (int octet = in.read(); octet != '\n'; octet = in.read()) {
       if (octet < 0 || line.length() >= MAX_LINE_BYTES) {
-        throw new EOFException("the connection ended within the head of an answer");
+        throw new EOFException("the connection closed within the response headers");
       }
       if (octet != '\r') {
         line.append((char) octet);

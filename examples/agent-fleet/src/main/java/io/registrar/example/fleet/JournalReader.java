@@ -33,7 +33,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
     String first = reader(file, 0).readLine();
     JsonNode fleet = parse(first == null ? "" : first, 0);
     if (!fleet.has("fleet")) {
-      throw new IOException("it is no fleet's file: its first line names no fleet");
+      throw new IOException("not a fleet journal: the first line has no seed");
     }
     return new JournalReader(file, fleet.get("fleet").longValue(), wholeLines(file));
   }
@@ -82,7 +82,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
     while (at < bytes) {
       String line = lines.readLine();
       if (line == null) {
-        throw new IOException("it has become shorter while it was read");
+        throw new IOException("the journal was truncated while being read");
       }
       task.accept(parse(line, at));
       at += line.getBytes(StandardCharsets.UTF_8).length + 1;
@@ -93,7 +93,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
     try {
       return JSON.readTree(line);
     } catch (JsonProcessingException e) {
-      throw new IOException("it is no fleet's file: see the line at byte " + at, e);
+      throw new IOException("not a fleet journal: see the line at byte " + at, e);
     }
   }
 

@@ -15,9 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the master that leads: the last one that did, one of those given, or the one to which they
- * redirect. A master that leads in an earlier epoch than was seen has been deposed, and does not
- * know it yet.
+ * Finds the leader by trying the last known one, the given masters, and their redirects. A master
+ * that reports an older epoch than one already seen is a stale leader.
  *
  * <p>Used by one thread; {@link #last} may be read by any.
  */
@@ -47,7 +46,7 @@ final class LeaderSearch {
    */
   record Found(URI address, long epoch) {}
 
-  /** Where the leader was found last; before that, the first of those given. */
+  /** The last known leader; initially the first given master. */
   URI last() {
     return last;
   }
@@ -88,17 +87,17 @@ final class LeaderSearch {
         return found(leader.get(), there.body());
       }
     }
-    throw new IOException("the master says " + ready.statusCode() + " " + ready.body());
+    throw new IOException("the master returned " + ready.statusCode() + " " + ready.body());
   }
 
   private Found found(URI master, String health) throws IOException {
     JsonNode epoch = JSON.readTree(health).get("epoch");
     if (epoch == null) {
-      throw new IOException(master + " is no master: its /health/ready tells no epoch");
+      throw new IOException(master + " is not a master: its /health/ready reports no epoch");
     }
     if (epoch.longValue() < highest) {
       throw new IOException(
-          master + " leads in epoch " + epoch + ", and epoch " + highest + " was seen");
+          master + " leads in epoch " + epoch + ", but epoch " + highest + " was seen");
     }
     return new Found(master, epoch.longValue());
   }
@@ -113,7 +112,8 @@ final class LeaderSearch {
     try {
       return Optional.of(master.resolve(location.get()).resolve("/"));
     } catch (IllegalArgumentException e) {
-      throw new IOException(master + " redirects to '" + location.get() + "', which is no URL", e);
+      throw new IOException(
+          master + " redirects to '" + location.get() + "', which is not a URL", e);
     }
   }
 

@@ -154,11 +154,11 @@ public final class Main implements Callable<Integer> {
       require(
           ("http".equals(master.getScheme()) || "https".equals(master.getScheme()))
               && master.getHost() != null,
-          "--master is a URL such as http://127.0.0.1:5050; got '" + master + "'");
+          "--master must be a URL such as http://127.0.0.1:5050; got '" + master + "'");
     }
     require(check || agents > 0, "--agents=N is needed: how many agents register, 1 or more");
-    require(concurrency > 0, "--concurrency is 1 or more");
-    require(churn >= 0, "--churn is 0 or more");
+    require(concurrency > 0, "--concurrency must be 1 or more");
+    require(churn >= 0, "--churn must be 0 or more");
     try {
       MasterAccess access =
           MasterAccess.open(

@@ -45,7 +45,7 @@ final class RestartWatcher {
     long idleSince = Long.MIN_VALUE;
     while (true) {
       if (fleet.settled().isCompletedExceptionally()) {
-        throw new IOException("the fleet's file cannot be written", cause());
+        throw new IOException("the fleet's journal cannot be written", cause());
       }
       boolean there = look();
       boolean idle = there && fleet.isIdle();
@@ -74,7 +74,7 @@ final class RestartWatcher {
       long silent = System.nanoTime() - lastSeen;
       if (silent > plan.patience().toNanos()) {
         throw new TimeoutException(
-            "the master has been away for "
+            "the master has been unavailable for "
                 + Duration.ofNanos(silent).toSeconds()
                 + " s, which is longer than --patience: "
                 + e);
@@ -109,7 +109,7 @@ final class RestartWatcher {
             fleetCounters.brokenCount() > 0
                 ? ", " + fleetCounters.brokenCount() + " answers that cannot be"
                 : "",
-            fleet.isAway() ? "; the master is away" : "");
+            fleet.isAway() ? "; the master is unavailable" : "");
     progress.println(TimedLine.now(TimedLine.Level.INFO, text));
     lastShown = now;
     shownAcknowledged = acknowledged;

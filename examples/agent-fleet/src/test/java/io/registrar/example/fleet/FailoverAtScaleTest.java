@@ -172,7 +172,7 @@ class FailoverAtScaleTest {
   private List<String> toldOf() throws IOException {
     try (Stream<String> lines = Files.lines(directory.resolve("master.err"))) {
       return lines
-          .filter(line -> line.contains("did not come back: unreachable"))
+          .filter(line -> line.contains("did not re-register and was marked unreachable"))
           .map(line -> line.replaceFirst(".*the agent (\\S+) on .*", "$1"))
           .toList();
     }

@@ -108,7 +108,7 @@ class FleetJournalTest {
     Files.writeString(file(), "root:x:0:0\n");
     assertThatThrownBy(() -> write(journal -> {}))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining(file() + " cannot be gone on with: it is no fleet's file");
+        .hasMessageContaining(file() + " cannot be resumed: not a fleet journal");
     assertThat(Files.readString(file())).isEqualTo("root:x:0:0\n");
   }
 

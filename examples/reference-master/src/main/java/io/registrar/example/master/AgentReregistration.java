@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which agents have answered since this master leads: it tells the library's {@link AgentFailover}
- * what the registry has answered to them, and hears from it who was given up. A master with
- * frameworks would tell them here. Thread-safe.
+ * Tracks agent re-registration after a failover. Passes registrations to {@link AgentFailover} and
+ * is notified of agents marked unreachable. A master with frameworks would notify them here.
+ * Thread-safe.
  */
 @Singleton
 public final class AgentReregistration implements AutoCloseable {
@@ -39,14 +39,14 @@ public final class AgentReregistration implements AutoCloseable {
   @Inject
   AgentReregistration() {}
 
-  /** Begins; to be called before any agent can register. */
+  /** Starts tracking. Must be called before any agent can register. */
   void begin(Registrar registrar, FailoverOptions options) {
     failover = AgentFailover.start(registrar, options, new Listener(), Clock.systemUTC());
     leads = true;
   }
 
   /**
-   * Has the registry perform what an agent asks for that reports for duty. Does not block.
+   * Submits an agent's registration. Does not block.
    *
    * @throws IllegalStateException if this master has never led
    */
@@ -67,7 +67,7 @@ public final class AgentReregistration implements AutoCloseable {
             });
   }
 
-  /** What the registry has answered to a person who decided about an agent. Does not block. */
+  /** Reports the outcome of an operator's action on an agent. Does not block. */
   public void decided(String id, Outcome<?> outcome) {
     AgentFailover current = failover;
     if (current != null && !(outcome instanceof Outcome.Refused<?>)) {
@@ -75,29 +75,29 @@ public final class AgentReregistration implements AutoCloseable {
     }
   }
 
-  /** How far agents have come back, if this master leads. */
+  /** Re-registration progress, if this master leads. */
   public Optional<FailoverStatus> status() {
     return Optional.ofNullable(failover).filter(current -> leads).map(AgentFailover::status);
   }
 
-  /** How many registrations were refused because the agent may not come. */
+  /** The number of registrations refused as forbidden. */
   public long refused() {
     return refused.sum();
   }
 
-  /** How many records of agents long unreachable or gone were pruned. */
+  /** The number of unreachable or gone agents that were pruned. */
   public long pruned() {
     return pruned.sum();
   }
 
-  /** Completes when more agents are missing than may be given up. */
+  /** Completes when the missing agents exceed the removal limit. */
   CompletableFuture<ExitReason> tooManyMissing() {
     return tooManyMissing;
   }
 
   /**
-   * Looks after the agents no more, until it begins again. A registration that is on its way is
-   * told that the registrar has ended. Idempotent.
+   * Stops tracking until the next term. In-flight registrations fail because the registrar has
+   * ended. Idempotent.
    */
   @Override
   public void close() {
@@ -111,7 +111,10 @@ public final class AgentReregistration implements AutoCloseable {
   private final class Listener implements FailoverListener {
     @Override
     public void unreachable(Agent agent) {
-      LOG.warn("the agent {} on {} did not come back: unreachable", agent.id(), agent.hostname());
+      LOG.warn(
+          "agent {} on {} did not re-register and was marked unreachable",
+          agent.id(),
+          agent.hostname());
     }
 
     @Override
@@ -122,14 +125,15 @@ public final class AgentReregistration implements AutoCloseable {
               missing
                   + " of "
                   + recovered
-                  + " agents did not come back in time, more than --recovery_agent_removal_limit"
-                  + " allows; none was marked: see whether they can reach this master"));
+                  + " agents did not re-register in time, more than"
+                  + " --recovery_agent_removal_limit allows; none was marked: check that they"
+                  + " can reach this master"));
     }
 
     @Override
     public void pruned(List<String> ids) {
       pruned.add(ids.size());
-      LOG.info("{} records of agents long unreachable or gone were pruned", ids.size());
+      LOG.info("pruned {} records of unreachable or gone agents", ids.size());
     }
   }
 }

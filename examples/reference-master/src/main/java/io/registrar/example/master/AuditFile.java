@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the history to a file for an auditor, within a moment, while this master leads: an entry a
- * line. It goes on after the last entry that is there, so what another master has led through is
- * caught up with. No commit waits for it.
+ * Appends the history to a file, one entry per line, while this master leads. Resumes after the
+ * file's last entry, so it also catches up on other leaders' terms. Commits never wait for it.
  */
 final class AuditFile {
   private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
@@ -37,7 +36,7 @@ final class AuditFile {
     this.file = file;
   }
 
-  /** Begins; it ends with the registrar. */
+  /** Appends in the background until the registrar ends. */
   static void follow(Registrar registrar, Path file) {
     AuditFile follower = new AuditFile(registrar, file);
     ScheduledExecutorService timer =
@@ -62,8 +61,8 @@ final class AuditFile {
       add(registrar.registry());
       failed = false;
     } catch (IOException | RuntimeException e) {
-      if (!failed) { // said once: it is tried again all the time
-        LOG.error("the history cannot be added to {}; trying again", file, e);
+      if (!failed) { // log once, not on every retry
+        LOG.error("cannot append the history to {}; retrying", file, e);
       }
       failed = true;
     }
@@ -78,7 +77,7 @@ final class AuditFile {
       long last = lastEntry(out);
       List<AuditEntry> history = AuditEntry.history(registry).toList();
       long newest = history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
-      long after = newest < last ? 0 : last; // another registry has begun to count anew
+      long after = newest < last ? 0 : last; // a new registry restarts the sequence
       ByteArrayOutputStream lines = new ByteArrayOutputStream();
       for (AuditEntry entry : history) {
         if (entry.sequence() > after) {
@@ -93,8 +92,8 @@ final class AuditFile {
   }
 
   /**
-   * Leaves the file at its end; answers the number of its last entry. What is there is never
-   * changed: half a line, which a crash has left, only gets an end.
+   * Seeks to the end of the file and returns the last entry's sequence number. Existing content is
+   * never changed; a partial line left by a crash is only terminated.
    */
   private static long lastEntry(RandomAccessFile out) throws IOException {
     byte[] end = new byte[(int) Math.min(out.length(), LONGEST_LINE)];
@@ -108,11 +107,11 @@ final class AuditFile {
       try {
         return JSON.decode(lines.get(i).getBytes(StandardCharsets.UTF_8)).sequence();
       } catch (IllegalArgumentException e) {
-        LOG.debug("line {} from the end of the history is no entry", lines.size() - i, e);
+        LOG.debug("line {} from the end of the history is not an entry", lines.size() - i, e);
       }
     }
     if (lines.size() > 1) {
-      throw new IOException("it holds something else than a history; give another --audit_file");
+      throw new IOException("the file is not an audit history; give another --audit_file");
     }
     return 0;
   }

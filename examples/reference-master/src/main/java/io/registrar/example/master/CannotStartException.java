@@ -2,7 +2,7 @@ package io.registrar.example.master;
 
 import org.jspecify.annotations.Nullable;
 
-/** The master could not begin to lead. The message says what stood in the way, and what to do. */
+/** The master could not start. The message gives the cause and what to do. */
 public final class CannotStartException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -17,7 +17,7 @@ public final class CannotStartException extends Exception {
     this.code = code;
   }
 
-  /** How the process is to end. */
+  /** The exit code. */
   ExitCode code() {
     return code;
   }

@@ -15,12 +15,12 @@ public enum ExitCode {
       3,
       "cannot start leading: work directory, port, storage, election or registry"
           + " refused or unreachable",
-      "start this master again once that is set right"),
+      "fix the cause, and start this master again"),
   /** After a restart the master stands by. */
   LOST_LEADERSHIP(
       4,
       "another master took over, or the lease was lost",
-      "start this master again: it stands by, and its vote counts, where it has one"),
+      "start this master again: it rejoins as a standby, and as a voter if it is one"),
   /** A commit threw {@code CommitUnknownException}, or hung past its timeout. */
   OUTCOME_UNKNOWN(
       5,
@@ -30,17 +30,18 @@ public enum ExitCode {
   STORAGE_FAILED(
       6,
       "the storage failed while the master was leading",
-      "set the storage right, and start this master again"),
+      "repair the storage, and start this master again"),
   /** No agent was marked unreachable. */
   TOO_MANY_MISSING(
       7,
       "more agents failed to re-register than --recovery_agent_removal_limit allows",
-      "find out why they stay away, or raise --recovery_agent_removal_limit; then start it again"),
+      "find out why they are missing, or raise --recovery_agent_removal_limit; then start"
+          + " it again"),
   /** The result of a migration. */
   MOVED(
       8,
       "the registry moved to another storage; the last log line gives the new flags",
-      "start this master with the flags of the new place");
+      "start this master with the flags of the new storage");
 
   private final int status;
   private final String meaning;
@@ -62,7 +63,7 @@ public enum ExitCode {
     return meaning;
   }
 
-  /** What is to be done next, for a person or a process supervisor. */
+  /** What an operator or process supervisor should do next. */
   String advice() {
     return advice;
   }

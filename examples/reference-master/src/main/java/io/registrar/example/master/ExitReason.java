@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a master stops by itself.
  *
- * @param code how the process is to end
+ * @param code the exit code
  * @param explanation what happened, in a sentence
  */
 record ExitReason(ExitCode code, String explanation) {
   /**
-   * By how the elector has ended, in the words of this program's flags.
+   * Explains why the elector ended, in terms of this program's flags.
    *
    * @param storage the name of the storage
    */
   static ExitReason of(LeaderEnd end, String storage) {
     Throwable cause = end.cause().orElse(null);
-    // What a storage throws that cannot be opened with its settings: to start again does not help.
+    // A storage throws this for invalid settings, so a restart would not help.
     boolean usage = end.reason() == Reason.CANNOT_OPEN && cause instanceof IllegalArgumentException;
     return new ExitReason(usage ? ExitCode.USAGE : ExitCode.of(end), explain(end, cause, storage));
   }
@@ -40,7 +40,7 @@ record ExitReason(ExitCode code, String explanation) {
     return end.explanation();
   }
 
-  /** The same of a master that had not begun: what to do is in the explanation. */
+  /** Converts this to a startup failure. The explanation already says what to do. */
   CannotStartException beforeItBegan(@Nullable Throwable cause) {
     boolean known = code == ExitCode.MOVED || code == ExitCode.USAGE;
     return new CannotStartException(known ? code : ExitCode.CANNOT_START, explanation, cause);

@@ -15,8 +15,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /**
- * A standby warms up by leading once, at a port of its own on the loopback address, which some
- * agents register with: so the classes that it needs to lead are loaded before it has to.
+ * Warms up a standby by registering a few agents with a temporary server on a loopback port, so
+ * that the classes are loaded before a real takeover.
  */
 final class HttpWarmUp {
   private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
@@ -26,9 +26,9 @@ final class HttpWarmUp {
   private HttpWarmUp() {}
 
   /**
-   * Plays it.
+   * Runs the warm-up.
    *
-   * @param registrar of a registry that is thrown away
+   * @param registrar the registrar of a temporary registry
    */
   static void play(MasterFlags flags, Registrar registrar)
       throws IOException, InterruptedException {
@@ -54,7 +54,7 @@ final class HttpWarmUp {
               .build();
       int status = agents.send(request, BodyHandlers.discarding()).statusCode();
       if (status != 201) {
-        throw new IOException("a warm-up request was answered " + status);
+        throw new IOException("a warm-up request returned status " + status);
       }
     }
   }

@@ -20,15 +20,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * How the master did over the last hour, for small plots: a moment every ten seconds, in memory,
- * and the oldest is forgotten for each new one. Thread-safe.
- */
+/** Samples metrics every ten seconds and keeps the last hour in memory, for plots. Thread-safe. */
 @Singleton
 public final class LastHour {
   private static final Logger LOG = LoggerFactory.getLogger(LastHour.class);
 
-  /** How far moments are apart. */
+  /** The sampling interval. */
   public static final Duration STEP = Duration.ofSeconds(10);
 
   private static final int MOST = (int) Duration.ofHours(1).dividedBy(STEP);
@@ -47,18 +44,18 @@ public final class LastHour {
   }
 
   /**
-   * How it was.
+   * One sample.
    *
-   * @param at when
-   * @param work what was done since the moment before, if this master led
-   * @param agents how many there were, so far as it was known
+   * @param at when it was taken
+   * @param work the activity since the previous sample, if this master was leading
+   * @param agents the agent counts, if known
    */
   public record Moment(Instant at, Optional<Work> work, Optional<AgentCounts> agents) {}
 
   /**
-   * Begins to watch; what it gives ends that.
+   * Starts sampling; close the result to stop.
    *
-   * @param leads completes when this master first leads: a moment to remember
+   * @param leads completes when this master first leads, which triggers an extra sample
    */
   public AutoCloseable begin(CompletableFuture<?> leads) {
     ScheduledExecutorService clock =
@@ -73,29 +70,29 @@ public final class LastHour {
     return clock::shutdownNow;
   }
 
-  /** The moments that are remembered, the oldest first. */
+  /** The retained samples, oldest first. */
   public List<Moment> moments() {
     return moments.all();
   }
 
-  /** What is thrown here would end all that follows. */
+  /** An uncaught exception would cancel all later samples. */
   private void look() {
     try {
       moments.add(moment(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     } catch (RuntimeException e) {
-      LOG.warn("a moment is missing in the plots of the last hour", e);
+      LOG.warn("cannot take a sample for the plots of the last hour", e);
     }
   }
 
   private Moment moment(Instant at) {
-    long now = System.nanoTime(); // a machine that is busy looks late
+    long now = System.nanoTime(); // a busy machine may sample late
     Work done = metrics.takeRecent(Duration.ofNanos(now - lookedAt));
     lookedAt = now;
     Optional<Registry> own = leader.registrar().map(Registrar::registry);
     return new Moment(at, own.map(registry -> done), own.or(this::youngCopy).map(census::of));
   }
 
-  /** An older copy tells nothing of this moment, and for a plot alone none is read. */
+  /** Ignores a stale copy; a plot is not worth a read from the storage. */
   private Optional<Registry> youngCopy() {
     return leader
         .standby()

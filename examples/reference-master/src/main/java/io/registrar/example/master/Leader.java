@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who answers requests for this master: nobody yet, the {@link Standby} while another leads or none
- * does, or the registrar from the moment it leads. Requests may come at any time; those that need a
- * leader are sent to it, or told to come again. Thread-safe.
+ * Holds what serves this master's requests: nothing during startup, then the {@link Standby} or,
+ * while leading, the registrar. Requests may arrive at any time; those that need a leader are
+ * redirected or asked to retry. Thread-safe.
  */
 @Singleton
 public final class Leader {
@@ -33,18 +33,18 @@ public final class Leader {
     this.access = flags.access().credentials().map(AccessHistory::new);
   }
 
-  /** This master does not lead, or no longer, and knows who else might. */
+  /** Switches to the standby role. */
   void standsBy(Standby standby) {
     role = new Role(null, standby);
   }
 
-  /** The same, of a master that has led until now. */
+  /** Switches to the standby role at the end of a term. */
   void leadsNoLonger(LeaderEnd why, Standby standby) {
     standsBy(standby);
     metrics.ended(why);
   }
 
-  /** This master leads now, and keeps backups and the history until its registrar ends. */
+  /** Switches to the leader role, and runs backups and auditing until the registrar ends. */
   void leads(Registrar recovered) {
     role = new Role(recovered, null);
     metrics.begun();
@@ -56,12 +56,12 @@ public final class Leader {
     access.ifPresent(history -> history.follow(recovered));
   }
 
-  /** The registrar, if this master leads, or led to the end of its registrar. */
+  /** The registrar, if this master is in the leader role. It may already have terminated. */
   public Optional<Registrar> registrar() {
     return Optional.ofNullable(role.registrar);
   }
 
-  /** What is known meanwhile, if this master stands by. */
+  /** The standby's view, if this master is a standby. */
   public Optional<Standby> standby() {
     return Optional.ofNullable(role.standby);
   }

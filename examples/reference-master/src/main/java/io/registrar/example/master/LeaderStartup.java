@@ -25,8 +25,8 @@ final class LeaderStartup {
   /**
    * The options for this process, with a fresh master id.
    *
-   * @param directory the work directory, owned
-   * @param address where it is reached from outside
+   * @param directory the locked work directory
+   * @param address the advertised address
    */
   LeaderOptions options(Path directory, URI address) {
     MasterInfo self =

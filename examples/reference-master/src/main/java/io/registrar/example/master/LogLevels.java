@@ -11,26 +11,26 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
-/** How much this process logs, changed while it runs. Thread-safe. */
+/** Changes this process's log levels at run time. Thread-safe. */
 @Singleton
 public final class LogLevels {
-  /** The logger above all others. */
+  /** The root logger. */
   public static final String ALL = Logger.ROOT_LOGGER_NAME;
 
   @Inject
   LogLevels() {}
 
   /**
-   * From now on this logger, and those below it that have no level of their own, log so much.
+   * Sets the level of a logger and of the descendants that inherit it.
    *
-   * @param level empty for as much as the logger above it
+   * @param level empty to inherit the parent's level
    */
   public void set(String logger, Optional<LogLevel> level) {
     ((Logger) LoggerFactory.getLogger(logger))
         .setLevel(level.map(it -> Level.valueOf(it.name())).orElse(null));
   }
 
-  /** The loggers that have a level of their own, with {@link #ALL}. */
+  /** The loggers with an explicit level, including {@link #ALL}. */
   public Map<String, String> current() {
     Map<String, String> levels = new TreeMap<>();
     LoggerContext context = ((Logger) LoggerFactory.getLogger(ALL)).getLoggerContext();

@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 public final class Main {
   private static final String NAME = "reference-master";
 
-  // How the process is to end: the first reason counts.
+  // The exit code; the first one recorded wins.
   private static final CompletableFuture<ExitCode> END = new CompletableFuture<>();
 
   private Main() {}
 
-  /** Runs a master until it is told to stop, or cannot lead any more. */
+  /** Runs a master until it is signalled to stop or can no longer lead. */
   public static void main(String[] arguments) {
     ExitCode end;
     try {
@@ -43,7 +43,7 @@ public final class Main {
     } catch (CannotStartException e) {
       end = fail(e.code(), e);
     } catch (RuntimeException | Error e) {
-      LoggerFactory.getLogger(Main.class).error("a fault in the program", e);
+      LoggerFactory.getLogger(Main.class).error("internal error", e);
       end = ExitCode.FAULT;
     }
     END.complete(end);
@@ -58,7 +58,7 @@ public final class Main {
       ExitReason exitReason = master.ended().join();
       if (exitReason.code() != ExitCode.OK) {
         END.complete(exitReason.code());
-        LoggerFactory.getLogger(NAME).error("it stops: {}", exitReason.lastLine());
+        LoggerFactory.getLogger(NAME).error("exiting: {}", exitReason.lastLine());
       }
       return exitReason.code();
     }
@@ -114,11 +114,12 @@ public final class Main {
       reader.read(arguments, System.getenv()).ifPresent(now -> setLogLevel(now.logLevel()));
     } catch (UsageException e) {
       log.warn(
-          "--log_level stays as it was; this master would not start again: {}", e.getMessage());
+          "--log_level is unchanged; the flags are invalid, and a restart would fail: {}",
+          e.getMessage());
     }
     log.info(
-        "SIGHUP: --log_level, credentials and certificates are read again; all other flags at the"
-            + " next start");
+        "SIGHUP: reloading --log_level, credentials and certificates; other flags need a"
+            + " restart");
     running.access().readAgain();
   }
 
@@ -129,7 +130,7 @@ public final class Main {
 
   private static ExitCode fail(ExitCode code, Exception e) {
     if (code == ExitCode.USAGE) {
-      System.err.println(NAME + ": " + e.getMessage()); // to the one who has just written the flags
+      System.err.println(NAME + ": " + e.getMessage()); // usage errors bypass the log
     } else {
       LoggerFactory.getLogger(NAME).error(e.getMessage());
     }

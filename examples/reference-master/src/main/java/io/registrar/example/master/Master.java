@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One master, from first to last: it takes its work directory, listens, and has a {@link
- * LeaderElector} open the storage, stand by and lead.
+ * The master's life cycle: locks the work directory, listens, and starts a {@link LeaderElector},
+ * which opens the storage, stands by and leads.
  *
- * <p>It listens before it opens the storage, so that a port that is taken is found before another
- * leader is fenced. What it has taken is given back last first: the lead before the port, so that
- * who comes late is sent to the next leader, and the port before the storage, which tells where
- * that is.
+ * <p>It listens before opening the storage, so that a port conflict is detected before another
+ * leader is fenced. Shutdown runs in reverse order: leadership is released before the port, so that
+ * late requests are redirected to the next leader, and the port before the storage, which supplies
+ * that leader's address.
  */
 @Singleton
 final class Master implements AutoCloseable {
@@ -68,11 +68,11 @@ final class Master implements AutoCloseable {
   }
 
   /**
-   * Begins. On return it leads, or it stands by and may lead later. If it fails, close this master.
+   * Starts the master, and returns once it is leader or standby. On failure, close this master.
    *
-   * @param roleListener is told how it stands
+   * @param roleListener is notified of role changes
    * @return the address at which it listens
-   * @throws CannotStartException if anything that it needs is refused or not reached
+   * @throws CannotStartException if a required resource is refused or unreachable
    */
   synchronized URI start(RoleListener roleListener) throws CannotStartException {
     OwnedDirectory directory = OwnedDirectory.take(flags.workDirectory());
@@ -110,15 +110,14 @@ final class Master implements AutoCloseable {
     return leads;
   }
 
-  /** Completes, with the first reason, when a started master has stopped, or is to stop. */
+  /** Completes, with the first reason, when a started master has stopped or must stop. */
   CompletableFuture<ExitReason> ended() {
     return ended;
   }
 
   /**
-   * Stops: what is queued is still committed and answered, the lease is given back so that another
-   * leads at once, requests in flight are answered, and everything that was taken is given back.
-   * Idempotent.
+   * Shuts down: commits queued operations, releases the lease so that another master can lead
+   * immediately, completes in-flight requests, and releases all resources. Idempotent.
    */
   @Override
   public synchronized void close() {
@@ -126,7 +125,7 @@ final class Master implements AutoCloseable {
       try {
         open.pop().close();
       } catch (Exception e) {
-        LOG.error("something that this master had taken could not be given back", e);
+        LOG.error("cannot release a resource during shutdown", e);
       }
     }
   }
@@ -151,7 +150,7 @@ final class Master implements AutoCloseable {
     }
   }
 
-  /** What this master does when it is its turn. */
+  /** Applies the elector's role changes. */
   private final class Service implements LeaderListener {
     private final URI address;
     private final RoleListener roleListener;
@@ -181,7 +180,7 @@ final class Master implements AutoCloseable {
       begun.complete(null);
     }
 
-    /** It leads no longer, so it says so before anything else. */
+    /** Switches the role first, so that requests no longer see this master as leader. */
     @Override
     public void stopLeading(LeaderEnd why) {
       leader.leadsNoLonger(why, new Standby(elector.join()));

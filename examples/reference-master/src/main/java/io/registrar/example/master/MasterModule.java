@@ -6,7 +6,7 @@ import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.HttpModule;
 import io.registrar.example.master.metric.RegistrarMetrics;
 
-/** How the master is put together: all else is found by its constructors. */
+/** The master's Guice bindings. Everything else is bound through its constructor. */
 final class MasterModule extends AbstractModule {
   private final MasterFlags flags;
 

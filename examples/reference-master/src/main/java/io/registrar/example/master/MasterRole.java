@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where this master is, since when it leads or stands by, and how it hands over. Thread-safe. */
+/** The advertised address, the time of the last role change, and handover. Thread-safe. */
 @Singleton
 public final class MasterRole {
   private volatile Optional<URI> address = Optional.empty();
@@ -37,17 +37,17 @@ public final class MasterRole {
     since = Instant.now();
   }
 
-  /** Where it is reached; empty until it has begun. */
+  /** The advertised address; empty before startup. */
   public Optional<URI> address() {
     return address;
   }
 
-  /** Since when it leads, or does not. */
+  /** When the role last changed. */
   public Instant since() {
     return since;
   }
 
-  /** Has another master lead, if this one does; it stands by then. Does not block. */
+  /** Gives up leadership, if held, and returns to standby. Does not block. */
   public void handOver() {
     LeaderElector begun = elector;
     if (begun != null) {

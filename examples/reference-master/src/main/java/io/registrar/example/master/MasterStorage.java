@@ -12,7 +12,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the master's storage, and refuses one that the other flags do not suit. */
+/** Opens the master's storage, and refuses one that conflicts with the other flags. */
 final class MasterStorage implements StorageSource {
   private static final Logger LOG = LoggerFactory.getLogger(MasterStorage.class);
 
@@ -75,8 +75,7 @@ final class MasterStorage implements StorageSource {
       LOG.warn("--registry={} is not durable: this master forgets all agents when it stops", name);
     } else if (flags.workDirectory() instanceof WorkDirectory.Temporary) {
       throw new UnfitStorageException(
-          "--work_dir=PATH is needed: it is where this master keeps the files that outlive it, with"
-              + " --registry="
+          "--work_dir=PATH is needed: this master needs a persistent directory with --registry="
               + name);
     }
     if (capabilities.contains(Capability.ELECTION) && !flags.election().canBeFound(flags.ip())) {
@@ -85,7 +84,7 @@ final class MasterStorage implements StorageSource {
               + flags.ip().getHostAddress()
               + ": the masters of --registry="
               + name
-              + " elect one of them, and tell everybody where it is");
+              + " elect a leader, whose address must be reachable");
     }
   }
 }

@@ -1,9 +1,6 @@
 package io.registrar.example.master;
 
-/**
- * What a standby was asked for cannot be found out now. The message says why; asking again later
- * may help.
- */
+/** A standby cannot obtain the requested information. The message says why; a retry may succeed. */
 public final class NotKnownException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -16,17 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work directory while this process owns it: made if it was missing, refused if it is another
- * program's or cannot be written, and held by a lock on a file in it, which also marks it as a
- * master's.
+ * The locked work directory. It is created if missing, and refused if it is not writable or belongs
+ * to another program. The lock file also marks it as a master's directory.
  */
 final class OwnedDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedDirectory.class);
 
-  /** Marks a directory as a master's, is locked by the one that runs, and holds its process id. */
+  /** Marks a master's directory. The running master locks it and writes its process id there. */
   static final String LOCK_FILE = "master.lock";
 
-  // A file system's own, in the root of a fresh one; nobody's work.
+  // Entries in the root of a new file system.
   private static final Set<String> NOBODYS = Set.of("lost+found");
 
   private final WorkDirectory directory;
@@ -38,27 +37,31 @@ final class OwnedDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes a directory.
+   * Locks a directory.
    *
-   * @throws CannotStartException if it cannot be made or written, is another program's, or is held
-   *     by another process
+   * @throws CannotStartException if it cannot be created or written, belongs to another program, or
+   *     is locked by another process
    */
   static OwnedDirectory take(WorkDirectory directory) throws CannotStartException {
     Path path = directory.path();
     try {
       if (Files.exists(path) && !Files.isDirectory(path)) {
         throw new CannotStartException(
-            "--work_dir=" + path + " is a file; give a directory, or a path to make one at", null);
+            "--work_dir="
+                + path
+                + " is a file; give a directory, or a path where one can be created",
+            null);
       }
       if ((path + "/").contains("/~/")) {
-        LOG.warn("{} lies in a directory that is called ~; give it by this whole path", path);
+        LOG.warn("{} is inside a directory literally named ~; refer to it by this full path", path);
       }
       DurableNames.make(path);
       refuseForeign(path);
       return new OwnedDirectory(directory, lock(path));
     } catch (IOException e) {
       throw new CannotStartException(
-          "--work_dir=" + path + " cannot be made or written (" + reason(e) + "); give another", e);
+          "--work_dir=" + path + " cannot be created or written (" + reason(e) + "); give another",
+          e);
     }
   }
 
@@ -67,7 +70,7 @@ final class OwnedDirectory implements AutoCloseable {
     return directory.path();
   }
 
-  /** Lets go of the directory; one that was only temporary is removed. */
+  /** Unlocks the directory, and removes it if it is temporary. */
   @Override
   public void close() {
     try {
@@ -76,7 +79,7 @@ final class OwnedDirectory implements AutoCloseable {
         remove(temporary.path());
       }
     } catch (IOException e) {
-      throw new IllegalStateException("cannot let go of " + path(), e);
+      throw new IllegalStateException("cannot release " + path(), e);
     }
   }
 
@@ -91,7 +94,7 @@ final class OwnedDirectory implements AutoCloseable {
         throw new CannotStartException(
             "--work_dir="
                 + path
-                + " holds files that are no master's, such as "
+                + " holds files that do not belong to a master, such as "
                 + foreign.get().getFileName()
                 + "; give a new or empty directory",
             null);
@@ -115,7 +118,7 @@ final class OwnedDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes a directory with all that is in it. */
+  /** Removes a directory recursively. */
   static void remove(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -5,23 +5,23 @@ import java.net.UnknownHostException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this program is, and where it runs, as others are told. */
+/** The host name and version that this master reports. */
 public final class ProgramInfo {
   private static final Logger LOG = LoggerFactory.getLogger(ProgramInfo.class);
 
   private ProgramInfo() {}
 
-  /** This machine's own name; empty if it is not known. */
+  /** The local host name; empty if unknown. */
   public static String hostname() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {
-      LOG.debug("this machine's own name is unknown", e);
+      LOG.debug("cannot determine the local host name", e);
       return "";
     }
   }
 
-  /** The version of this program; empty where it runs from classes that were not packed. */
+  /** The program's version; empty when not running from a jar. */
   public static String version() {
     String version = ProgramInfo.class.getPackage().getImplementationVersion();
     return version == null ? "" : version;

@@ -4,9 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * The latest of many: for each that is added beyond the most, the oldest is forgotten. Thread-safe.
- */
+/** A bounded buffer that evicts its oldest element when full. Thread-safe. */
 final class RingBuffer<T> {
   private final int most;
   private final Deque<T> kept = new ArrayDeque<>();
@@ -22,7 +20,7 @@ final class RingBuffer<T> {
     kept.addLast(next);
   }
 
-  /** A copy of those that are kept, the oldest first. */
+  /** A copy of the elements, oldest first. */
   synchronized List<T> all() {
     return List.copyOf(kept);
   }

@@ -8,9 +8,9 @@ interface RoleListener {
   /** Ignores all changes. */
   RoleListener NONE = new RoleListener() {};
 
-  /** It stands by at this address, until it is its turn to lead. */
+  /** The master at this address became a standby. */
   default void standsBy(URI address) {}
 
-  /** It leads at this address, with these records. */
+  /** The master at this address became leader of this registry. */
   default void leads(URI address, Registry registry) {}
 }

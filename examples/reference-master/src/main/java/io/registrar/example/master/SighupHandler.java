@@ -6,16 +6,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SIGHUP, by which operators have a service read its files again, and which ends a virtual machine
- * that is not told otherwise. Java 17 has no API for it other than this one of {@code
- * jdk.unsupported}.
+ * Handles SIGHUP, the conventional reload signal, which by default terminates the JVM. Java 17
+ * offers a signal API only in {@code jdk.unsupported}.
  */
 final class SighupHandler {
   private static final Logger LOG = LoggerFactory.getLogger(SighupHandler.class);
 
   private SighupHandler() {}
 
-  /** From now on it has this done, on a thread of its own each time. */
+  /** Runs the task on a new thread for each SIGHUP. */
   static void does(Runnable task) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
@@ -23,7 +22,7 @@ final class SighupHandler {
             task.run();
             return null;
           }
-          return method.invoke(task, arguments); // what every object has
+          return method.invoke(task, arguments); // a method of Object
         };
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
@@ -35,7 +34,7 @@ final class SighupHandler {
           .getMethod("handle", signal, type)
           .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), told);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.debug("SIGHUP is as this virtual machine has it", e);
+      LOG.debug("cannot install a SIGHUP handler; the JVM's default applies", e);
     }
   }
 }

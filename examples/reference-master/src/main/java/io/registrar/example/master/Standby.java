@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a master knows while it does not lead, as those who ask over HTTP need it: where the leader
- * is, and the records as they were a while ago. Thread-safe.
+ * A standby's view for HTTP requests: the leader's address and a possibly stale copy of the
+ * records. Thread-safe.
  */
 public final class Standby {
   private final LeaderElector elector;
@@ -21,7 +21,7 @@ public final class Standby {
   }
 
   /**
-   * The records as they were.
+   * A copy of the records.
    *
    * @param registry the records
    * @param age how long ago they were read: every commit acknowledged before that is among them
@@ -33,14 +33,14 @@ public final class Standby {
   }
 
   /**
-   * Where the leader is, if another master leads. Blocks for some seconds at most.
+   * Where the leader is, if another master leads. Blocks for a few seconds at most.
    *
-   * @throws NotKnownException if that cannot be found out
+   * @throws NotKnownException if the leader cannot be determined
    */
   public Optional<URI> leader() throws NotKnownException {
     try {
       if (elector.registrar().isPresent()) {
-        return Optional.empty(); // this master, in a moment
+        return Optional.empty(); // this master is about to lead
       }
       Optional<Candidate> found = elector.leader();
       return found.isPresent() ? Optional.of(addressOf(found.get())) : Optional.empty();
@@ -62,15 +62,15 @@ public final class Standby {
         return uri;
       }
     } catch (IllegalArgumentException e) {
-      throw new NotKnownException("the leader's address '" + address + "' is none", e);
+      throw new NotKnownException("the leader's address '" + address + "' is not a valid URL", e);
     }
-    throw new NotKnownException("the leader's address '" + address + "' is none");
+    throw new NotKnownException("the leader's address '" + address + "' is not a valid URL");
   }
 
   /**
-   * The records, read anew if the copy is older than it may be; the old copy, if they cannot be.
+   * Returns the copy, refreshing it if it is too old. If the refresh fails, returns the old copy.
    *
-   * @throws NotKnownException if they cannot be read, and never were
+   * @throws NotKnownException if the read fails and there is no earlier copy
    */
   public Copy registry() throws NotKnownException {
     try {
@@ -80,7 +80,7 @@ public final class Standby {
     }
   }
 
-  /** The copy as it is, if there is one; nothing is read. */
+  /** The cached copy, if any, without refreshing it. */
   public Optional<Copy> copied() {
     return elector.lastCopy().map(Copy::of);
   }

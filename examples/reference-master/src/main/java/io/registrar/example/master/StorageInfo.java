@@ -39,13 +39,13 @@ public final class StorageInfo {
     moveListeners.forEach(Runnable::run);
   }
 
-  /** This storage is open now. */
+  /** Sets the open storage. */
   void observe(Storage opened) {
     storage = opened;
     members = opened instanceof MembershipAdmin admin ? admin : null;
   }
 
-  /** Who changes the membership; empty if the storage has none, or is not open yet. */
+  /** The membership API; empty if the storage has none, or is not open yet. */
   public Optional<MembershipAdmin> members() {
     return Optional.ofNullable(members);
   }

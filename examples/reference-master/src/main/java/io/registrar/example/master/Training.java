@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Leads once, with some agents, in a directory of its own and at any free port of the loopback
- * address, and ends. {@code java -XX:ArchiveClassesAtExit} keeps the classes that were loaded
- * meanwhile, ready for the next start.
+ * A training run for {@code java -XX:ArchiveClassesAtExit}, which archives the loaded classes for
+ * faster startup. Leads in a temporary directory on a free loopback port, registers a few agents,
+ * and exits.
  */
 public final class Training {
   private static final int LEADS_WITHIN_SECONDS = 120;
 
   private Training() {}
 
-  /** Takes no arguments, and heeds no variables. */
+  /** Ignores arguments and environment variables. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Files.createTempDirectory("registrar-training");
     try {
@@ -28,7 +28,7 @@ public final class Training {
     } finally {
       OwnedDirectory.remove(directory);
     }
-    System.exit(0); // whatever an idle thread of a library waits for
+    System.exit(0); // do not wait for idle library threads
   }
 
   private static void lead(String... arguments) throws Exception {

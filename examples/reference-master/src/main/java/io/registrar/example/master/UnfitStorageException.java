@@ -1,6 +1,6 @@
 package io.registrar.example.master;
 
-/** The storage could be opened, and cannot be used with these flags. The message says which. */
+/** The storage opened, but conflicts with the flags that the message names. */
 final class UnfitStorageException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -67,7 +67,7 @@ class AccessTest {
     Response other = send("PUT", "/agents/other", AGENT, "agent");
     assertThat(other.status()).isEqualTo(403);
     assertThat(other.error())
-        .isEqualTo("'agent' may not do this: it takes an operator, or the agent itself");
+        .isEqualTo("'agent' may not do this: it requires an operator, or the agent itself");
     Response nobody = master.put("/agents/agent", AGENT);
     assertThat(nobody.status()).isEqualTo(401);
     assertThat(nobody.headers().get("WWW-Authenticate").get(0)).startsWith("Basic realm=");
@@ -115,7 +115,7 @@ class AccessTest {
         .until(() -> send("GET", "/agents", "", "reader").status() == 200);
     Response late = master.send("/agents", "GET", "", "Authorization", old);
     assertThat(late.status()).isEqualTo(401);
-    assertThat(late.error()).isEqualTo("the secret is nobody's");
+    assertThat(late.error()).isEqualTo("the secret is unknown");
 
     Files.writeString(directory.resolve("credentials"), "nonsense\n");
     assertThat(send("GET", "/agents", "", "reader").status()).as("what was read").isEqualTo(200);

@@ -88,7 +88,7 @@ class AgentWorkTest {
         "{\"maxGracePeriod\":\"5 mins\"} | a duration such as PT1H30M; got \"5 mins\"",
         "{\"maxGracePeriod\":5} | a string; got 5",
         "{\"markGone\":\"yes\"} | true or false; got \"yes\"",
-        "{\"mark_gone\":true} | no field 'mark_gone'",
+        "{\"mark_gone\":true} | unknown field 'mark_gone'",
         "[] | got []"
       })
   void aWrongDrainIsNamedAndChangesNothing(String body, String says) {

@@ -65,7 +65,7 @@ class FailuresTest {
         });
     Response unknown = master.put("/agents/a", AGENT);
     assertThat(unknown.status()).isEqualTo(500);
-    assertThat(unknown.error()).contains("not known").contains("read what holds");
+    assertThat(unknown.error()).contains("not known").contains("check the outcome");
     ExitReason end = master.ended().get(10, TimeUnit.SECONDS);
     assertThat(end.code()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
     assertThat(master.get("/health/ready").status()).isEqualTo(503);
@@ -80,7 +80,7 @@ class FailuresTest {
         });
     Response fenced = master.put("/agents/a", AGENT);
     assertThat(fenced.status()).isEqualTo(503);
-    assertThat(fenced.error()).contains("nothing was changed").contains("leads now");
+    assertThat(fenced.error()).contains("nothing was changed").contains("ask the current leader");
     ExitReason end = master.ended().get(10, TimeUnit.SECONDS);
     assertThat(end.code()).isEqualTo(ExitCode.LOST_LEADERSHIP);
   }

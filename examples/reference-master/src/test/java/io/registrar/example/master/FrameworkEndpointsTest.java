@@ -60,11 +60,11 @@ class FrameworkEndpointsTest {
       value = {
         "{} | 'name' is missing",
         "{\"name\":\"\"} | 1 to 255 characters",
-        "{\"name\":\"n\",\"roles\":\"a\"} | 'roles' is a list; got \"a\"",
-        "{\"name\":\"n\",\"roles\":[\"a\",7]} | 'roles[1]' is a string; got 7",
+        "{\"name\":\"n\",\"roles\":\"a\"} | 'roles' must be a list; got \"a\"",
+        "{\"name\":\"n\",\"roles\":[\"a\",7]} | 'roles[1]' must be a string; got 7",
         "{\"name\":\"n\",\"roles\":[\"a//b\"]} | 'a//b' is not a valid role name",
         "{\"name\":\"n\",\"failoverTimeout\":\"PT-1S\"} | a failover timeout must be 0 or more",
-        "{\"name\":\"n\",\"role\":\"a\"} | no field 'role'"
+        "{\"name\":\"n\",\"role\":\"a\"} | unknown field 'role'"
       })
   void aWrongFrameworkIsNamedAndNotAdmitted(String body, String says) {
     Response refused = master.put("/frameworks/wrong", body);

@@ -183,7 +183,7 @@ class HttpWordTest {
     Response response = master.put("/agents/wrong", body);
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.error())
-        .startsWith("the body is no JSON: ")
+        .startsWith("the body is not valid JSON: ")
         .contains(" at line 1, column ")
         .doesNotContain("Feature", "code ", "token", "Source", "`", "Json");
   }
@@ -195,7 +195,7 @@ class HttpWordTest {
     for (String body : List.of(deep, digits)) {
       Response response = master.put("/agents/wrong", body);
       assertThat(response.status()).isEqualTo(400);
-      assertThat(response.error()).contains("more than is read here");
+      assertThat(response.error()).contains("exceeds the parser's limits");
     }
   }
 

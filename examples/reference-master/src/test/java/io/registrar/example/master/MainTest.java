@@ -59,13 +59,13 @@ class MainTest {
       awaitSaid(master, "leads at");
       Files.writeString(flags, "log_level=info\n");
       hangUp(master);
-      awaitSaid(master, "SIGHUP: --log_level");
-      awaitSaid(master, "[" + credentials + "] read again");
+      awaitSaid(master, "SIGHUP: reloading --log_level");
+      awaitSaid(master, "reloaded [" + credentials + "]");
       Files.writeString(flags, "log_level=loud\n");
       Files.writeString(credentials, "what is this\n");
       hangUp(master);
-      awaitSaid(master, "[" + credentials + "] before goes on to hold");
-      awaitSaid(master, "--log_level stays as it was");
+      awaitSaid(master, "[" + credentials + "]; keeping the previous content");
+      awaitSaid(master, "--log_level is unchanged");
       assertThat(master.isAlive()).isTrue();
       master.destroy();
       assertThat(master.waitFor(60, TimeUnit.SECONDS)).as("it has ended").isTrue();

@@ -122,12 +122,12 @@ class MaintenanceTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"machines\":[]} | names one at least",
+        "{\"machines\":[]} | must name at least one",
         "{\"machines\":[{\"hostname\":\"h\"},{\"hostname\":\"H\"}]} | 'h' is named twice",
         "{\"machines\":[{}]} | a hostname, an ip, or both",
         "{\"machines\":[{\"ip\":\"ten\"}]} | 'ten' is not an IP address",
-        "{\"machines\":[{\"host\":\"h\"}]} | no field 'machines[0].host'",
-        "{\"machines\":\"h\"} | 'machines' is a list",
+        "{\"machines\":[{\"host\":\"h\"}]} | unknown field 'machines[0].host'",
+        "{\"machines\":\"h\"} | 'machines' must be a list",
         "{} | 'machines' is missing"
       })
   void wrongMachinesAreNamed(String body, String says) {

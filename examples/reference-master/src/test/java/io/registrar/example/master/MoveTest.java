@@ -32,7 +32,7 @@ class MoveTest {
       assertThat(end.code()).isEqualTo(ExitCode.MOVED);
       assertThat(end.lastLine())
           .contains("has moved to --registry=replicated_log --work_dir=" + next)
-          .endsWith("What to do: start this master with the flags of the new place");
+          .endsWith("What to do: start this master with the flags of the new storage");
     }
     assertThatExceptionOfType(CannotStartException.class)
         .isThrownBy(() -> start(directory.resolve("old")))

@@ -50,9 +50,9 @@ class SharesTest {
         "a    | {\"limits\":{\"cpus\":-1}} | an amount of cpus must be 0 to",
         "a    | {\"limits\":{\"cpus\":2e12}} | an amount of cpus must be 0 to",
         "a    | {\"guarantees\":{\"cpus\":2},\"limits\":{\"cpus\":1}} | more than its limit",
-        "a    | {\"guarantees\":{\"cpus\":\"2\"}} | 'guarantees.cpus' is a number",
-        "a    | {\"guarantee\":{\"cpus\":2}} | no field 'guarantee'",
-        "a    | {} | DELETE takes a role's quota away"
+        "a    | {\"guarantees\":{\"cpus\":\"2\"}} | 'guarantees.cpus' must be a number",
+        "a    | {\"guarantee\":{\"cpus\":2}} | unknown field 'guarantee'",
+        "a    | {} | use DELETE to remove a role's quota"
       })
   void anInvalidQuotaIsNamedAndNotSet(String role, String body, String says) {
     Response refused = master.put("/quota/" + role, body);

@@ -96,7 +96,7 @@ class StandbyTest {
     assertThat(none.headers().get("Retry-After")).containsExactly("1");
     assertThat(none.error()).contains("the engine is away").contains("/redirect");
     // Who leads was never asked for before either.
-    assertThat(second.put("/agents/a", AGENT).error()).contains("who leads cannot be found out");
+    assertThat(second.put("/agents/a", AGENT).error()).contains("cannot determine the leader");
     storage.cutOff(false);
   }
 
@@ -105,7 +105,7 @@ class StandbyTest {
     startBoth();
     assertThat(second.get("/health/live").status()).isEqualTo(200);
     assertThat(second.get("/health/ready").status()).isEqualTo(503);
-    assertThat(second.get("/health/ready").error()).contains("stands by");
+    assertThat(second.get("/health/ready").error()).contains("is a standby");
     assertThat(first.get("/health/ready").status()).isEqualTo(200);
     second.get("/agents");
     assertThat(second.get("/metrics/snapshot").json().get("master/elected").asInt()).isZero();

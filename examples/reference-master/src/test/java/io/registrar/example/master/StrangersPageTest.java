@@ -101,7 +101,7 @@ class StrangersPageTest {
   void aNameThatPointsHereOpensNothing() throws Exception {
     String shown = browse("http://" + STRANGER + ":" + master.address().getPort() + "/registry");
     assertThat(shown)
-        .contains("does not go by the name '" + STRANGER + "'")
+        .contains("does not serve the host name '" + STRANGER + "'")
         .doesNotContain("victim");
     assertThat(browse(master.address() + "/registry")).contains("victim");
   }

@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notes for the history who may log in since the credentials file was changed, who may no longer,
- * and whose role is another. It knows names and roles, and no secrets. Each master has a file of
- * its own: the one that leads notes what no other has noted.
+ * Records changes to the credentials file in the history: access granted, revoked or changed. Only
+ * names and roles are recorded, never secrets. Each master has its own file, so the leader skips
+ * changes that another has already recorded.
  */
 public final class AccessHistory {
-  /** What the history calls those whom the file names. */
+  /** The subject kind of these history entries. */
   static final String KIND = "access";
 
   private static final Logger LOG = LoggerFactory.getLogger(AccessHistory.class);
@@ -35,13 +35,13 @@ public final class AccessHistory {
       RecordType.json(KIND, AuditEntry.class, AuditEntry::principal);
   private static final long PERIOD_MILLIS = 1_000;
 
-  /** So many names fit into a commit, however long they are. */
+  /** This many names fit into one commit, even at maximum length. */
   private static final int MOST_NAMES = 200;
 
   private final CredentialsFile file;
   private Credentials noted;
 
-  /** What is told of a name. */
+  /** The change recorded for a name. */
   private record Note(String action, String detail) implements Comparable<Note> {
     @Override
     public int compareTo(Note other) {
@@ -49,13 +49,13 @@ public final class AccessHistory {
     }
   }
 
-  /** Begins with what the file holds now. */
+  /** Uses the file's current content as the baseline. */
   public AccessHistory(CredentialsFile file) {
     this.file = file;
     this.noted = file.current();
   }
 
-  /** Notes what has changed since this was made, until the registrar ends. Does not block. */
+  /** Records changes from the baseline until the registrar ends. Does not block. */
   public void follow(Registrar registrar) {
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
@@ -83,11 +83,11 @@ public final class AccessHistory {
       }
       noted = now;
     } catch (RegistrarException e) {
-      LOG.debug("who has access now is noted later", e);
+      LOG.debug("cannot record access changes now; will retry", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) { // it would end the timer
-      LOG.error("the history does not say who has access now", e);
+    } catch (RuntimeException e) { // would otherwise cancel the timer
+      LOG.error("cannot record access changes in the history", e);
     }
   }
 
@@ -102,11 +102,11 @@ public final class AccessHistory {
             },
             Principal.MASTER);
     if (outcome instanceof Outcome.Refused<Integer> refused) {
-      LOG.warn("the history does not say: {} {}: {}", note.action(), names, refused.reason());
+      LOG.warn("cannot record in the history: {} {}: {}", note.action(), names, refused.reason());
     }
   }
 
-  /** The names by what is to be told of them, without what the history says already. */
+  /** Groups names by change, omitting changes already in the history. */
   private Map<Note, List<String>> changes(Credentials now, Registry registry) {
     Map<String, Note> told = told(registry);
     TreeSet<String> names = new TreeSet<>(noted.names());
@@ -136,7 +136,7 @@ public final class AccessHistory {
     return identity.speaks() == Identity.Speaks.FOR_OTHERS ? role + ", for others" : role;
   }
 
-  /** What the history says last of each name. */
+  /** The latest recorded change for each name. */
   private static Map<String, Note> told(Registry registry) {
     Map<String, Note> told = new HashMap<>();
     registry

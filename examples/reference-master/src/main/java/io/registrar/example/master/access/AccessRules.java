@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who is let in over HTTP, and how.
+ * The HTTP access control settings.
  *
- * @param credentials the file with those who can log in
- * @param insisted the rights without which nobody is let in
- * @param administration from where members are changed by somebody who has not logged in
- * @param hosts the names that this master goes by; if there are none, any
- * @param tls what it takes for TLS
- * @param plain whether requests without TLS are taken
+ * @param credentials the credentials file
+ * @param insisted the permissions that are enforced
+ * @param administration where unauthenticated administrative requests may come from
+ * @param hosts the allowed host names; empty allows any
+ * @param tls the TLS files
+ * @param plain whether requests without TLS are accepted
  */
 public record AccessRules(
     Optional<CredentialsFile> credentials,
@@ -20,7 +20,7 @@ public record AccessRules(
     Set<String> hosts,
     Optional<TlsFiles> tls,
     Plain plain) {
-  /** Everybody who reaches the master is let in. */
+  /** Allows every request. */
   public static final AccessRules OPEN =
       new AccessRules(
           Optional.empty(),
@@ -30,20 +30,20 @@ public record AccessRules(
           Optional.empty(),
           Plain.TAKEN);
 
-  /** Reads the files now, changed or not; what cannot be used leaves what was read before. */
+  /** Reloads the files, even if unchanged. If one is invalid, its previous content stays in use. */
   public void readAgain() {
     credentials.ifPresent(CredentialsFile::readAgain);
     tls.ifPresent(TlsFiles::readAgain);
   }
 
-  /** From where members are changed by somebody who has not logged in. */
+  /** Where unauthenticated administrative requests may come from. */
   public enum Administration {
     ANYWHERE,
-    /** From the machine of the master that leads. */
+    /** Only from the leader's machine. */
     LOCAL
   }
 
-  /** What becomes of requests without TLS. */
+  /** Whether requests without TLS are accepted. */
   public enum Plain {
     TAKEN,
     REFUSED

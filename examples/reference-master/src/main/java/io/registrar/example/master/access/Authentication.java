@@ -1,20 +1,20 @@
 package io.registrar.example.master.access;
 
-/** What came of what a request shows of its sender. */
+/** The result of checking a request's credentials. */
 public sealed interface Authentication {
-  /** It is known who asks. */
+  /** The caller is authenticated. */
   record Known(Identity who) implements Authentication {}
 
-  /** Nothing was shown. */
+  /** No credentials were presented. */
   record Nobody() implements Authentication {}
 
   /**
-   * What was shown does not hold.
+   * The credentials are invalid.
    *
-   * @param why a sentence that gives nothing away
+   * @param why a message that is safe to show to the caller
    */
   record Wrong(String why) implements Authentication {}
 
-  /** Too many passwords were tried; this one was not looked at. */
+  /** Too many attempts; the password was not checked. */
   record TooManyTries(int seconds) implements Authentication {}
 }

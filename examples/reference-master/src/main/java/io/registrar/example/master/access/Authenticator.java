@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** Finds out who asks, by what a request shows. Thread-safe. */
+/** Identifies the caller from a request's credentials. Thread-safe. */
 @Singleton
 public final class Authenticator {
   private static final String BASIC = "basic ";
   private static final String BEARER = "bearer ";
 
-  /** Each check keeps a processor busy for a while: the others are for the agents. */
+  /** Password checks are CPU-intensive; the limit leaves processors for agent requests. */
   private static final int PASSWORDS_AT_ONCE = 4;
 
-  /** Takes the place of a password that is not there, so that it takes as long to say no. */
+  /** Checked for unknown names, so that rejecting them takes as long as a wrong password. */
   private static final CredentialHash.Password NOBODYS =
       new CredentialHash.Password("$2a$10$0AL2UukiSoZSd6.tY2HoSOn0f6l9UrtNKkyJWo.n1vbY009/g6rda");
 
@@ -32,16 +32,16 @@ public final class Authenticator {
   }
 
   /**
-   * What a request shows.
+   * The credentials that a request presents.
    *
-   * @param authorization its header of that name
-   * @param certificate whom a certificate of the authority names that its connection has shown
-   * @param address where it comes from
+   * @param authorization the Authorization header
+   * @param certificate the name in the verified client certificate
+   * @param address the remote address
    */
   public record Shown(
       Optional<String> authorization, Optional<String> certificate, String address) {}
 
-  /** Finds out who asks. A password may take a tenth of a second. */
+  /** Identifies the caller. Checking a password may take 100 ms. */
   public Authentication authenticate(Shown shown) {
     if (file.isPresent() && shown.authorization().isPresent()) {
       return byHeader(file.get().current(), shown.authorization().get(), shown.address());
@@ -63,7 +63,7 @@ public final class Authenticator {
       return credentials
           .having(DrawnSecret.hash(header.substring(BEARER.length()).strip()))
           .<Authentication>map(Authentication.Known::new)
-          .orElseGet(() -> new Authentication.Wrong("the secret is nobody's"));
+          .orElseGet(() -> new Authentication.Wrong("the secret is unknown"));
     }
     if (header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
       try {
@@ -74,7 +74,7 @@ public final class Authenticator {
           return byName(credentials, both.substring(0, colon), both.substring(colon + 1), address);
         }
       } catch (IllegalArgumentException e) {
-        return new Authentication.Wrong("the header Authorization is no base 64");
+        return new Authentication.Wrong("the Authorization header is not valid Base64");
       }
     }
     return new Authentication.Wrong("the header Authorization is neither Basic nor Bearer");
@@ -91,7 +91,7 @@ public final class Authenticator {
     }
     List<Credentials.Entry> people =
         entries.stream().filter(entry -> entry.proof() instanceof CredentialHash.Password).toList();
-    // A name that is not there must look as one that has a password.
+    // An unknown name must be indistinguishable from one that has a password.
     return !people.isEmpty() || entries.isEmpty() && credentials.hasPasswords()
         ? byPassword(people, secret, people.isEmpty() ? address : address + " " + name)
         : wrong();

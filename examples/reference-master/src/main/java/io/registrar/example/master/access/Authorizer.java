@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Decides who is let in for what: the one place that does. What a master does not yet insist on is
- * let in and counted, so that an operator sees whom the flags would lock out. Thread-safe.
+ * Makes all access decisions. Requests that lack an unenforced permission are allowed and counted,
+ * so that operators can see what enforcement would reject. Thread-safe.
  */
 @Singleton
 public final class Authorizer {
@@ -24,32 +24,32 @@ public final class Authorizer {
 
   /** Where a request comes from. */
   public enum From {
-    /** A program on this machine, at the loopback address, and through no proxy. */
+    /** A local process, connected without a proxy. */
     THIS_MACHINE,
     /** Anywhere else. */
     ELSEWHERE
   }
 
-  /** What is decided. */
+  /** An access decision. */
   public sealed interface Decision {
-    /** It may go on; as whom, if that is known. */
+    /** The request is allowed; includes the identity, if authenticated. */
     record LetIn(Optional<Identity> as) implements Decision {}
 
-    /** It is not known who asks, or not for sure. */
+    /** The credentials are missing or invalid. */
     record Unknown(String why) implements Decision {}
 
-    /** It is known who asks, and that is not enough. */
+    /** The caller lacks the permission. */
     record Forbidden(String why) implements Decision {}
 
-    /** It may ask again after so many seconds. */
+    /** The caller may retry after this many seconds. */
     record Later(int seconds) implements Decision {}
   }
 
   /**
-   * Decides.
+   * Decides whether to allow a request.
    *
-   * @param agent tells whom the request is about, if it is about an agent; or empty
-   * @param from tells where the request comes from
+   * @param agent supplies the id of the agent concerned, or an empty string
+   * @param from supplies the request's origin
    */
   public Decision decide(
       Permission permission, Authentication shown, Supplier<String> agent, Supplier<From> from) {
@@ -72,7 +72,7 @@ public final class Authorizer {
     return refusal(permission, shown);
   }
 
-  /** Whether somebody would be let in from any machine, to show what there is to do. */
+  /** Whether the caller would be allowed from any machine; used to show the available actions. */
   public boolean wouldLetIn(Permission permission, Optional<Identity> who) {
     return !rules.insisted().contains(permission)
         || who.filter(one -> permission.isOf(one, () -> "")).isPresent();
@@ -84,30 +84,30 @@ public final class Authorizer {
     }
     if (shown instanceof Authentication.Known known) {
       return new Decision.Forbidden(
-          "'" + known.who().name() + "' may not do this: it takes " + permission.holders());
+          "'" + known.who().name() + "' may not do this: it requires " + permission.holders());
     }
     if (!rules.insisted().contains(permission)) {
       return new Decision.Forbidden(
-          "from another machine this takes an administrator who logs in"
+          "from another machine this requires an administrator login"
               + " (--local_administration=true); ask on the leader's own machine");
     }
     return new Decision.Unknown(
         shown instanceof Authentication.Wrong wrong
             ? wrong.why()
-            : "log in; this takes " + permission.holders());
+            : "log in; this requires " + permission.holders());
   }
 
-  /** A request was refused for where it comes from, before it was asked who sends it. */
+  /** Counts a request rejected for its origin, before authentication. */
   public void turnedAway() {
     refused.increment();
   }
 
-  /** A request has come without TLS. */
+  /** Counts a request without TLS. */
   public void cameWithoutTls() {
     withoutTls.increment();
   }
 
-  /** How many requests have come without TLS. */
+  /** The number of requests without TLS. */
   public long withoutTls() {
     return withoutTls.sum();
   }
@@ -117,7 +117,7 @@ public final class Authorizer {
     return refused.sum();
   }
 
-  /** How many requests were let in that would be refused if the master insisted on logging in. */
+  /** The number of allowed requests that would be refused if authentication were enforced. */
   public long tolerated() {
     return tolerated.sum();
   }

@@ -7,12 +7,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** What is kept to know somebody by. A text never shows it. */
+/** The stored verifier of a credential. It never appears in string representations. */
 sealed interface CredentialHash {
-  /** A certificate of the authority alone, which names it. */
+  /** Authenticates only by a CA-issued client certificate with this name. */
   record Certificate() implements CredentialHash {}
 
-  /** The SHA-256 of a secret that was drawn. */
+  /** The SHA-256 hash of a randomly generated secret. */
   record Drawn(byte[] hash) implements CredentialHash {
     boolean isOf(byte[] shown) {
       return MessageDigest.isEqual(hash, shown);
@@ -20,13 +20,13 @@ sealed interface CredentialHash {
 
     @Override
     public String toString() {
-      return "a drawn secret";
+      return "a generated secret";
     }
   }
 
   /**
-   * A person's password, hashed slowly (bcrypt). What has passed once is known again at once: a
-   * page asks several times a second. Thread-safe.
+   * A bcrypt password hash. A successful check is cached, because the console sends several
+   * requests per second. Thread-safe.
    */
   final class Password implements CredentialHash {
     private final String salt = UUID.randomUUID().toString();
@@ -37,7 +37,7 @@ sealed interface CredentialHash {
       this.hash = hash;
     }
 
-    /** Whether it is the one that has passed before. */
+    /** Whether the password matches the cached successful check. */
     boolean hasPassed(String shown) {
       byte[] before = passed;
       return before != null && MessageDigest.isEqual(before, quick(shown));
@@ -63,9 +63,9 @@ sealed interface CredentialHash {
   }
 
   /**
-   * Reads what the file has.
+   * Parses the proof field of a credentials line.
    *
-   * @throws IllegalArgumentException if it is none of these; does not show it
+   * @throws IllegalArgumentException if it is malformed; the message omits the text
    */
   static CredentialHash read(String text) {
     if (text.equals("certificate")) {
@@ -78,7 +78,7 @@ sealed interface CredentialHash {
       return new Password(text);
     }
     throw new IllegalArgumentException(
-        "what it is known by is sha256: and 64 digits, a bcrypt hash, or the word certificate;"
-            + " 'registrar credential' makes such lines");
+        "the proof must be sha256: and 64 digits, a bcrypt hash, or the word certificate;"
+            + " 'registrar credential' writes such lines");
   }
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whom a credentials file names, a line each: {@code NAME ROLE PROOF}, and {@code for-others} for
- * who may speak for others. A name may have several lines, while its secret is exchanged.
+ * A parsed credentials file. Each line is {@code NAME ROLE PROOF}, followed by {@code for-others}
+ * if the name may act on behalf of others. A name may have several lines during secret rotation.
  */
 final class Credentials {
   private static final String FOR_OTHERS = "for-others";
@@ -37,7 +37,8 @@ final class Credentials {
   /**
    * Reads a file.
    *
-   * @throws IOException if it cannot be read, or a line is malformed; says which, and no secret
+   * @throws IOException if it cannot be read, or a line is malformed; the message names the line
+   *     but no secret
    */
   static Credentials read(Path file) throws IOException {
     Credentials credentials = new Credentials();
@@ -58,7 +59,7 @@ final class Credentials {
   private static Entry entry(String[] words) {
     if (words.length < 3 || words.length > 4 || words.length == 4 && !words[3].equals(FOR_OTHERS)) {
       throw new IllegalArgumentException(
-          "a line is NAME ROLE PROOF, and " + FOR_OTHERS + " or nothing");
+          "expected NAME ROLE PROOF, followed by " + FOR_OTHERS + " or nothing");
     }
     return new Entry(
         new Identity(
@@ -75,14 +76,16 @@ final class Credentials {
       }
     }
     throw new IllegalArgumentException(
-        "a role is agent, reader, operator or administrator; got '" + text + "'");
+        "the role must be agent, reader, operator or administrator; got '" + text + "'");
   }
 
   private void add(Entry entry) {
     List<Entry> same = byName.computeIfAbsent(entry.identity().name(), name -> new ArrayList<>(1));
     if (!same.isEmpty() && !same.get(0).identity().equals(entry.identity())) {
       throw new IllegalArgumentException(
-          "'" + entry.identity().name() + "' is another on a line before; one name has one role");
+          "'"
+              + entry.identity().name()
+              + "' has other rights on an earlier line; one name has one role");
     }
     same.add(entry);
     passwords |= entry.proof() instanceof CredentialHash.Password;
@@ -91,17 +94,17 @@ final class Credentials {
     }
   }
 
-  /** Whether anybody logs in by a password. */
+  /** Whether any entry has a password. */
   boolean hasPasswords() {
     return passwords;
   }
 
-  /** All that the file names. */
+  /** All names in the file. */
   Set<String> names() {
     return byName.keySet();
   }
 
-  /** Who goes by this name. */
+  /** The identity with this name. */
   Optional<Identity> identity(String name) {
     return named(name).stream().findFirst().map(Entry::identity);
   }
@@ -111,9 +114,7 @@ final class Credentials {
     return byName.getOrDefault(name, List.of());
   }
 
-  /**
-   * Whose drawn secret this is the hash of. Whoever cannot guess the secret learns nothing here.
-   */
+  /** Looks up a generated secret by its hash, so the lookup reveals nothing about the secret. */
   Optional<Identity> having(byte[] hash) {
     return Optional.ofNullable(bySecret.get(key(hash)));
   }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The file that says who may do what; changes hold within two seconds. Thread-safe. */
+/** The credentials file. Changes take effect within two seconds. Thread-safe. */
 public final class CredentialsFile {
   private final WatchedFiles<Credentials> watched;
 
@@ -13,9 +13,9 @@ public final class CredentialsFile {
   }
 
   /**
-   * Reads it.
+   * Reads the file.
    *
-   * @throws IOException if it cannot be used; says why, and no secret
+   * @throws IOException if it is unreadable or invalid; the message contains no secret
    */
   public static CredentialsFile open(Path file) throws IOException {
     return new CredentialsFile(new WatchedFiles<>(List.of(file), () -> Credentials.read(file)));

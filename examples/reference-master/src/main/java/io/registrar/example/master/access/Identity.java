@@ -1,18 +1,18 @@
 package io.registrar.example.master.access;
 
 /**
- * Somebody who has shown who it is.
+ * An authenticated caller.
  *
- * @param name as the history has it; an agent's is its id
- * @param role what it may do
- * @param speaks for whom
+ * @param name the name recorded in the history; for an agent, its id
+ * @param role determines the permissions
+ * @param speaks whether the caller may act on behalf of others
  */
 public record Identity(String name, Role role, Speaks speaks) {
-  /** For whom somebody asks. */
+  /** On whose behalf a caller may act. */
   public enum Speaks {
-    /** For itself, whatever it says. */
+    /** Only its own; a principal named in the request is ignored. */
     FOR_ITSELF,
-    /** For whom it names: a gateway that knows its own users. */
+    /** Any principal that it names, as for a gateway that authenticates its own users. */
     FOR_OTHERS
   }
 }

@@ -5,16 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How often somebody has tried a wrong password: ten times at once, and then once every six
- * seconds. Counted for an address and a name, so that a stranger elsewhere locks nobody out.
- * Thread-safe.
+ * Limits wrong passwords to a burst of ten, then one every six seconds. Counted per address and
+ * name, so that an attacker at another address cannot lock a user out. Thread-safe.
  */
 final class LoginThrottle {
   private static final long MOST = 10;
   private static final long FORGOTTEN_NANOS = Duration.ofSeconds(6).toNanos();
   private static final int MOST_KEPT = 10_000;
 
-  /** Until when each has to be patient, if it had used up its tries. */
+  /** For each key, the time at which all its failures will have expired. */
   private final Map<String, Long> debts =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;

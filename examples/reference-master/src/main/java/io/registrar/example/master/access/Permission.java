@@ -2,9 +2,9 @@ package io.registrar.example.master.access;
 
 import java.util.function.Supplier;
 
-/** What a route takes to be used. */
+/** The permission that a route requires. */
 public enum Permission {
-  /** Nothing: whether the master lives, and where the leader is. */
+  /** Public routes, such as health checks and leader discovery. */
   NONE(Role.READER, Agents.NONE),
   /** To read records. */
   READ(Role.READER, Agents.NONE),
@@ -12,11 +12,11 @@ public enum Permission {
   READ_AGENT(Role.READER, Agents.ITSELF),
   /** To register an agent. */
   REGISTER(Role.OPERATOR, Agents.ITSELF),
-  /** To say of an agent that it leaves, or is not there for a while. */
+  /** To remove an agent, or mark it unreachable or drained. */
   CHANGE_AGENT(Role.OPERATOR, Agents.ITSELF),
   /** To change any record. */
   CHANGE(Role.OPERATOR, Agents.NONE),
-  /** To change who keeps the registry, and its formats. */
+  /** To change the registry's members and formats. */
   ADMINISTER(Role.ADMINISTRATOR, Agents.NONE);
 
   private enum Agents {
@@ -33,9 +33,9 @@ public enum Permission {
   }
 
   /**
-   * Whether somebody has it.
+   * Whether the identity has this permission.
    *
-   * @param agent tells whom the request is about, if it is about an agent; or empty
+   * @param agent supplies the id of the agent concerned, or an empty string
    */
   boolean isOf(Identity who, Supplier<String> agent) {
     return this == NONE
@@ -43,7 +43,7 @@ public enum Permission {
         || who.role() == Role.AGENT && agents == Agents.ITSELF && who.name().equals(agent.get());
   }
 
-  /** Who has it, for a sentence. */
+  /** Describes the required role for an error message. */
   String holders() {
     String one =
         role == Role.READER

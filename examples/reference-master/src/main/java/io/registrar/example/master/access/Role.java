@@ -1,14 +1,14 @@
 package io.registrar.example.master.access;
 
-/** What somebody is to the master. Each after the first may do all that the one before it may. */
+/** A caller's role. From reader upwards, each role includes the previous one's permissions. */
 public enum Role {
-  /** Registers, and changes itself alone: the agent that has its name. */
+  /** Registers and changes only the agent whose id is the caller's name. */
   AGENT,
   /** Reads. */
   READER,
   /** Changes records. */
   OPERATOR,
-  /** Changes who keeps the registry, and its formats. */
+  /** Changes the registry's members and formats. */
   ADMINISTRATOR;
 
   boolean isAtLeast(Role other) {

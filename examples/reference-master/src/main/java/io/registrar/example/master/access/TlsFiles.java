@@ -12,10 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a master shows its clients, and which of their certificates it believes; read again when a
- * file changes. Thread-safe.
- */
+/** The server certificate, its key and the client CA, reloaded on change. Thread-safe. */
 public final class TlsFiles {
   private final Path certificate;
   private final boolean believing;
@@ -28,19 +25,19 @@ public final class TlsFiles {
   }
 
   /**
-   * What the files hold.
+   * The loaded key material.
    *
    * @param own certificate and key
-   * @param until when the certificate is valid
-   * @param trusted whose clients are believed; empty for nobody's
+   * @param until when the certificate expires
+   * @param trusted the client CAs; empty if client certificates are not accepted
    */
   public record Material(KeyStore own, Instant until, Optional<KeyStore> trusted) {}
 
   /**
-   * Reads them.
+   * Reads the files.
    *
-   * @param authority whose clients are believed, if anybody's
-   * @throws IOException if one cannot be used, or they do not belong together; says which
+   * @param authority the client CA, if any
+   * @throws IOException if a file is unusable or the key does not match; the message says which
    */
   public static TlsFiles open(Path certificate, Path key, Optional<Path> authority)
       throws IOException {
@@ -66,7 +63,7 @@ public final class TlsFiles {
     watched.readAgain();
   }
 
-  /** What they hold now. */
+  /** The current key material. */
   public Material current() {
     return watched.current();
   }
@@ -76,12 +73,12 @@ public final class TlsFiles {
     return believing;
   }
 
-  /** How long the certificate is valid yet; negative if it is not. */
+  /** The time until the certificate expires; negative if it has expired. */
   public Duration left(Instant now) {
     return Duration.between(now, current().until());
   }
 
-  /** The certificate, for a sentence: where it is, whose, and until when. */
+  /** The certificate's path, subject and expiry, for messages. */
   public String describe() {
     try {
       Material now = current();

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What some files hold, read again when one has changed. They are looked at when somebody asks, at
- * most once a second, and read when they have stood still from one look to the next: half of a file
- * that is being copied may look like a whole one. While they cannot be used, as in the middle of an
- * exchange, what was read before holds. Thread-safe.
+ * The parsed content of files, reloaded on change. The files are polled on access, at most once a
+ * second. They are read only when unchanged between two polls, because a partly copied file may
+ * look complete. While they are invalid, as during a rotation, the previous content stays in use.
+ * Thread-safe.
  *
- * @param <T> what they are read as
+ * @param <T> the parsed type
  */
 public final class WatchedFiles<T> {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
@@ -38,7 +38,7 @@ public final class WatchedFiles<T> {
   }
 
   /**
-   * Reads them.
+   * Reads the initial content.
    *
    * @throws IOException if they cannot be used
    */
@@ -51,7 +51,7 @@ public final class WatchedFiles<T> {
     look.set(System.nanoTime() + LOOK_AGAIN_NANOS);
   }
 
-  /** What they hold. */
+  /** The current content. */
   public T current() {
     long due = look.get();
     long now = System.nanoTime();
@@ -61,13 +61,13 @@ public final class WatchedFiles<T> {
     return current;
   }
 
-  /** Reads them now, whether they have changed or not. */
+  /** Reloads the files, even if unchanged. */
   synchronized void readAgain() {
     told = "";
     try {
       read(marks());
     } catch (IOException e) {
-      LOG.warn("what was read of {} before goes on to hold: {}", files, e.getMessage());
+      LOG.warn("cannot reload {}; keeping the previous content: {}", files, e.getMessage());
     }
   }
 
@@ -76,7 +76,7 @@ public final class WatchedFiles<T> {
     marks = found;
     last = found;
     told = "";
-    LOG.info("{} read again", files);
+    LOG.info("reloaded {}", files);
   }
 
   private synchronized void lookAgain() {
@@ -91,7 +91,7 @@ public final class WatchedFiles<T> {
       String why = String.valueOf(e.getMessage());
       if (!why.equals(told)) {
         told = why; // once, not every second
-        LOG.warn("what was read of {} before goes on to hold: {}", files, why);
+        LOG.warn("cannot reload {}; keeping the previous content: {}", files, why);
       }
     }
   }

@@ -1,8 +1,8 @@
 /**
- * Who may do what. {@link io.registrar.example.master.access.Authenticator} finds out who asks, by
- * what a request shows; a route names the {@link io.registrar.example.master.access.Permission}
- * that it takes; and {@link io.registrar.example.master.access.Authorizer} alone decides. Nothing
- * here knows HTTP's server.
+ * Access control. {@link io.registrar.example.master.access.Authenticator} identifies the caller; a
+ * route names the {@link io.registrar.example.master.access.Permission} that it requires; and
+ * {@link io.registrar.example.master.access.Authorizer} alone decides. Nothing here depends on the
+ * HTTP server.
  *
  * <p>Internal: any release may change it.
  */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The flags that say who is let in over HTTP, and how. */
+/** The flags for HTTP authentication and TLS. */
 final class AccessFlags {
   static final StorageOption<Path> CREDENTIALS =
       StorageOption.path(
@@ -94,7 +94,7 @@ final class AccessFlags {
         scheme(texts).equals("https") ? AccessRules.Plain.REFUSED : AccessRules.Plain.TAKEN);
   }
 
-  /** What the address of this master begins with, for those who are sent there. */
+  /** The scheme of the advertised address. */
   static String scheme(FlagTexts texts) {
     return texts.find(TLS_CERT).isPresent() && !texts.get(SUPPORT_DOWNGRADE) ? "https" : "http";
   }
@@ -120,7 +120,7 @@ final class AccessFlags {
     if (certificate.isPresent() != key.isPresent()
         || certificate.isEmpty() && authority.isPresent()) {
       throw new IllegalArgumentException(
-          "--tls_cert and --tls_key are given together, and --tls_ca with them or not at all");
+          "--tls_cert and --tls_key must be given together, and --tls_ca requires both");
     }
     if (certificate.isEmpty() || key.isEmpty()) {
       return Optional.empty();
@@ -140,7 +140,7 @@ final class AccessFlags {
     }
   }
 
-  /** Java's message of a file that is missing is its name alone. */
+  /** For a missing file, Java's message is only the file name. */
   private static String reason(IOException e) {
     return e instanceof FileSystemException
         ? e.getMessage() + " cannot be read (" + e.getClass().getSimpleName() + ")"
@@ -161,7 +161,7 @@ final class AccessFlags {
     };
   }
 
-  /** Names, also where they are given as the URL of a page or with a port. */
+  /** Parses host names, dropping any scheme, port or path. */
   private static Set<String> readHosts(String text) {
     return Arrays.stream(text.split(","))
         .map(name -> name.strip().toLowerCase(Locale.ROOT))
@@ -174,7 +174,7 @@ final class AccessFlags {
   private static void requireHost(String name) {
     if (!name.matches("[^\\s*/?]+")) {
       throw new IllegalArgumentException(
-          "names of hosts are needed, with commas between them; got '" + name + "'");
+          "comma-separated host names are needed; got '" + name + "'");
     }
   }
 }

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What counts where masters elect one of them.
+ * The flags for leader election.
  *
- * @param advertiseIp where the others send those who ask for the leader, if not where it listens
- * @param advertisePort the port to it
- * @param copyAge how old the records may be that a standby shows
- * @param scheme what the address of this master begins with
- * @param afterLostLead what becomes of a master that has lost the lead
+ * @param advertiseIp the address that clients are redirected to, if not the listening address
+ * @param advertisePort the port that clients are redirected to
+ * @param copyAge the age at which a standby refreshes its copy of the records
+ * @param scheme the scheme of the advertised address
+ * @param afterLostLead what the master does after losing leadership
  */
 public record ElectionFlags(
     Optional<InetAddress> advertiseIp,
@@ -62,9 +62,9 @@ public record ElectionFlags(
   }
 
   /**
-   * Where this master is reached from outside.
+   * The advertised address.
    *
-   * @param ip what it listens on
+   * @param ip the address that it listens on
    * @param port the port that it listens on
    */
   public URI advertised(InetAddress ip, int port) {
@@ -78,10 +78,7 @@ public record ElectionFlags(
             + advertisePort.orElse(port));
   }
 
-  /**
-   * Whether others can use what {@link #advertised} gives: not where it is every address of this
-   * machine.
-   */
+  /** Whether {@link #advertised} is usable by others, that is, not a wildcard address. */
   public boolean canBeFound(InetAddress ip) {
     return !advertiseIp.orElse(ip).isAnyLocalAddress();
   }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The flags that say which agents may come, and what becomes of those that do not come back. */
+/** The flags for agent admission, re-registration and pruning. */
 final class FailoverFlags {
   static final StorageOption<Duration> REREGISTER_TIMEOUT =
       StorageOption.duration(

@@ -23,18 +23,18 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Reads the master's flags and those of the storages on the class path. The command line counts
- * before the environment, the environment before the flags file, and that before the defaults.
+ * Reads the master's flags and those of the storages on the class path. The order of precedence is
+ * command line, environment, flags file, defaults.
  */
 public final class FlagReader {
   private static final String HELP = "--help";
   private static final String VARIABLE_PREFIX = "REGISTRAR_";
   private static final int MOST_SUGGESTIONS = 3;
 
-  /** Names that Mesos gave to flags, and ours; taken where a storage has such an option. */
+  /** Maps Apache Mesos flag names to ours. An alias applies only if a storage has the option. */
   private static final Map<String, String> MESOS_ALIASES = Map.of("quorum", "log_quorum");
 
-  /** What Kubernetes puts into {@code REGISTRAR_PORT} of every pod beside a service registrar. */
+  /** Kubernetes sets {@code REGISTRAR_PORT} to such a value if a service is named registrar. */
   private static final Pattern OF_A_SERVICE = Pattern.compile("(tcp|udp|sctp)://.*:[0-9]+");
 
   private final StorageCatalog catalog;
@@ -52,13 +52,13 @@ public final class FlagReader {
   }
 
   /**
-   * Reads what was given.
+   * Parses the flags.
    *
    * @param arguments the command line
-   * @param environment the environment's variables; those named {@code REGISTRAR_} and a flag's
-   *     name in upper case count
+   * @param environment the environment variables; those named {@code REGISTRAR_} and a flag's name
+   *     in upper case are read
    * @return the flags, or empty if help was asked for
-   * @throws UsageException if something given is unknown, missing or malformed
+   * @throws UsageException if a flag is unknown, missing or malformed
    */
   public Optional<MasterFlags> read(String[] arguments, Map<String, String> environment)
       throws UsageException {
@@ -84,14 +84,14 @@ public final class FlagReader {
     return Optional.of(assemble(texts));
   }
 
-  /** Compose files set variables to nothing that are to be left out. */
+  /** Compose files pass unset variables as empty strings. */
   private boolean isUnset(String name, String text) {
     if (!text.isBlank()) {
       return false;
     }
     try {
       Objects.requireNonNull(known.get(name)).read(text);
-      return false; // to this flag, nothing is something
+      return false; // an empty value is valid for this flag
     } catch (IllegalArgumentException e) {
       return true;
     }
@@ -167,7 +167,7 @@ public final class FlagReader {
 
   private static String unknown(UnmatchedArgumentException e) {
     List<String> suggestions = e.getSuggestions().stream().limit(MOST_SUGGESTIONS).toList();
-    return "there is no flag '"
+    return "unknown flag '"
         + e.getUnmatched().get(0)
         + "'"
         + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?")
@@ -175,7 +175,7 @@ public final class FlagReader {
         + "--help lists the flags";
   }
 
-  /** A flag as it is declared: {@code --work-dir=/a-b} is {@code --work_dir=/a-b}. */
+  /** Normalizes a flag's name: {@code --work-dir=/a-b} becomes {@code --work_dir=/a-b}. */
   private static String underscored(String argument) {
     int equals = argument.indexOf('=');
     int end = equals < 0 ? argument.length() : equals;

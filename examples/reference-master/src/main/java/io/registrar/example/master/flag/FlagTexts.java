@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Texts of flags by name, each with where it was given. What was given first counts. */
+/** Unparsed flag values by name, each with its origin. The first value added wins. */
 final class FlagTexts {
   private final Map<String, StorageOption<?>> known;
   private final Map<String, Given> given = new LinkedHashMap<>();
@@ -16,11 +16,11 @@ final class FlagTexts {
   }
 
   /**
-   * Takes a text, unless a stronger source gave one: then it is not even looked at.
+   * Adds a value. If the flag is already set, the value is ignored without validation.
    *
-   * @param name a known flag, with {@code _} between words; its own name, or another for it
+   * @param name a known flag, with {@code _} between words, or its alias
    * @param origin where it was given, for messages; empty for the command line
-   * @throws UsageException if the flag cannot read it
+   * @throws UsageException if the value is invalid
    */
   void add(String name, String text, String origin) throws UsageException {
     StorageOption<?> option = Objects.requireNonNull(known.get(name), name);
@@ -52,7 +52,7 @@ final class FlagTexts {
     return Optional.ofNullable(given.get(option.name())).map(text -> option.read(text.text()));
   }
 
-  /** The texts that were given for none of these flags. */
+  /** The values of all flags except these. */
   Map<String, String> textsBeside(Iterable<StorageOption<?>> others) {
     Map<String, String> texts = new LinkedHashMap<>();
     given.forEach((name, text) -> texts.put(name, text.text()));

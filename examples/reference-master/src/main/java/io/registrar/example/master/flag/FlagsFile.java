@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A file with a flag a line: {@code name=value}, with or without {@code --}; {@code #} comments.
- */
+/** Reads one {@code name=value} per line; {@code --} is optional and {@code #} starts a comment. */
 final class FlagsFile {
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1");
 
@@ -32,23 +30,24 @@ final class FlagsFile {
     String written = equals < 0 ? line : line.substring(0, equals).strip();
     String name = (written.startsWith("--") ? written.substring(2) : written).replace('-', '_');
     if (equals < 0) {
-      throw new UsageException(origin + " is no flag: write name=value; got '" + line + "'", null);
+      throw new UsageException(
+          origin + " is not a flag: write name=value; got '" + line + "'", null);
     }
     if (name.equals(MasterFlags.FLAGS_FILE.name())) {
-      throw new UsageException(origin + " names another flags file; there can be one", null);
+      throw new UsageException(origin + " names another flags file; only one is allowed", null);
     }
     if (!into.knows(name)) {
       throw new UsageException(
           origin + " has an unknown flag '" + written + "'; --help lists the flags", null);
     }
     String text = line.substring(equals + 1).strip();
-    boolean literal = new File(text).exists(); // a path that an earlier release has taken as it is
+    boolean literal = new File(text).exists(); // earlier releases took such paths literally
     Matcher quoted = QUOTED.matcher(text);
     if (quoted.matches() && !literal) {
       text = quoted.group(2);
     } else if (text.matches(".*\\s#.*") && !literal) {
       throw new UsageException(
-          origin + " has a # after its value; comments stand on lines of their own", null);
+          origin + " has a # after its value; comments must be on lines of their own", null);
     }
     into.add(name, text, origin);
   }

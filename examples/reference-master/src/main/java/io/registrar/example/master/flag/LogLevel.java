@@ -1,6 +1,6 @@
 package io.registrar.example.master.flag;
 
-/** How much is logged: each level with all above it. */
+/** Log levels. Each includes the more severe ones. */
 public enum LogLevel {
   ERROR,
   WARN,

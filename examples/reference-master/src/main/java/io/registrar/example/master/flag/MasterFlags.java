@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the master is told at its start, read and checked.
+ * The master's parsed and validated flags.
  *
  * @param storage which kind of storage
  * @param settings what to open in it
@@ -26,14 +26,14 @@ import java.util.stream.Stream;
  * @param port the port to listen on; 0 for any that is free
  * @param fetchTimeout how long recovery may take without progress
  * @param storeTimeout how long one commit may take
- * @param queueCapacity the most operations that wait for a commit
- * @param failover what becomes of agents that do not come back
+ * @param queueCapacity the maximum number of queued operations
+ * @param failover how to handle agents that do not re-register
  * @param unknownAgents what is done with an agent that the registry does not know
- * @param election what counts where masters elect one of them
+ * @param election the leader election settings
  * @param logLevel how much to log
- * @param setAside records that this master leads without, if it cannot read them
- * @param retention what it keeps beside the records while it leads
- * @param access who is let in over HTTP, and how
+ * @param setAside records to set aside if they are unreadable
+ * @param retention the backup and audit settings
+ * @param access the HTTP access control settings
  */
 public record MasterFlags(
     StorageProvider storage,
@@ -111,9 +111,7 @@ public record MasterFlags(
           .<StorageOption<?>>flatMap(List::stream)
           .toList();
 
-  /**
-   * Flags of a master that can do without no record, keeps nothing beside, and lets everybody in.
-   */
+  /** Flags with no records set aside, no backups or audit file, and no access control. */
   public MasterFlags(
       StorageProvider storage,
       StorageSettings settings,
@@ -145,7 +143,7 @@ public record MasterFlags(
         AccessRules.OPEN);
   }
 
-  /** For a master that warms up: at any free port, for this machine alone, open to every agent. */
+  /** Flags for the warm-up server: a free loopback port, open to every agent. */
   public MasterFlags forWarmUp() {
     return new MasterFlags(
         storage,
@@ -164,7 +162,7 @@ public record MasterFlags(
 
   static InetAddress readAddress(String text) {
     try {
-      // Only what is a number, so that reading a flag asks no name service.
+      // Accept only IP literals, so that parsing a flag never queries DNS.
       if (text.matches("[0-9.]+|[0-9a-fA-F:.%]*:[0-9a-zA-Z:.%]*")) {
         return InetAddress.getByName(text);
       }

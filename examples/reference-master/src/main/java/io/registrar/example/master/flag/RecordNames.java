@@ -9,11 +9,11 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The names of records in a flag: {@code KIND/ID}, with commas between them, percent-encoded. */
+/** Record keys as a flag value: comma-separated, percent-encoded {@code KIND/ID} pairs. */
 public final class RecordNames {
   private RecordNames() {}
 
-  /** As they are given to the flag. */
+  /** Formats the keys as a flag value. */
   public static String write(Collection<RecordKey> keys) {
     return keys.stream()
         .map(key -> key.kind() + "/" + encode(key.id()))
@@ -21,7 +21,7 @@ public final class RecordNames {
   }
 
   /**
-   * @throws IllegalArgumentException if there is one that no record can have
+   * @throws IllegalArgumentException if a key is invalid
    */
   static Set<RecordKey> read(String text) {
     return Arrays.stream(text.split(","))
@@ -36,7 +36,7 @@ public final class RecordNames {
     if (slash < 0) {
       throw new IllegalArgumentException("a record is named KIND/ID; got '" + name + "'");
     }
-    // A percent sign that begins no byte is one.
+    // A percent sign that does not start an escape is literal.
     String id =
         name.substring(slash + 1).replace("+", "%2B").replaceAll("%(?![0-9A-Fa-f]{2})", "%25");
     return new RecordKey(name.substring(0, slash), URLDecoder.decode(id, StandardCharsets.UTF_8));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the leading master keeps beside the records: backups, and who decided what.
+ * The flags for backups and the audit history.
  *
- * @param backups how it makes backups, if it does
- * @param decisionsKept how long decisions stay in the history at least
- * @param auditFile where it writes the history as it comes, if anywhere
+ * @param backups the backup schedule, if any
+ * @param decisionsKept the minimum retention of decisions in the history
+ * @param auditFile the file that the history is appended to, if any
  */
 public record RetentionFlags(
     Optional<BackupOptions> backups, Duration decisionsKept, Optional<Path> auditFile) {
@@ -36,7 +36,7 @@ public record RetentionFlags(
   static final List<StorageOption<?>> OPTIONS =
       List.of(BACKUP_DIR, BACKUP_INTERVAL, BACKUP_KEEP, AUDIT_RETENTION, AUDIT_FILE);
 
-  /** Nothing is kept beside the records, as by a master that warms up. */
+  /** No backups and no audit file, as for the warm-up. */
   static final RetentionFlags NOTHING =
       new RetentionFlags(Optional.empty(), Duration.ofDays(90), Optional.empty());
 

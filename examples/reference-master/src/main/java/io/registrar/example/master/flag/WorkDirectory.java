@@ -7,9 +7,9 @@ public sealed interface WorkDirectory {
   /** The directory; it need not exist yet. */
   Path path();
 
-  /** The one that was asked for. */
+  /** The directory given by the user. */
   record Given(Path path) implements WorkDirectory {}
 
-  /** None was asked for: a place for a storage that forgets, removed at the end. */
+  /** The default for a non-durable storage; removed at shutdown. */
   record Temporary(Path path) implements WorkDirectory {}
 }

@@ -1,5 +1,5 @@
 /**
- * What the master is told at its start: on the command line, in the environment, in a file.
+ * Parses the master's flags from the command line, the environment and a file.
  *
  * <p>Internal: any release may change it.
  */

@@ -21,7 +21,7 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
-/** Brings each request before the {@link Authorizer}, and answers those that it turns away. */
+/** Checks each request with the {@link Authorizer}, and maps denials to HTTP errors. */
 @Singleton
 final class AccessFilter {
 
@@ -37,9 +37,9 @@ final class AccessFilter {
   }
 
   /**
-   * Lets a request in, or throws the answer.
+   * Authorizes a request, or throws the error response.
    *
-   * @param agent tells which agent it is about
+   * @param agent extracts the id of the agent that the request concerns
    */
   void admit(Context ctx, Permission permission, Function<Context, String> agent) {
     if (permission == Permission.NONE) {
@@ -52,7 +52,7 @@ final class AccessFilter {
         .ifPresent(who -> Caller.isKnown(ctx, who));
   }
 
-  /** The same outside the router. Returns who has logged in, if anybody has. */
+  /** Authorizes a request outside the router. Returns the authenticated identity, if any. */
   Optional<Identity> admit(Request request, Permission permission, Supplier<String> agent) {
     if (!request.isSecure()) {
       authorizer.cameWithoutTls();
@@ -71,7 +71,7 @@ final class AccessFilter {
               429, "too many wrong passwords; try again in " + later.seconds() + " seconds")
           .with("Retry-After", Integer.toString(later.seconds()));
     }
-    throw new IllegalStateException("an unknown decision: " + decision);
+    throw new IllegalStateException("unknown decision: " + decision);
   }
 
   private static Shown shown(Request request) {
@@ -81,7 +81,7 @@ final class AccessFilter {
         Request.getRemoteAddr(request));
   }
 
-  /** The common name of the certificate that the connection has shown. */
+  /** The common name of the client certificate. */
   private static Optional<String> certificateName(Request request) {
     X509Certificate[] shown =
         request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
@@ -96,13 +96,13 @@ final class AccessFilter {
                 .map(part -> part.getValue().toString())
                 .findFirst();
       } catch (InvalidNameException e) {
-        return Optional.empty(); // it names nobody
+        return Optional.empty(); // a malformed name is not an identity
       }
     }
     return Optional.empty();
   }
 
-  /** What a proxy hands on comes from anywhere, even if the proxy is here. */
+  /** A proxied request counts as remote, even if the proxy is local. */
   private static Authorizer.From from(Request request) {
     boolean handedOn =
         request.getHeaders().get("Forwarded") != null
@@ -115,7 +115,8 @@ final class AccessFilter {
 
   private static boolean isLoopback(String address) {
     try {
-      return InetAddress.getByName(address).isLoopbackAddress(); // a number: nothing is looked up
+      return InetAddress.getByName(address)
+          .isLoopbackAddress(); // an IP literal needs no DNS lookup
     } catch (UnknownHostException e) {
       return false;
     }

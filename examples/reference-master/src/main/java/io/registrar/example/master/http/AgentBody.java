@@ -7,8 +7,8 @@ import io.registrar.record.Registry;
 import java.util.List;
 
 /**
- * What an agent says of itself, from JSON: {@code {"hostname", "port", "attributes": {},
- * "resources": {}}}.
+ * The JSON body that describes an agent: {@code {"hostname", "port", "attributes": {}, "resources":
+ * {}}}.
  */
 final class AgentBody {
   private static final List<String> FIELDS = List.of("hostname", "port", "attributes", "resources");
@@ -41,7 +41,7 @@ final class AgentBody {
     return info;
   }
 
-  /** The operation, refused where what the body only shows does not agree. */
+  /** Wraps the operation so that it is refused if the body's read-only fields do not match. */
   <R> Operation<R> agreed(Registry now, String id, Operation<R> operation) {
     return body.agreed(now, Agent.TYPE, id, operation);
   }

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Which agents are asked for: those for which all that is given holds.
+ * Selects the agents that meet all given conditions.
  *
- * @param state how they stand
- * @param search a part of the id or the host name, in any case
- * @param attribute {@code NAME=VALUE}, or {@code NAME} alone for any value
- * @param machine the host name, in any case
+ * @param state the agent's status
+ * @param search a substring of the id or host name, ignoring case
+ * @param attribute {@code NAME=VALUE}, or just {@code NAME} for any value
+ * @param machine the host name, ignoring case
  */
 record AgentFilter(
     Optional<Standing> state,
@@ -27,7 +27,7 @@ record AgentFilter(
     implements Predicate<Agent> {
   static final List<String> PARAMETERS = List.of("state", "search", "attribute", "machine");
 
-  /** How an agent stands: its state, or whether it is given work. */
+  /** An agent's state, or its drain or activation status. */
   enum Standing {
     REGISTERED(agent -> agent.state() == AgentState.REGISTERED),
     UNREACHABLE(agent -> agent.state() == AgentState.UNREACHABLE),
@@ -53,7 +53,7 @@ record AgentFilter(
           .orElseThrow(
               () ->
                   RequestException.malformed(
-                      "the parameter 'state' is one of "
+                      "the parameter 'state' must be one of "
                           + Arrays.stream(values())
                               .map(standing -> standing.name().toLowerCase(Locale.ROOT))
                               .collect(Collectors.joining(", "))
@@ -71,7 +71,7 @@ record AgentFilter(
         query.find("machine"));
   }
 
-  /** Whether every agent is asked for. */
+  /** Whether no condition is set. */
   boolean isOpen() {
     return state.isEmpty() && search.isEmpty() && attribute.isEmpty() && machine.isEmpty();
   }
@@ -89,7 +89,7 @@ record AgentFilter(
         || agent.hostname().toLowerCase(Locale.ROOT).contains(part);
   }
 
-  /** Names may have an equals sign too, so what is wanted is not taken apart. */
+  /** Names may contain an equals sign, so the condition cannot be split at one. */
   private static boolean has(Map<String, String> attributes, String wanted) {
     for (Map.Entry<String, String> attribute : attributes.entrySet()) {
       String name = attribute.getKey();

@@ -14,9 +14,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The agents in the order of their ids, a page at a time: {@code /agents?state=&after=&limit=}, and
- * those alone that an {@link AgentFilter} lets through. With {@code skip=N} the first N are left
- * out, and {@code matching} says how many there are.
+ * Lists agents by id, one page at a time, filtered by an {@link AgentFilter}: {@code
+ * /agents?state=&after=&limit=}. With {@code skip=N} the first N are omitted, and {@code matching}
+ * gives the total.
  */
 final class AgentListResource implements Resource {
   private static final int DEFAULT_LIMIT = 1_000;

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** One agent: that it registers, what is known of it, and what becomes of it. */
+/** Routes to register, read and remove an agent, and to change its state. */
 final class AgentResource implements Resource {
   private static final String NAME = "agent";
 
@@ -86,7 +86,7 @@ final class AgentResource implements Resource {
     decide(ctx, id, new MarkAgentUnreachable(id, Instant.now()));
   }
 
-  /** With a body, the agent describes itself anew; without, it is taken back as it was. */
+  /** A body replaces the agent's description; without one, the stored description is kept. */
   private void reachable(Context ctx, String id) {
     byte[] bytes = RequestBody.read(ctx);
     report(
@@ -98,9 +98,7 @@ final class AgentResource implements Resource {
     return body.agreed(changes.now(), id, new MarkAgentReachable(id, body.info()));
   }
 
-  /**
-   * An agent that the registry has never known is admitted, also where only known ones may come.
-   */
+  /** Admits a new agent, even if unknown agents may not register themselves. */
   private void admit(Context ctx, String id) {
     AgentBody body = AgentBody.read(RequestBody.read(ctx));
     report(

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether an agent is given work: it is drained, deactivated and reactivated. */
+/** Routes to drain, deactivate and reactivate an agent. */
 final class AgentWorkResource implements Resource {
   private final Changes changes;
 

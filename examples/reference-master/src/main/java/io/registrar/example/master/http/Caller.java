@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Under which name a request is kept in the history: that of who has logged in. The name in the
- * header counts where nobody has, and from who may speak for others.
+ * Determines the principal recorded in the history, normally the authenticated name. The header is
+ * used for anonymous requests and for identities that may act on behalf of others.
  */
 final class Caller {
   static final String HEADER = "X-Registrar-Principal";
@@ -17,12 +17,12 @@ final class Caller {
 
   private Caller() {}
 
-  /** This request comes from somebody who has logged in. */
+  /** Attaches the authenticated identity to the request. */
   static void isKnown(Context ctx, Identity who) {
     ctx.attribute(KNOWN, who);
   }
 
-  /** Who has logged in, if anybody has. */
+  /** The authenticated identity, if any. */
   static Optional<Identity> known(Context ctx) {
     return Optional.ofNullable(ctx.attribute(KNOWN));
   }
@@ -33,7 +33,7 @@ final class Caller {
 
   static Principal of(@Nullable Identity who, @Nullable String header) {
     if (who != null && (header == null || who.speaks() == Identity.Speaks.FOR_ITSELF)) {
-      return named("the name that has logged in", who.name());
+      return named("the authenticated name", who.name());
     }
     return header == null
         ? NOBODY_IN_PARTICULAR

@@ -5,15 +5,15 @@ import io.registrar.record.RecordType;
 import java.util.function.Function;
 
 /**
- * What is answered to a change that was made, or that found all as it should be.
+ * The response to a change request.
  *
  * @param status the HTTP status
- * @param content the fields of the answer
+ * @param content the fields of the response
  */
 record ChangeResponse(int status, JsonResponses.Content content) {
-  /** A record as it is now, under its name. */
+  /** A response with the record's current value in the named field. */
   static <V> ChangeResponse of(int status, String name, RecordType<V> type, V value) {
-    // Before the answer's generator is open: a nested one cannot reuse the thread's buffers.
+    // Encode before the response's generator opens: a nested one cannot reuse the thread's buffers.
     byte[] encoded = type.codec().encode(value, null);
     return new ChangeResponse(
         status,
@@ -23,7 +23,7 @@ record ChangeResponse(int status, JsonResponses.Content content) {
         });
   }
 
-  /** The whole answer to an outcome: the version and the result, or the refusal. */
+  /** The complete response to an outcome: the version and the result, or the refusal. */
   static <R> ChangeResponse to(Outcome<R> outcome, Function<R, ChangeResponse> answer) {
     if (outcome instanceof Outcome.Applied<R> applied) {
       return answer.apply(applied.result()).at(applied.version());

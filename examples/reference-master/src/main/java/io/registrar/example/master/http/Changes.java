@@ -17,9 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the registrar perform what a request asks for, and answers once the outcome is there. No
- * thread waits meanwhile; the answer is written by a thread of the HTTP server, because the one
- * that brings the outcome must not block.
+ * Submits a request's operation to the registrar and responds asynchronously. An HTTP server thread
+ * writes the response, because the thread that delivers outcomes must not block.
  */
 @Singleton
 final class Changes {
@@ -35,7 +34,7 @@ final class Changes {
   /**
    * Performs an operation for a request.
    *
-   * @param answer what to answer to what the operation told
+   * @param answer maps the operation's result to a response
    */
   <R> void perform(Context ctx, Operation<R> operation, Function<R, ChangeResponse> answer) {
     perform(ctx, operation, outcome -> {}, answer);
@@ -44,8 +43,8 @@ final class Changes {
   /**
    * Performs an operation for a request.
    *
-   * @param first is told the outcome before anyone else; it must not block
-   * @param answer what to answer to what the operation told
+   * @param first receives the outcome before the response is sent; it must not block
+   * @param answer maps the operation's result to a response
    */
   <R> void perform(
       Context ctx,
@@ -67,9 +66,9 @@ final class Changes {
   }
 
   /**
-   * Has something performed for a request that reaches the registrar by a way of its own.
+   * Performs an operation that the given function submits.
    *
-   * @param answer what to answer to what the operation told
+   * @param answer maps the operation's result to a response
    */
   <R> void performBy(
       Context ctx,
@@ -88,12 +87,12 @@ final class Changes {
                     answering));
   }
 
-  /** The records as they are, or the answer that this master does not lead yet. */
+  /** Returns the current registry, or throws {@link NotLeadingException}. */
   Registry now() {
     return registrar(leader).registry();
   }
 
-  /** The registrar, or the answer that there is none yet. */
+  /** Returns the registrar, or throws {@link NotLeadingException}. */
   static Registrar registrar(Leader leader) {
     return leader.registrar().orElseThrow(NotLeadingException::new);
   }

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What time the leader has, by how much it is ahead of another clock, and an operator's word for
- * where there is no other: {@code /clock}.
+ * Serves {@code /clock}: the leader's time and its offset from a reference clock. If there is no
+ * reference clock, an operator can confirm the time here.
  */
 final class ClockResource implements Resource {
   private final Leader leader;

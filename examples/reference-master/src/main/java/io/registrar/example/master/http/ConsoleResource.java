@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The console, pages for people: {@code /}, and the files that it is made of below {@code
- * /console/}. They fetch nothing but this master's own answers, and browsers are told to allow them
- * nothing else.
+ * Serves the web console at {@code /} and its assets under {@code /console/}. The console fetches
+ * only from this master, which its content security policy enforces.
  */
 final class ConsoleResource implements Resource {
   private static final String FOLDER = "/console/";
@@ -27,7 +26,7 @@ final class ConsoleResource implements Resource {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  /** With trusted types, no text can become markup, whatever a script does with it. */
+  /** Trusted Types prevent scripts from turning text into markup. */
   private static final String OWN_ALONE =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
@@ -65,12 +64,12 @@ final class ConsoleResource implements Resource {
           .header("Content-Security-Policy", OWN_ALONE)
           .header("X-Content-Type-Options", "nosniff")
           .header("Referrer-Policy", "no-referrer")
-          .header("Cache-Control", "no-cache") // all files are of one release
+          .header("Cache-Control", "no-cache") // never mix files from different releases
           .result(file.readAllBytes());
     }
   }
 
   private static RequestException missing(String name) {
-    return new RequestException(404, "the console has no file '" + name + "'; it begins at /");
+    return new RequestException(404, "the console has no file '" + name + "'; its start page is /");
   }
 }

@@ -15,10 +15,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Refuses what a stranger's web page has a browser send, with whatever the browser knows of its
- * user: requests that change something, from a page that is not this master's; and, where {@code
- * --http_hosts} is given, all to a loopback address under a name that is not its own, which a
- * stranger can have point there. Programs other than browsers send none of these headers.
+ * Protects against cross-site request forgery by rejecting writes from pages of another origin. If
+ * {@code --http_hosts} is set, it also protects against DNS rebinding by rejecting all requests to
+ * a loopback address under an unknown host name. Only browsers send the origin headers.
  */
 final class CrossOriginFilter extends Handler.Wrapper {
   private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
@@ -40,9 +39,9 @@ final class CrossOriginFilter extends Handler.Wrapper {
       JettyErrors.write(
           response,
           421,
-          "this master does not go by the name '"
+          "this master does not serve the host name '"
               + Request.getServerName(request)
-              + "'; if it is to, add the name to --http_hosts",
+              + "'; to allow it, add the name to --http_hosts",
           callback);
       return true;
     }
@@ -51,8 +50,8 @@ final class CrossOriginFilter extends Handler.Wrapper {
       JettyErrors.write(
           response,
           403,
-          "a web page of another origin may not change anything here; if it is to, add its host to"
-              + " --http_hosts",
+          "a web page of another origin may not change anything here; to allow it, add its"
+              + " host to --http_hosts",
           callback);
       return true;
     }
@@ -68,7 +67,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
     return address != null && address.isLoopbackAddress();
   }
 
-  /** An address can be nobody else's, and so can {@code localhost}. */
+  /** IP literals and {@code localhost} cannot be rebound, so they are always allowed. */
   private boolean isOwn(String name) {
     String host = name.toLowerCase(Locale.ROOT);
     return host.matches("[0-9.]+|\\[?[0-9a-f:.]*:[0-9a-f:.]*]?")
@@ -76,7 +75,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
         || hosts.contains(host);
   }
 
-  /** New browsers say where a page is from; older ones name its origin alone. */
+  /** Current browsers send Sec-Fetch-Site; older ones send only Origin. */
   private boolean isForeign(HttpFields headers) {
     String origin = headers.get(HttpHeader.ORIGIN);
     String site = headers.get("Sec-Fetch-Site");

@@ -5,7 +5,7 @@ import io.registrar.login.Pem;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/** Begins each connection with what the files hold then; those that stand go on. */
+/** Uses the current TLS files for each new connection. Established connections are unaffected. */
 final class CurrentTls extends SslContextFactory.Server {
   private final TlsFiles files;
   private volatile TlsFiles.Material used;
@@ -51,7 +51,7 @@ final class CurrentTls extends SslContextFactory.Server {
       reload(factory -> take(now));
       used = now;
     } catch (Exception e) {
-      throw new IllegalStateException("TLS cannot take up what the files hold now", e);
+      throw new IllegalStateException("cannot reload the TLS files", e);
     }
   }
 }

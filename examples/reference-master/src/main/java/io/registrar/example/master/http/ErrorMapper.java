@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one place where what went wrong becomes a status and a sentence. */
+/** Maps every failure to an HTTP status and an error message. */
 final class ErrorMapper {
   private static final Logger LOG = LoggerFactory.getLogger(ErrorMapper.class);
   private static final String RETRY_AFTER_SECONDS = "1";
@@ -22,11 +22,11 @@ final class ErrorMapper {
 
   static void install(RoutesConfig routes) {
     routes.exception(Exception.class, ErrorMapper::answer);
-    // Javalin has a mapper of its own for these, which is nearer to them than the one above.
+    // Javalin's built-in mapper for this type would take precedence over the one above.
     routes.exception(HttpResponseException.class, ErrorMapper::answer);
   }
 
-  /** The status of an answer to what the registrar refused. */
+  /** The HTTP status for a refusal. */
   static int status(Refusal.Cause cause) {
     return switch (cause) {
       case UNKNOWN -> 404;
@@ -37,7 +37,7 @@ final class ErrorMapper {
     };
   }
 
-  /** Answers a request that failed with this. */
+  /** Sends the error response for a failure. */
   static void answer(Throwable problem, Context ctx) {
     RequestException answer = explain(problem, ctx.method() + " " + ctx.path());
     answer.headers().forEach(ctx::header);
@@ -45,7 +45,7 @@ final class ErrorMapper {
   }
 
   /**
-   * The status, headers and sentence for a failure.
+   * The status, headers and message for a failure.
    *
    * @param request its method and path
    */
@@ -68,8 +68,8 @@ final class ErrorMapper {
       RequestException answer = new RequestException(http.getStatus(), describe(http, request));
       return http.getStatus() == 405 ? answer.with("Allow", possible(http)) : answer;
     }
-    LOG.error("a fault while answering {}", request, problem);
-    return new RequestException(500, "a fault in the master: " + problem + "; its log says more");
+    LOG.error("internal error while handling {}", request, problem);
+    return new RequestException(500, "internal error in the master: " + problem + "; see its log");
   }
 
   private static int status(RegistrarException failure) {
@@ -85,9 +85,9 @@ final class ErrorMapper {
       return what + "; try again later";
     }
     if (failure instanceof RegistrarEndedException) {
-      return what + "; nothing was changed: ask the master that leads now";
+      return what + "; nothing was changed: ask the current leader";
     }
-    return what + "; the master stops: once one leads again, read what holds";
+    return what + "; the master is stopping: check the outcome once there is a new leader";
   }
 
   private static String possible(HttpResponseException http) {
@@ -97,10 +97,10 @@ final class ErrorMapper {
   private static String describe(HttpResponseException http, String request) {
     return switch (http.getStatus()) {
       case 404 ->
-          "there is nothing at "
+          "no route for "
               + request
-              + "; /openapi.json describes what there is, such as /agents and /agent?id=";
-      case 405 -> request + " is not possible; possible here: " + possible(http);
+              + "; /openapi.json lists the routes, such as /agents and /agent?id=";
+      case 405 -> request + " is not allowed; allowed methods: " + possible(http);
       default -> request + " was refused: " + http.getMessage();
     };
   }

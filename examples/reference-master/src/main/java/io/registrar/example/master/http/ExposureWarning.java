@@ -11,7 +11,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says at the start what anybody can do who reaches this master over the network. */
+/** Warns at startup about what unauthenticated remote clients can do. */
 final class ExposureWarning {
   private static final Logger LOG = LoggerFactory.getLogger(ExposureWarning.class);
 
@@ -23,19 +23,19 @@ final class ExposureWarning {
     List<String> open = ip.isLoopbackAddress() ? List.of() : open(rules);
     if (!open.isEmpty()) {
       LOG.warn(
-          "ANYBODY who reaches this master at {} can {}, without logging in: --credentials and"
-              + " --authenticate_agents, --authenticate_http_readonly and"
-              + " --authenticate_http_readwrite close it",
+          "ANYBODY who reaches this master at {} can {}, without logging in: --credentials"
+              + " and --authenticate_agents, --authenticate_http_readonly and"
+              + " --authenticate_http_readwrite restrict this",
           ip.getHostAddress(),
           String.join(", ", open));
     }
   }
 
-  /** A certificate that clients will not take, or soon no longer. */
+  /** Warns if the certificate has expired or expires soon. */
   static void tell(TlsFiles files, Instant now) {
     if (files.left(now).compareTo(SOON) < 0) {
       LOG.warn(
-          "{} {}; put a new one into the file, which is read again",
+          "{} {}; replace the file, which is reloaded automatically",
           files.describe(),
           files.left(now).isNegative() ? "HAS EXPIRED" : "expires soon");
     }
@@ -45,7 +45,7 @@ final class ExposureWarning {
     List<String> open = new ArrayList<>();
     if (!rules.insisted().contains(Permission.ADMINISTER)
         && rules.administration() == AccessRules.Administration.ANYWHERE) {
-      open.add("take away the votes of the members that keep the registry");
+      open.add("remove voting members of the registry's storage");
     }
     if (!rules.insisted().contains(Permission.CHANGE)) {
       open.add("remove agents and change every record");

@@ -7,7 +7,7 @@ import io.registrar.failover.FailoverStatus;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Which agents have come back since this master leads, in numbers: {@code /failover}. */
+/** Serves {@code /failover}: agent re-registration counts since this master became leader. */
 final class FailoverResource implements Resource {
   private final AgentReregistration agentReregistration;
 

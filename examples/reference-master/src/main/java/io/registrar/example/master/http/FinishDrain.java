@@ -10,10 +10,10 @@ import io.registrar.record.Drain;
 import java.time.Instant;
 
 /**
- * An agent that was being drained is empty: it is marked so, and gone where that was asked for, in
- * one step. Made of the library's {@link MarkAgentDrained} and {@link MarkAgentGone}.
+ * Marks a draining agent as drained and, if the drain requested it, as gone, in one step. Combines
+ * {@link MarkAgentDrained} and {@link MarkAgentGone}.
  *
- * <p>Refused if the agent is unknown or gone, or is not being drained.
+ * <p>Refused if the agent is unknown, gone or not draining.
  *
  * @param id the agent's id
  * @param now the time at which it is gone

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Text in a header. The server gives each of its bytes as a character; it is UTF-8. */
+/** Decodes UTF-8 header values, which the server delivers as one character per byte. */
 final class HeaderText {
   private HeaderText() {}
 
-  /** The text; bytes that are no UTF-8 are taken as ISO 8859-1, as some clients still send. */
+  /** Falls back to ISO 8859-1, which some clients still send, if the bytes are not valid UTF-8. */
   static String read(String header) {
     byte[] bytes = header.getBytes(StandardCharsets.ISO_8859_1);
     try {

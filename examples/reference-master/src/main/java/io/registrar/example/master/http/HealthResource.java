@@ -7,7 +7,7 @@ import io.registrar.example.master.access.Permission;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;
 
-/** Whether the process answers ({@code /health/live}), and whether it leads ({@code /ready}). */
+/** Liveness ({@code /health/live}) and leadership ({@code /health/ready}) probes. */
 final class HealthResource implements Resource {
   private final Leader leader;
 
@@ -29,11 +29,12 @@ final class HealthResource implements Resource {
   private void ready(Context ctx) {
     if (leader.standby().isPresent()) {
       throw new RequestException(
-          503, "this master stands by; " + LeaderRedirect.PATH + " tells where the leader is");
+          503, "this master is a standby; " + LeaderRedirect.PATH + " redirects to the leader");
     }
     Registrar registrar = Changes.registrar(leader);
     if (registrar.terminated().isDone()) {
-      throw new RequestException(503, "this master leads no longer; ask the one that does");
+      throw new RequestException(
+          503, "this master is no longer the leader; ask the current leader");
     }
     Registry registry = registrar.registry();
     JsonResponses.send(

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who did what, oldest first: {@code /history}, or {@code /history?agent=ID} of one agent; with
- * {@code latest=N} only the last of it.
+ * Serves the audit history, oldest first: {@code /history}. {@code agent=ID} selects one agent, and
+ * {@code latest=N} the last N entries.
  */
 final class HistoryResource implements Resource {
   private final ReadSource readSource;

@@ -10,7 +10,7 @@ import io.registrar.example.master.metric.BaseUnitGauges;
 import io.registrar.example.master.metric.LeadMetrics;
 import java.util.List;
 
-/** What the master answers to: each resource is named here, and found by its constructor. */
+/** Binds the HTTP resources. Every resource must be listed here. */
 public final class HttpModule extends AbstractModule {
   private static final List<Class<? extends Resource>> RESOURCES =
       List.of(

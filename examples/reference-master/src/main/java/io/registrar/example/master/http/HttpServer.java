@@ -22,10 +22,10 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 
-/** Listens, and hands requests to the resources. */
+/** The HTTP server, which dispatches requests to the resources. */
 @Singleton
 public final class HttpServer implements AutoCloseable {
-  /** Longer than a commit may take by default, so that what is in flight is answered. */
+  /** Longer than the default commit timeout, so that in-flight requests can complete. */
   private static final long STOP_MILLIS = 30_000;
 
   /** After a failover all agents connect at once. Linux lowers this to net.core.somaxconn. */
@@ -76,7 +76,7 @@ public final class HttpServer implements AutoCloseable {
             });
   }
 
-  /** What is served, each as its method and path. */
+  /** The method and path of every route. */
   Set<String> routes() {
     return javalin.unsafe.internalRouter.allHttpHandlers().stream()
         .map(parsed -> parsed.endpoint)
@@ -86,10 +86,10 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Starts listening.
    *
-   * @return the address to reach it at
-   * @throws IOException if it cannot listen there
+   * @return the server's address
+   * @throws IOException if the address cannot be bound
    */
   public URI start() throws IOException {
     String host = flags.ip().getHostAddress();
@@ -107,7 +107,7 @@ public final class HttpServer implements AutoCloseable {
     return URI.create(scheme + "://" + shown + ":" + javalin.port());
   }
 
-  /** Accepts nothing more, lets what is in flight be answered, and ends. Idempotent. */
+  /** Stops accepting requests, waits for those in flight, and shuts down. Idempotent. */
   @Override
   public void close() {
     javalin.stop();
@@ -146,7 +146,7 @@ public final class HttpServer implements AutoCloseable {
     server.setErrorHandler(new JettyErrors());
   }
 
-  /** Ids are any text: Jetty must not refuse or normalise what the resources decode themselves. */
+  /** Ids are arbitrary: Jetty must not refuse or normalise paths that the resources decode. */
   private static void verbatim(HttpConfiguration http) {
     http.setUriCompliance(UriCompliance.UNSAFE);
     http.setSendServerVersion(false);

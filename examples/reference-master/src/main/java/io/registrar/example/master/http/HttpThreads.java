@@ -4,7 +4,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The threads that read requests and write answers; started and stopped with the server. */
+/** The HTTP thread pool, started and stopped with the server. */
 @Singleton
 final class HttpThreads {
   private static final int MOST = 64;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The same shape of error for what fails before a resource sees it, such as a broken request. */
+/** Uses the JSON error format for requests that fail before they reach a resource. */
 final class JettyErrors extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(JettyErrors.class);
 
@@ -21,24 +21,24 @@ final class JettyErrors extends ErrorHandler {
       @Nullable String message,
       @Nullable Throwable cause,
       Callback callback) {
-    LOG.debug("a request was answered {}: {}", code, message, cause);
-    // Jetty closes the connection after most of these, and a client that is not told uses it again.
+    LOG.debug("request failed with status {}: {}", code, message, cause);
+    // Jetty usually closes the connection here; without this header a client would try to reuse it.
     response.getHeaders().put(HttpHeader.CONNECTION, "close");
     write(response, code, sentence(code), callback);
   }
 
-  /** Answers with an error, where no resource has seen the request. */
+  /** Sends an error response outside the router. */
   static void write(Response response, int status, String sentence, Callback callback) {
     JsonResponses.send(
         response, status, json -> json.writeStringField("error", sentence), callback);
   }
 
-  /** In our own words: those of the server's parser speak of its states. */
+  /** Replaces Jetty's messages, which refer to parser states. */
   private static String sentence(int status) {
     return switch (status) {
-      case 503 -> "this master is stopping; ask the one that leads next";
-      case 408 -> "the request did not come in time; send it again";
-      case 414 -> "the address of the request is too long";
+      case 503 -> "this master is stopping; ask the next leader";
+      case 408 -> "the request timed out; send it again";
+      case 414 -> "the request URI is too long";
       case 431 -> "the headers of the request are too long";
       default ->
           "the request cannot be read (status "

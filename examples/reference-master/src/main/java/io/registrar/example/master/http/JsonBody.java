@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A JSON object of a request, and those in it. Whatever is wrong is named: which field, what was
- * expected, what came. A field that is not known is refused.
+ * A JSON object in a request. Errors name the field and the expected and actual values. Unknown
+ * fields are rejected.
  */
 final class JsonBody {
   private static final Pattern WEEKS = Pattern.compile("P([0-9]{1,9})W");
@@ -32,10 +32,10 @@ final class JsonBody {
             name -> {
               if (!fields.contains(name)) {
                 throw RequestException.malformed(
-                    "there is no field '"
+                    "unknown field '"
                         + path
                         + name
-                        + "'; there are "
+                        + "'; known fields: "
                         + String.join(", ", fields));
               }
             });
@@ -44,22 +44,22 @@ final class JsonBody {
   /**
    * Reads a body.
    *
-   * @param fields the names that it may have
+   * @param fields the allowed field names
    */
   static JsonBody parse(byte[] bytes, List<String> fields) {
     return new JsonBody(JsonDocument.parse(bytes, fields), "", fields);
   }
 
   /**
-   * An object that was read already.
+   * Wraps a parsed object.
    *
-   * @param path what stands before the names of its fields in messages
+   * @param path the prefix of its field names in error messages
    */
   static JsonBody of(JsonNode body, String path, List<String> fields) {
     return new JsonBody(body, path, fields);
   }
 
-  /** What is made of a body, where the record itself knows what is out of range. */
+  /** Builds a value, and reports its validation errors as a malformed request. */
   static <T> T valid(Supplier<T> made) {
     try {
       return made.get();
@@ -93,7 +93,7 @@ final class JsonBody {
     return value.map(JsonNode::longValue);
   }
 
-  /** To JSON, 1, 1.0 and 1e0 are one number. */
+  /** In JSON, 1, 1.0 and 1e0 are the same number. */
   private static boolean isWhole(JsonNode value) {
     return value.isNumber() && value.doubleValue() == Math.rint(value.doubleValue());
   }
@@ -102,7 +102,7 @@ final class JsonBody {
     return amount(path + field, required(field));
   }
 
-  /** Whether a field is there and true. */
+  /** Whether a field is present and true. */
   boolean isTrue(String field) {
     Optional<JsonNode> value = find(field);
     if (value.isPresent() && !value.get().isBoolean()) {
@@ -128,7 +128,7 @@ final class JsonBody {
     return map(field, JsonBody::amount);
   }
 
-  /** A list of texts; empty if the field is absent. */
+  /** A list of strings; empty if the field is absent. */
   List<String> textList(String field) {
     return find(field).map(list -> elements(field, list, JsonBody::text)).orElse(List.of());
   }
@@ -138,7 +138,7 @@ final class JsonBody {
     return elements(field, required(field), (name, node) -> object(name, node, fields));
   }
 
-  /** An object in this one. */
+  /** A nested object. */
   JsonBody object(String field, List<String> fields) {
     return object(path + field, required(field), fields);
   }
@@ -192,7 +192,7 @@ final class JsonBody {
     }
   }
 
-  /** As ISO 8601 has it, but for years and months, which last now longer and now shorter. */
+  /** Parses an ISO 8601 duration, except for years and months, whose length varies. */
   private static Duration duration(CharSequence text) {
     Matcher weeks = WEEKS.matcher(text);
     return weeks.matches()
@@ -223,7 +223,7 @@ final class JsonBody {
 
   private static RequestException wrong(String name, String expected, JsonNode got) {
     return RequestException.malformed(
-        "the field '" + name + "' is " + expected + "; got " + JsonDocument.shown(got));
+        "the field '" + name + "' must be " + expected + "; got " + JsonDocument.shown(got));
   }
 
   @FunctionalInterface

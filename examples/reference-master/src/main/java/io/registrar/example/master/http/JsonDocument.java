@@ -13,7 +13,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 
-/** The body of a request as one JSON object, read strictly: nothing twice, nothing after it. */
+/** Parses a request body as one JSON object, rejecting duplicate fields and trailing content. */
 final class JsonDocument {
   private static final int MOST_SHOWN = 60;
   private static final String TWICE = "Duplicate field";
@@ -29,7 +29,7 @@ final class JsonDocument {
   /**
    * Reads an object.
    *
-   * @param fields what it may have, for the message
+   * @param fields the allowed field names, for the error message
    */
   static JsonNode parse(byte[] bytes, List<String> fields) {
     JsonNode node;
@@ -38,20 +38,23 @@ final class JsonDocument {
     } catch (JsonProcessingException e) {
       throw RequestException.malformed(explain(e));
     } catch (IOException e) {
-      throw RequestException.malformed("the body is no JSON in UTF-8");
+      throw RequestException.malformed("the body is not valid JSON in UTF-8");
     }
     if (!node.isObject()) {
       throw RequestException.malformed(
-          "the body is a JSON object with " + String.join(", ", fields) + "; got " + shown(node));
+          "the body must be a JSON object with "
+              + String.join(", ", fields)
+              + "; got "
+              + shown(node));
     }
     return node;
   }
 
-  /** In our own words: those of the parser speak of its features and classes. */
+  /** Replaces Jackson's messages, which refer to its features and classes. */
   private static String explain(JsonProcessingException e) {
     if (e instanceof StreamConstraintsException) {
       StreamReadConstraints most = StreamReadConstraints.defaults();
-      return "the body is more than is read here: nested more than "
+      return "the body exceeds the parser's limits: nested more than "
           + most.getMaxNestingDepth()
           + " deep, or with a number of more than "
           + most.getMaxNumberLength()
@@ -63,19 +66,19 @@ final class JsonDocument {
         e instanceof JsonEOFException
             ? "it ends too early"
             : e instanceof MismatchedInputException
-                ? "something follows after its end"
+                ? "trailing content"
                 : String.valueOf(e.getOriginalMessage()).startsWith(TWICE)
                     ? e.getOriginalMessage()
-                    : "something else is expected";
+                    : "unexpected input";
     JsonLocation place = e.getLocation();
-    return "the body is no JSON: "
+    return "the body is not valid JSON: "
         + why
         + (place == null
             ? ""
             : " at line " + place.getLineNr() + ", column " + place.getColumnNr());
   }
 
-  /** A value in a message, cut if it is long. */
+  /** Formats a value for an error message, truncated if long. */
   static String shown(JsonNode node) {
     if (node.isMissingNode()) {
       return "nothing";

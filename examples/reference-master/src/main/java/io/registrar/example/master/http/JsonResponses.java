@@ -19,25 +19,25 @@ import org.eclipse.jetty.http.MimeTypes;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** How answers are written: JSON in UTF-8. */
+/** Writes JSON responses in UTF-8. */
 final class JsonResponses {
   private static final String JSON_TYPE = "application/json";
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonResponses() {}
 
-  /** What an answer says. */
+  /** Writes the fields of a response. */
   @FunctionalInterface
   interface Content {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  /** Answers with one JSON object, made in memory. */
+  /** Sends one JSON object, buffered in memory. */
   static void send(Context ctx, int status, Content fields) {
     ctx.status(status).contentType(JSON_TYPE).result(toBytes(ReadSource.age(ctx), fields));
   }
 
-  /** The same outside the router. Does not block. */
+  /** Sends one JSON object outside the router. Does not block. */
   static void send(Response response, int status, Content fields, Callback callback) {
     response.setStatus(status);
     response.getHeaders().put(MimeTypes.Type.APPLICATION_JSON.getContentTypeField());
@@ -49,18 +49,18 @@ final class JsonResponses {
     try {
       write(age, bytes, fields);
     } catch (IOException e) {
-      throw new IllegalStateException("an answer cannot be made", e);
+      throw new IllegalStateException("cannot serialize the response", e);
     }
     return bytes.toByteArray();
   }
 
-  /** Answers with one JSON object of any length, sent as it is made. */
+  /** Streams one JSON object of any length. */
   static void stream(Context ctx, Content fields) throws IOException {
     ctx.status(200).contentType(JSON_TYPE);
     write(ReadSource.age(ctx), ctx.outputStream(), fields);
   }
 
-  /** Answers with an error: a sentence that says what was wrong and what to do. */
+  /** Sends an error, whose message says what was wrong and what to do. */
   static void error(Context ctx, int status, String sentence) {
     send(ctx, status, json -> json.writeStringField("error", sentence));
   }
@@ -70,7 +70,7 @@ final class JsonResponses {
     json.writeRawValue(new String(value, StandardCharsets.UTF_8));
   }
 
-  /** Answers with one record as it is stored, or that there is none. */
+  /** Sends one record in its stored form, or 404. */
   static void record(Context ctx, Registry registry, RecordKey key, String name) {
     byte[] stored =
         registry
@@ -90,7 +90,7 @@ final class JsonResponses {
         });
   }
 
-  /** Answers with these records of a type as they are stored, streamed. */
+  /** Streams the given records in their stored form. */
   static <V> void records(
       Context ctx, Registry registry, RecordType<V> type, String name, Stream<V> values)
       throws IOException {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How this master did over the last hour: {@code /metrics/last-hour}. For plots, so each number has
- * a list of its own, with null for what was not known.
+ * Serves {@code /metrics/last-hour} for plotting: one array per series, with null for missing
+ * samples.
  */
 final class LastHourResource implements Resource {
   private final LastHour lastHour;

@@ -15,10 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Stands in front of the resources while this master does not lead: sends whoever wants to change
- * something, or asks what only the leader knows, to the leader with 307, so that the method and the
- * body stay; and asks them to come again while there is none. {@code /redirect} is for who only
- * wants to know where the leader is.
+ * Redirects writes and leader-only reads from a standby to the leader. Status 307 preserves the
+ * method and body. If there is no leader, clients are asked to retry. {@code /redirect} only
+ * locates the leader.
  */
 final class LeaderRedirect {
   static final String PATH = "/redirect";
@@ -41,8 +40,8 @@ final class LeaderRedirect {
   }
 
   /**
-   * Whether a request was the leader's to answer, and was sent there. Asked before its body is read
-   * and judged, which is the leader's to do as well.
+   * Redirects a write if this master is a standby, and returns whether it did. Runs before the body
+   * is read, because validation is also left to the leader.
    */
   boolean takes(Context ctx) {
     boolean changes = leader.standby().isPresent() && !READING.contains(ctx.method());
@@ -75,7 +74,7 @@ final class LeaderRedirect {
     } catch (NotKnownException e) {
       ErrorMapper.answer(
           new RequestException(
-              503, "who leads cannot be found out (" + e.getMessage() + "); try again later"),
+              503, "cannot determine the leader (" + e.getMessage() + "); try again later"),
           ctx);
     }
   }
@@ -88,13 +87,13 @@ final class LeaderRedirect {
             : "this master does not lead yet; try again later");
   }
 
-  /** This master was told no address of its own: whoever asks has found one. */
+  /** This master has no advertised address, so the redirect is relative. */
   private static void sendHere(Context ctx) {
     ctx.header("Location", "/");
     JsonResponses.error(
         ctx,
         TEMPORARY_REDIRECT,
-        "this is the leader, where you have asked; for it to tell an address, start it with"
+        "this master is the leader; to advertise an address, start it with"
             + " --advertise_ip=ADDRESS");
   }
 
@@ -102,19 +101,18 @@ final class LeaderRedirect {
     String address = asAsked(ctx, known);
     String base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
     ctx.header("Location", base + target);
-    JsonResponses.error(
-        ctx, TEMPORARY_REDIRECT, "this is the leader's to answer; it is at " + address);
+    JsonResponses.error(ctx, TEMPORARY_REDIRECT, "send this request to the leader at " + address);
   }
 
   /**
-   * The leader's address for this request. Whoever has come over TLS goes on over TLS: while a
-   * cluster gets it, its leader is known by an address without.
+   * The leader's address for this request. TLS requests stay on TLS, although the leader advertises
+   * an http address while the cluster is migrating to TLS.
    */
   static String asAsked(Context ctx, String known) {
     return ctx.req().isSecure() ? known.replaceFirst("^http:", "https:") : known;
   }
 
-  /** What was asked for, as it was written. */
+  /** The request's path and query, undecoded. */
   private static String target(Context ctx) {
     String query = ctx.req().getQueryString();
     return PercentText.ofHeader(ctx.req().getRequestURI() + (query == null ? "" : "?" + query));

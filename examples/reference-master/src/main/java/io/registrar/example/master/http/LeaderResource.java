@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has another master lead, before a machine is stopped for example: {@code POST /leader/transfer}.
- * What is queued is committed and answered first, and this master stands by afterwards.
+ * Transfers leadership, for example before maintenance: {@code POST /leader/transfer}. Queued
+ * operations complete first, and this master then becomes a standby.
  */
 final class LeaderResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderResource.class);
@@ -46,13 +46,13 @@ final class LeaderResource implements Resource {
     Optional<String> asked = Query.of(ctx, List.of("to")).find("to");
     Registrar registrar = Changes.registrar(leader);
     Optional<String> to = prepare(asked);
-    LOG.info("'{}' has this master hand over the lead {}", Caller.of(ctx), to.orElse(""));
+    LOG.info("'{}' requested a leadership transfer {}", Caller.of(ctx), to.orElse(""));
     String from = registrar.master().address();
     registrar
         .apply(new NoteDecision("lead handed over", "master", from, to.orElse("")), Caller.of(ctx))
         .exceptionally(
             failure -> {
-              LOG.warn("the history does not say who had the lead handed over", failure);
+              LOG.warn("cannot record the leadership transfer in the history", failure);
               return null;
             });
     JsonResponses.send(
@@ -68,9 +68,9 @@ final class LeaderResource implements Resource {
   }
 
   /**
-   * Nobody is left without a leader because there is no other.
+   * Refuses a transfer that would leave the cluster without a leader.
    *
-   * @return the address of the one that is to lead, if one was asked for
+   * @return the successor's address, if a successor was requested
    */
   private Optional<String> prepare(Optional<String> to) {
     try {
@@ -89,11 +89,11 @@ final class LeaderResource implements Resource {
       }
       return Optional.empty();
     } catch (StorageException e) {
-      throw new RequestException(409, "the lead stays here: " + e.getMessage());
+      throw new RequestException(409, "leadership was not transferred: " + e.getMessage());
     }
   }
 
-  /** Where the members cannot tell how they are, it is tried. */
+  /** A voter whose health is unknown counts as a possible leader. */
   private static boolean hasAnother(MembershipAdmin members) {
     return members.members().stream().anyMatch(LeaderResource::couldLead);
   }

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much this master logs, until it ends: {@code /logging}. Each master has its own. */
+/** Serves {@code /logging}. Log levels apply to this master only and are not persisted. */
 final class LoggingResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LoggingResource.class);
   private static final List<String> FIELDS = List.of("level", "logger");
 
-  /** The logger takes the level of the one above it. */
+  /** The logger inherits its parent's level. */
   private static final String INHERITED = "inherited";
 
   private static final int LONGEST_NAME = 200;
@@ -61,11 +61,11 @@ final class LoggingResource implements Resource {
     String logger = body.findText("logger").orElse(LogLevels.ALL);
     if (logger.isBlank() || logger.length() > LONGEST_NAME) {
       throw RequestException.malformed(
-          "a logger has a name such as io.registrar.log; got '" + logger + "'");
+          "expected a logger name such as io.registrar.log; got '" + logger + "'");
     }
     Optional<LogLevel> level = level(body.text("level"), logger);
     levels.set(logger, level);
-    LOG.info("'{}' has {} log at {}", Caller.of(ctx), logger, body.text("level"));
+    LOG.info("'{}' set the log level of {} to {}", Caller.of(ctx), logger, body.text("level"));
     show(ctx);
   }
 
@@ -80,11 +80,11 @@ final class LoggingResource implements Resource {
             .orElseThrow(
                 () ->
                     RequestException.malformed(
-                        "the level is one of "
+                        "the level must be one of "
                             + Arrays.stream(LogLevel.values())
                                 .map(level -> level.name().toLowerCase(Locale.ROOT))
                                 .collect(Collectors.joining(", "))
-                            + ", or of one logger "
+                            + ", or, for a named logger, "
                             + INHERITED
                             + "; got '"
                             + text

@@ -7,8 +7,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 
 /**
- * Has a browser ask its user for name and password, where nobody needs them to read: {@code
- * /login}. From then on it logs in by itself.
+ * Serves {@code /login}, which makes a browser prompt for credentials even if reads are anonymous.
+ * The browser then sends them with later requests.
  */
 final class LoginResource implements Resource {
   private static final int SEE_OTHER = 303;
@@ -29,7 +29,7 @@ final class LoginResource implements Resource {
     Query.of(ctx, List.of());
     if (rules.credentials().isEmpty()) {
       throw new RequestException(
-          404, "this master knows nobody who could log in; --credentials=FILE names them");
+          404, "this master has no credentials configured; start it with --credentials=FILE");
     }
     if (Caller.known(ctx).isEmpty()) {
       throw new RequestException(401, "log in with a name and a password")

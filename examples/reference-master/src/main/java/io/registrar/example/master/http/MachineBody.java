@@ -3,13 +3,13 @@ package io.registrar.example.master.http;
 import io.registrar.record.MachineId;
 import java.util.List;
 
-/** Machines in a body, each {@code {"hostname", "ip"}} with one of them at least. */
+/** Parses machines, each {@code {"hostname", "ip"}} with at least one of the two fields. */
 final class MachineBody {
   private static final String FIELD = "machines";
 
   private MachineBody() {}
 
-  /** Those in {@code "machines"}. */
+  /** Reads the field {@code "machines"}. */
   static List<MachineId> read(JsonBody body) {
     return body.objects(FIELD, List.of("hostname", "ip")).stream()
         .map(

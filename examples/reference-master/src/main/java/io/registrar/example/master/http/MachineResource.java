@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Machines in maintenance: how they stand, taken down, brought up. */
+/** Routes to show the maintenance status of machines, take them down and bring them up. */
 final class MachineResource implements Resource {
   private static final JsonCodec<MachineId> IDS = JsonCodec.of(MachineId.class);
 
@@ -99,7 +99,7 @@ final class MachineResource implements Resource {
         });
   }
 
-  /** Whoever expected agents there sees that they call their machine otherwise. */
+  /** Machines that matched no agent. This reveals agents that use another name for their host. */
   private static List<MachineId> withoutAgents(StartMaintenance.Result down) {
     Set<String> hosts =
         down.removed().stream()
@@ -125,7 +125,7 @@ final class MachineResource implements Resource {
     List<MachineId> machines =
         MachineBody.read(JsonBody.parse(RequestBody.read(ctx), List.of("machines")));
     if (machines.isEmpty()) {
-      throw RequestException.malformed("which machines? 'machines' names one at least");
+      throw RequestException.malformed("'machines' must name at least one machine");
     }
     Set<MachineId> seen = new HashSet<>();
     for (MachineId machine : machines) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Which master answers, where the leader is, and for whom it takes the one who asks. */
+/** Serves {@code /master}: this master, the leader's address and the caller's identity. */
 final class MasterResource implements Resource {
   private final Leader leader;
   private final MasterFlags flags;
@@ -77,7 +77,7 @@ final class MasterResource implements Resource {
         json.writeStringField("noLeader", "no master leads at the moment");
       }
     } catch (NotKnownException e) {
-      json.writeStringField("noLeader", "who leads cannot be found out (" + e.getMessage() + ")");
+      json.writeStringField("noLeader", "cannot determine the leader (" + e.getMessage() + ")");
     }
   }
 }

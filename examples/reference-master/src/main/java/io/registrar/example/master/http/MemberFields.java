@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** The members of a storage, as {@code /members} and {@code /status} tell them. */
+/** Serializes the storage's members for {@code /members} and {@code /status}. */
 final class MemberFields {
   private MemberFields() {}
 

@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who keeps the registry, on a storage that is an ensemble: listed, and changed one member at a
- * time. A change answers with lines of JSON as it goes on: each says what is waited for, and the
- * last one how it ended.
+ * Lists the members of a replicated storage, and changes them one at a time. A change streams its
+ * progress as JSON lines, the last of which gives the result.
  */
 final class MembersResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(MembersResource.class);
@@ -62,8 +61,8 @@ final class MembersResource implements Resource {
   }
 
   /**
-   * Only the leader surely knows the latest change, and how far each member is. While there is
-   * none, what this one knows is better than nothing.
+   * Only the leader is sure to know the current membership and each member's position. Without a
+   * leader, the local view is the best available.
    */
   private boolean anotherLeads() {
     try {
@@ -95,8 +94,8 @@ final class MembersResource implements Resource {
   }
 
   /**
-   * Where no majority is reached because members have moved, nobody leads: then this master tells
-   * the others what it was told.
+   * If address changes have broken the quorum, there is no leader. This master then propagates the
+   * new address itself.
    */
   private void move(Context ctx) {
     int id = id(ctx);
@@ -109,16 +108,16 @@ final class MembersResource implements Resource {
     answerFlags(ctx, "member moved", id, address, () -> members().moveMember(id, address, timeout));
   }
 
-  /** Of a member as {@code GET /members} shows it, where the rest agrees; or given alone. */
+  /** Accepts just an address, or an entry of {@code GET /members} whose id and role match. */
   private static String address(int id, JsonBody body) {
     Optional<String> role = body.findText("role");
     if (body.findWhole("id").filter(given -> given != id).isPresent()
         || role.filter(given -> !given.equals(LEARNER)).isPresent()) {
       throw new RequestException(
           409,
-          "this makes member "
+          "this request makes member "
               + id
-              + " a learner, and the body says otherwise: give its address alone");
+              + " a learner, but the body has another id or role: send only its address");
     }
     return body.text("address");
   }
@@ -153,7 +152,7 @@ final class MembersResource implements Resource {
     }
   }
 
-  /** For the history; the change itself is the members' own, and holds without it. */
+  /** Records the change in the history. The change takes effect even if this fails. */
   private void remember(Context ctx, String action, int id, String detail) {
     Optional<Registrar> registrar = leader.registrar();
     registrar.ifPresent(
@@ -164,14 +163,14 @@ final class MembersResource implements Resource {
                     Caller.of(ctx))
                 .exceptionally(
                     failure -> {
-                      LOG.warn("the history does not say: {} {}", action, id, failure);
+                      LOG.warn("cannot record in the history: {} {}", action, id, failure);
                       return null;
                     }));
   }
 
-  /** A change that fails is not in the history, so who asks is in the log. */
+  /** Logs the caller, because failed changes do not appear in the history. */
   private static void tell(Context ctx) {
-    LOG.info("{} {} is asked for by '{}'", ctx.method(), ctx.path(), Caller.of(ctx));
+    LOG.info("{} {} requested by '{}'", ctx.method(), ctx.path(), Caller.of(ctx));
   }
 
   private MembershipAdmin members() {
@@ -181,8 +180,8 @@ final class MembersResource implements Resource {
             () ->
                 new RequestException(
                     404,
-                    "the registry of this master is not kept by members of its own, so there are none"
-                        + " to list or change; --registry=replicated_log has them"));
+                    "this master's storage has no members to list or change;"
+                        + " --registry=replicated_log has them"));
   }
 
   private static int id(Context ctx) {
@@ -194,13 +193,13 @@ final class MembersResource implements Resource {
         Query.of(ctx, List.of("seconds")).count("seconds", MOST_SECONDS, SECONDS));
   }
 
-  /** Tells the members an address. */
+  /** Sets a member's address, and returns the flags to start it with. */
   @FunctionalInterface
   private interface Telling {
     String flags() throws StorageException;
   }
 
-  /** What is done to one member. */
+  /** A change to one member. */
   @FunctionalInterface
   private interface Change {
     void make(MembershipAdmin members, int id, Duration timeout, Consumer<String> progress)

@@ -6,8 +6,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Refuses requests that want to be taken for another method than they have: what lets a GET pass,
- * such as a cache or a firewall, must not let a DELETE pass with it.
+ * Rejects method overrides, so that a DELETE cannot pass a cache or firewall disguised as a GET.
  */
 final class MethodOverrideFilter extends Handler.Wrapper {
   private static final String OVERRIDE = "X-HTTP-Method-Override";
@@ -21,7 +20,7 @@ final class MethodOverrideFilter extends Handler.Wrapper {
     JettyErrors.write(
         response,
         400,
-        "the header " + OVERRIDE + " is not heeded; send " + other + " as the request's method",
+        "the header " + OVERRIDE + " is not supported; send " + other + " as the request's method",
         callback);
     return true;
   }

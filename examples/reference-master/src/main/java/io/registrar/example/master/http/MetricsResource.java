@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * for Prometheus at {@code /metrics}.
  */
 final class MetricsResource implements Resource {
-  // The one form that every Prometheus reads, whatever it says that it accepts.
+  // Every Prometheus version reads this format, regardless of its Accept header.
   private static final String TEXT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final RegistrarMetrics registrarMetrics;
@@ -29,7 +29,7 @@ final class MetricsResource implements Resource {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   /**
-   * @param forPrometheus what is not among the flat ones
+   * @param forPrometheus metrics that are not part of the JSON snapshot
    */
   @Inject
   MetricsResource(

@@ -74,7 +74,7 @@ final class MigrateResource implements Resource {
         lines.failed("the registry was not moved: " + e.getMessage());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        lines.failed("this master stops; begin the move again once one leads");
+        lines.failed("this master is stopping; retry the move once there is a new leader");
       }
     }
   }
@@ -175,7 +175,7 @@ final class MigrateResource implements Resource {
       }
     }
 
-    /** What a master is to be started with. */
+    /** The flags that start a master on the target storage. */
     String flags() {
       StringBuilder flags = new StringBuilder("--registry=").append(provider.name());
       options.forEach((name, text) -> flags.append(" --" + name + "=" + text));

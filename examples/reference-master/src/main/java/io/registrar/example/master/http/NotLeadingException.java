@@ -1,10 +1,10 @@
 package io.registrar.example.master.http;
 
-/** A request that only the leader can answer has come to a master that does not lead. */
+/** Thrown when a leader-only request reaches a master that is not the leader. */
 final class NotLeadingException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   NotLeadingException() {
-    super("this master does not lead", null, false, false); // no fault: no stack trace to pay for
+    super("this master does not lead", null, false, false); // expected, so skip the stack trace
   }
 }

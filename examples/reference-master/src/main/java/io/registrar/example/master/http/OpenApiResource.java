@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** The description of all that is served, for programs: {@code /openapi.json}. */
+/** Serves the OpenAPI description at {@code /openapi.json}. */
 final class OpenApiResource implements Resource {
   static final String FILE = "/openapi.json";
 

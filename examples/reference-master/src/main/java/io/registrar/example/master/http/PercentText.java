@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Text as a URI carries it. Decoded here, once and strictly: a byte that is no UTF-8 is refused
- * where a lenient decoder would put another character, and so make another id of it.
+ * Decodes percent-encoded text exactly once. Invalid UTF-8 is rejected, because substituting a
+ * replacement character would produce a different id.
  */
 final class PercentText {
   private PercentText() {}
@@ -22,7 +22,7 @@ final class PercentText {
     return decode(raw.replace('+', ' '));
   }
 
-  /** An address as a header can carry it: what is not ASCII is encoded, and the rest stays. */
+  /** Percent-encodes only the non-ASCII characters of a URI, for use in a header. */
   static String ofHeader(String raw) {
     StringBuilder ascii = new StringBuilder(raw.length());
     for (byte octet : raw.getBytes(StandardCharsets.UTF_8)) {

@@ -9,9 +9,9 @@ import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * An answer that is sent while the work goes on: a JSON object a line ({@code
- * application/x-ndjson}). Each but the last is {@code {"waiting": "..."}}; the last is {@code
- * {"done": true}} or {@code {"error": "..."}}. Work whose client has gone is finished all the same.
+ * Streams progress as one JSON object per line ({@code application/x-ndjson}). Each but the last is
+ * {@code {"waiting": "..."}}; the last is {@code {"done": true}} or {@code {"error": "..."}}. The
+ * work continues if the client disconnects.
  */
 final class ProgressLines implements AutoCloseable {
   private static final JsonFactory JSON = new JsonFactory();
@@ -55,7 +55,7 @@ final class ProgressLines implements AutoCloseable {
       bytes.writeTo(out);
       out.flush();
     } catch (IOException e) {
-      clientGone.set(true); // it will ask again how things stand
+      clientGone.set(true); // the client can query the state later
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** The parameters behind the {@code ?} of a request: each known, and given once. */
+/** A request's query parameters. Unknown and duplicate parameters are rejected. */
 final class Query {
   private static final Pattern DIGITS = Pattern.compile("[0-9]{1,18}");
 
@@ -21,7 +21,7 @@ final class Query {
   /**
    * Reads the parameters of a request.
    *
-   * @param known the names that it may have
+   * @param known the allowed parameter names
    */
   static Query of(Context ctx, List<String> known) {
     Map<String, String> values = new HashMap<>();
@@ -32,10 +32,12 @@ final class Query {
         String name = PercentText.ofQuery(equals < 0 ? pair : pair.substring(0, equals));
         if (!known.contains(name)) {
           throw RequestException.malformed(
-              "there is no parameter '"
+              "unknown parameter '"
                   + name
-                  + "' here; "
-                  + (known.isEmpty() ? "there is none" : "there is " + String.join(", ", known)));
+                  + "'; "
+                  + (known.isEmpty()
+                      ? "this route takes none"
+                      : "known parameters: " + String.join(", ", known)));
         }
         String value = equals < 0 ? "" : PercentText.ofQuery(pair.substring(equals + 1));
         if (values.put(name, value) != null) {
@@ -50,7 +52,7 @@ final class Query {
     return Optional.ofNullable(values.get(name));
   }
 
-  /** A whole number from 0, if it is given. */
+  /** An optional non-negative integer. */
   OptionalInt findWhole(String name) {
     String text = values.get(name);
     return text == null
@@ -70,7 +72,7 @@ final class Query {
   /**
    * A whole number from 1 to {@code most} in decimal digits.
    *
-   * @param what it is, for the message
+   * @param what describes the value in the error message
    */
   static int count(String what, String text, int most) {
     if (DIGITS.matcher(text).matches()) {
@@ -80,6 +82,6 @@ final class Query {
       }
     }
     throw RequestException.malformed(
-        what + " is a whole number from 1 to " + most + "; got '" + text + "'");
+        what + " must be a whole number from 1 to " + most + "; got '" + text + "'");
   }
 }

@@ -13,11 +13,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** What roles are guaranteed, and may have: {@code /quota}, and {@code /quota/{role}} of one. */
+/** Resource guarantees and limits of roles: {@code /quota} and {@code /quota/{role}}. */
 final class QuotaResource implements Resource {
   private static final String NAME = "quota";
   private static final String PREFIX = "/quota/";
-  // A role may be a path of words, as in /quota/eng/build.
+  // A role may contain slashes, as in /quota/eng/build.
   private static final String ONE = PREFIX + "<role>";
 
   private final Changes changes;
@@ -52,7 +52,7 @@ final class QuotaResource implements Resource {
         JsonBody.valid(() -> new Quota(role, body.amounts("guarantees"), body.amounts("limits")));
     if (quota.isDefault()) {
       throw RequestException.malformed(
-          "a quota guarantees or limits something; DELETE takes a role's quota away");
+          "a quota needs a guarantee or a limit; use DELETE to remove a role's quota");
     }
     changes.perform(
         ctx,

@@ -12,9 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The records to answer a request from: the leader's own, or a standby's copy. What comes from a
- * copy says how old it is, in the header {@code Age} (in seconds, as for any cache) and in the
- * field {@code ageMillis}.
+ * Serves reads from the leader's registry or a standby's copy. Responses from a copy report its age
+ * in the header {@code Age} (in seconds, as for any cache) and in the field {@code ageMillis}.
  */
 @Singleton
 final class ReadSource {
@@ -27,7 +26,7 @@ final class ReadSource {
     this.leader = leader;
   }
 
-  /** The records; the answer to the request will say how old they are. */
+  /** Returns the registry and, if it is a copy, adds its age to the response. */
   Registry registry(Context ctx) {
     Optional<Registrar> registrar = leader.registrar();
     if (registrar.isPresent()) {
@@ -45,11 +44,11 @@ final class ReadSource {
               + e.getMessage()
               + "); try again later, or ask the leader: "
               + LeaderRedirect.PATH
-              + " tells where it is");
+              + " redirects to it");
     }
   }
 
-  /** How old the records are that this request is answered from, if they are a copy. */
+  /** The age of the copy that serves this request; empty on the leader. */
   static Optional<Duration> age(Context ctx) {
     return Optional.ofNullable(ctx.attribute(AGE));
   }

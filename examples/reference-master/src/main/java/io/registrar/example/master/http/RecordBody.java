@@ -14,9 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The body of a request that puts one record: the fields that it sets, alone or within what an
- * answer shows of such a record. So what GET has answered can be edited and sent back. What cannot
- * be set is accepted where it agrees with what the record has afterwards.
+ * The body of a request that puts one record: either its writable fields, or an edited GET
+ * response. Read-only fields are accepted if they match the resulting record.
  */
 final class RecordBody {
   private final JsonBody fields;
@@ -43,9 +42,9 @@ final class RecordBody {
   /**
    * Reads a body.
    *
-   * @param name under which an answer shows such a record
+   * @param name the field that holds the record in a response
    * @param settable the fields that the request sets
-   * @param fixed the other fields of such a record
+   * @param fixed the read-only fields
    */
   static RecordBody parse(byte[] bytes, String name, List<String> settable, List<String> fixed) {
     JsonNode body = JsonDocument.parse(bytes, settable);
@@ -56,21 +55,21 @@ final class RecordBody {
     return new RecordBody(body.get(name), name + ".", version, settable, fixed);
   }
 
-  /** The fields that it sets. */
+  /** The writable fields. */
   JsonBody fields() {
     return fields;
   }
 
-  /** The version that it repeats. */
+  /** The registry version given in the body. */
   SeenVersion version() {
     return version;
   }
 
   /**
-   * The operation, refused where what the body only shows does not agree.
+   * Wraps the operation so that it is refused if the version or the read-only fields do not match.
    *
-   * @param now the records as they are
-   * @param id of the record that the operation puts
+   * @param now the current registry
+   * @param id the id of the record that the operation puts
    */
   <R> Operation<R> agreed(Registry now, RecordType<?> type, String id, Operation<R> operation) {
     Operation<R> current = version.unchanged(now, type, id, operation);
@@ -101,7 +100,7 @@ final class RecordBody {
                 + JsonDocument.shown(field.getValue())
                 + " in the body, and "
                 + (has == null ? "absent" : JsonDocument.shown(has))
-                + " in the record that this makes; it is not set here: leave it out");
+                + " in the resulting record; the field is read-only: leave it out");
       }
     }
   }

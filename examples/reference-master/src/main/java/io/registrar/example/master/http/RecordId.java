@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import io.registrar.spi.RecordKey;
 import java.util.List;
 
-/** Which record a request is about, byte by byte as the client wrote it. */
+/** Extracts the record id from a request, exactly as the client sent it. */
 final class RecordId {
   private RecordId() {}
 
@@ -41,7 +41,7 @@ final class RecordId {
             .orElseThrow(
                 () ->
                     RequestException.malformed(
-                        "which " + path.substring(1) + "? give its id, as in " + path + "?id=a1")));
+                        "missing " + path.substring(1) + " id; give it as in " + path + "?id=a1")));
   }
 
   static String wellFormed(String id) {

@@ -15,7 +15,7 @@ final class RecordRoutes {
   private final String prefix;
 
   /**
-   * @param noun what the record is, in the singular
+   * @param noun the singular name of the record type
    */
   RecordRoutes(Routes routes, String noun) {
     this.routes = routes;
@@ -23,7 +23,7 @@ final class RecordRoutes {
     this.prefix = "/" + noun + "s/";
   }
 
-  /** Answers about a record. */
+  /** Handles a request for one record. */
   @FunctionalInterface
   interface About {
     void handle(Context ctx, String id);
@@ -41,13 +41,13 @@ final class RecordRoutes {
     return add(HandlerType.DELETE, permission, about);
   }
 
-  /** Something that is done to a record, by its name below the record's path. */
+  /** Adds an action below the record's path. */
   RecordRoutes post(String action, Permission permission, About about) {
     return add(HandlerType.POST, "/" + action, permission, about);
   }
 
   private RecordRoutes add(HandlerType method, Permission permission, About about) {
-    // What a client makes of an empty id; the route with {id} does not see it.
+    // An empty id produces this path, which the {id} route does not match.
     routes.add(method, prefix, permission, ctx -> "", ctx -> RecordId.wellFormed(""));
     return add(method, "", permission, about);
   }

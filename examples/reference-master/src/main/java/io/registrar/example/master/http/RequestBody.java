@@ -6,7 +6,7 @@ import java.io.IOException;
 
 /** The body of a request, bounded whether its length was announced or not. */
 final class RequestBody {
-  /** More than any storage takes for one record. */
+  /** Exceeds the record size limit of every storage. */
   static final int MAX_BYTES = 2 * 1024 * 1024;
 
   private RequestBody() {}
@@ -15,7 +15,7 @@ final class RequestBody {
     String encoding = ctx.header(Header.CONTENT_ENCODING);
     if (encoding != null && !encoding.isBlank() && !encoding.strip().equalsIgnoreCase("identity")) {
       throw new RequestException(
-              415, "the body is encoded as '" + encoding + "'; send it as it is, not compressed")
+              415, "the body is encoded as '" + encoding + "'; send it uncompressed")
           .with("Accept-Encoding", "identity");
     }
     long announced = ctx.req().getContentLengthLong();
@@ -42,6 +42,6 @@ final class RequestBody {
   }
 
   static RequestException incomplete() {
-    return RequestException.malformed("the body did not come whole; send it again");
+    return RequestException.malformed("the body is incomplete; send it again");
   }
 }

@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A request that cannot be answered as asked; the message says what was wrong and what to do. */
+/** An HTTP error response. The message says what was wrong and what to do. */
 final class RequestException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ final class RequestException extends RuntimeException {
    * @param message one sentence
    */
   RequestException(int status, String message) {
-    super(message, null, false, false); // the client's doing: no stack trace to pay for
+    super(message, null, false, false); // expected, so skip the stack trace
     this.status = status;
   }
 
@@ -23,7 +23,7 @@ final class RequestException extends RuntimeException {
     return new RequestException(400, message);
   }
 
-  /** The same, with a header in the answer. */
+  /** Adds a response header. */
   RequestException with(String header, String value) {
     headers.put(header, value);
     return this;
@@ -33,7 +33,7 @@ final class RequestException extends RuntimeException {
     return status;
   }
 
-  /** What the answer has beside the message. */
+  /** The response headers. */
   Map<String, String> headers() {
     return headers;
   }

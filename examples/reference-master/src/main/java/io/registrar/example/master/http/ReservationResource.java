@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What roles have reserved on agents: all at {@code /reservations}, that of one role on one agent
- * at {@code /reservation?agent=&role=}.
+ * Resource reservations on agents: all at {@code /reservations}, that of one role on one agent at
+ * {@code /reservation?agent=&role=}.
  */
 final class ReservationResource implements Resource {
   private static final String ONE = "/reservation";
@@ -82,13 +82,13 @@ final class ReservationResource implements Resource {
     return ChangeResponse.of(200, NAME, Reservation.TYPE, reservation);
   }
 
-  /** Whose reservation, and where. */
+  /** Identifies a reservation. */
   private record Place(String agent, String role) {
     static Place of(Context ctx) {
       Query query = Query.of(ctx, List.of("agent", "role"));
       String agent = query.find("agent").orElseThrow(Place::incomplete);
       String role = query.find("role").orElseThrow(Place::incomplete);
-      // The record's id is made of both, and must be one itself.
+      // The combined id must also be a valid record id.
       RecordId.wellFormed(Reservation.idOf(RecordId.wellFormed(agent), role));
       return new Place(agent, JsonBody.valid(() -> Roles.require(role)));
     }
@@ -99,7 +99,9 @@ final class ReservationResource implements Resource {
 
     private static RequestException incomplete() {
       return RequestException.malformed(
-          "whose reservation, and where? give both, as in " + ONE + "?agent=a1&role=web");
+          "a reservation needs an agent and a role; give both, as in "
+              + ONE
+              + "?agent=a1&role=web");
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.registrar.example.master.http;
 
-/** Answers at some paths: one resource a class. */
+/** A group of related HTTP routes. */
 interface Resource {
   void install(Routes routes);
 }

@@ -34,7 +34,7 @@ final class ResourceProviderResource implements Resource {
         .delete(Permission.CHANGE, this::remove);
   }
 
-  /** Admitting one again as it is changes nothing, so that a client may repeat itself. */
+  /** Idempotent, so that clients can retry. */
   private void put(Context ctx, String id) {
     RecordBody sent =
         RecordBody.parse(

@@ -7,8 +7,8 @@ import io.registrar.operation.MarkAgentReachable;
 import io.registrar.record.Agent;
 
 /**
- * Takes an unreachable agent back as the registry knows it, on the master's own word: the agent has
- * not described itself anew. Made of the library's {@link MarkAgentReachable}.
+ * Marks an unreachable agent reachable with its stored description, without a re-registration.
+ * Delegates to {@link MarkAgentReachable}.
  *
  * <p>Refused if the agent is unknown or gone.
  *
@@ -23,7 +23,7 @@ record ReturnAgent(String id) implements Operation<Agent> {
                 () ->
                     new Refusal(
                         Refusal.Cause.UNKNOWN,
-                        "the agent '" + id + "' is not in the registry; let it register"));
+                        "the agent '" + id + "' is not in the registry; it must register first"));
     return new MarkAgentReachable(id, known.info()).perform(edit);
   }
 }

@@ -8,9 +8,8 @@ import io.registrar.example.master.access.Permission;
 import java.util.function.Function;
 
 /**
- * Where a resource says what it answers to, and which right that takes: there is no route without.
- * What answers GET answers HEAD too, in the same way: a balancer that looks with HEAD sees the same
- * status.
+ * Registers routes, each of which must declare a permission. Every GET route also serves HEAD, so a
+ * load balancer's HEAD probe sees the same status.
  */
 final class Routes {
   private static final Function<Context, String> NO_AGENT = ctx -> "";
@@ -19,20 +18,20 @@ final class Routes {
   private final Gate gate;
   private final Gate here;
 
-  /** Stands before all routes. */
+  /** Runs before every route. */
   @FunctionalInterface
   interface Gate {
     /**
-     * Whether a request may go on; if not, it is answered.
+     * Returns whether the request may proceed; otherwise a response has been sent.
      *
-     * @param agent tells which agent it is about
+     * @param agent extracts the id of the agent that the request concerns
      */
     boolean opens(Context ctx, Permission permission, Function<Context, String> agent);
   }
 
   /**
-   * @param gate sends changes on to the leader
-   * @param here has this master answer, leading or not
+   * @param gate redirects writes to the leader
+   * @param here handles requests locally, even on a standby
    */
   Routes(RoutesConfig routes, Gate gate, Gate here) {
     this.routes = routes;

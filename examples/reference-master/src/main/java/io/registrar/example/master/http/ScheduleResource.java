@@ -13,7 +13,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.util.List;
 
-/** Maintenance schedules, several by name: {@code /maintenance/schedule}. */
+/** Named maintenance schedules: {@code /maintenance/schedule}. */
 final class ScheduleResource implements Resource {
   private static final JsonCodec<MaintenanceSchedule> SCHEDULES =
       JsonCodec.of(MaintenanceSchedule.class);

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The version of the registry that a body repeats of an answer. It agrees if the registry is still
- * there, and then what the body is about is only put if nobody changes it meanwhile.
+ * Optimistic concurrency control. A version given in the body must equal the registry's, and the
+ * affected records must not change before the operation runs.
  *
- * @param number absent where the body names none: it is then put whatever has changed
+ * @param number empty if the body has no version, which makes the write unconditional
  */
 record SeenVersion(Optional<Long> number) {
   private static final String FIELD = "version";
 
-  /** The fields that an answer shows beside records. */
+  /** The metadata fields of a response. */
   private static final List<String> BESIDE = List.of(FIELD, "ageMillis");
 
-  /** The fields of a body, and those that an answer shows beside them. */
+  /** The given fields plus the metadata fields. */
   static List<String> beside(String... fields) {
     List<String> all = new ArrayList<>(List.of(fields));
     all.addAll(BESIDE);
@@ -31,7 +31,7 @@ record SeenVersion(Optional<Long> number) {
     return new SeenVersion(body.findWhole(FIELD));
   }
 
-  /** The operation, refused if the record of this id is not as it was. */
+  /** Wraps the operation so that it is refused if the record has changed. */
   <R> Operation<R> unchanged(Registry now, RecordType<?> type, String id, Operation<R> operation) {
     return checked(
         now,
@@ -40,7 +40,7 @@ record SeenVersion(Optional<Long> number) {
         operation);
   }
 
-  /** The operation, refused if the records of this type are not as they were. */
+  /** Wraps the operation so that it is refused if any record of the type has changed. */
   <R> Operation<R> unchanged(Registry now, RecordType<?> type, Operation<R> operation) {
     return checked(
         now,
@@ -57,12 +57,11 @@ record SeenVersion(Optional<Long> number) {
     if (number.get() != now.version()) {
       throw new RequestException(
           409,
-          "the body is of version "
+          "the body has version "
               + number.get()
-              + ", and the registry is at "
+              + ", but the registry is at "
               + now.version()
-              + "; read again what it is about, or leave 'version' out, to put it whatever has"
-              + " changed");
+              + "; read again, or leave 'version' out to write unconditionally");
     }
     return edit -> {
       if (!same.perform(edit)) {
@@ -70,7 +69,7 @@ record SeenVersion(Optional<Long> number) {
             Refusal.Cause.CONFLICT,
             "the "
                 + what
-                + " changed at this moment, after version "
+                + " changed concurrently, after version "
                 + number.get()
                 + "; read again");
       }

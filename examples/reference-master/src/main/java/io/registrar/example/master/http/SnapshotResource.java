@@ -53,9 +53,9 @@ final class SnapshotResource implements Resource {
         SnapshotFile.write(snapshot, only, ctx.outputStream(), Progress.NONE);
       }
     } catch (StorageException e) {
-      throw new RequestException(503, "no snapshot can be made now: " + e.getMessage());
+      throw new RequestException(503, "cannot take a snapshot now: " + e.getMessage());
     } catch (IOException e) {
-      LOG.debug("a client has gone before the end of its snapshot", e); // it can tell by itself
+      LOG.debug("client disconnected during a snapshot", e); // clients detect the truncation
     }
   }
 

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How this one master is, leading or not: {@code /status}. Whoever asks all of them has the whole
- * cluster, as {@code registrar status} does: it finds them by what each says of the others.
+ * Serves {@code /status} for this master, whether or not it leads. {@code registrar status}
+ * discovers the other masters from the response and queries each.
  */
 final class StatusResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
@@ -70,7 +70,7 @@ final class StatusResource implements Resource {
           }
           certificates(json);
           disks(json);
-          // Last, so that whoever compares clocks need not know how long the rest has taken.
+          // Written last, so that the time spent above does not appear as clock skew.
           json.writeStringField("time", Instant.now().toString());
         });
   }
@@ -80,7 +80,7 @@ final class StatusResource implements Resource {
       json.writeStringField("address", masterRole.address().get().toString());
     }
     String release = StatusResource.class.getPackage().getImplementationVersion();
-    if (release != null) { // it runs from classes that were not packed
+    if (release != null) { // null when not running from a jar
       json.writeStringField("release", release);
     }
     Optional<Standby> standby = leader.standby();
@@ -94,7 +94,7 @@ final class StatusResource implements Resource {
     }
   }
 
-  /** Who leads, as far as this master can tell. */
+  /** The leader's address, if known. */
   private Optional<URI> leading() {
     if (leader.registrar().isPresent()) {
       return masterRole.address();
@@ -103,7 +103,7 @@ final class StatusResource implements Resource {
       Optional<Standby> standby = leader.standby();
       return standby.isPresent() ? standby.get().leader() : Optional.empty();
     } catch (NotKnownException e) {
-      LOG.debug("who leads is not known", e);
+      LOG.debug("cannot determine the leader", e);
       return Optional.empty();
     }
   }
@@ -134,7 +134,7 @@ final class StatusResource implements Resource {
     }
   }
 
-  /** What this master has of them anyway: nothing is read for a look. */
+  /** Uses only records already in memory, without reading the storage. */
   private Optional<Registry> records() {
     return leader
         .registrar()
@@ -171,7 +171,7 @@ final class StatusResource implements Resource {
       free = store.getUsableSpace();
       total = store.getTotalSpace();
     } catch (IOException e) {
-      LOG.debug("the disk of --{} cannot be looked at", flag, e); // it may be made yet
+      LOG.debug("cannot read the disk space of --{}", flag, e); // it may not exist yet
       return;
     }
     json.writeObjectFieldStart(flag);

@@ -15,7 +15,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Locale;
 
-/** The registry in a few numbers, at one version: {@code /state-summary}. */
+/** Record counts at one version: {@code /state-summary}. */
 final class SummaryResource implements Resource {
   private final ReadSource readSource;
   private final AgentCensus census;

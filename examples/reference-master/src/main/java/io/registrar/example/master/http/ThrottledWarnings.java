@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warnings that any client can cause: one a minute, with how many there were. Thread-safe. */
+/** Limits client-triggered warnings to one per minute, and counts the rest. Thread-safe. */
 final class ThrottledWarnings {
   private static final long PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -22,7 +22,7 @@ final class ThrottledWarnings {
     long now = System.nanoTime();
     if (now - due >= 0 && next.compareAndSet(due, now + PAUSE_NANOS)) {
       long others = kept.getAndSet(0);
-      log.warn("{}{}", sentence, others == 0 ? "" : " (and " + others + " such before)");
+      log.warn("{}{}", sentence, others == 0 ? "" : " (and " + others + " suppressed earlier)");
     } else {
       kept.incrementAndGet();
     }

@@ -13,15 +13,15 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 
 /**
- * A port at which TLS is spoken. While a cluster gets TLS, it takes plain HTTP too: the first bytes
- * of a connection tell which.
+ * Creates the TLS connector. During a migration to TLS it also accepts plain HTTP, detecting the
+ * protocol from a connection's first bytes.
  */
 final class TlsPort {
   private TlsPort() {}
 
   static ServerConnector at(
       Server server, HttpConfiguration http, TlsFiles files, AccessRules.Plain plain) {
-    // A master is asked by addresses and names that its certificate need not have: clients judge.
+    // Clients may use names that are not in the certificate; host verification is up to them.
     http.addCustomizer(new SecureRequestCustomizer(false));
     HttpConnectionFactory spoken = new HttpConnectionFactory(http);
     SslConnectionFactory tls =
@@ -34,9 +34,7 @@ final class TlsPort {
     return connector;
   }
 
-  /**
-   * Tells the log of a client that does not take what this master shows, or shows what it may not.
-   */
+  /** Logs failed handshakes, such as when either side rejects the other's certificate. */
   private static final class Handshakes implements SslHandshakeListener {
     private final ThrottledWarnings log = new ThrottledWarnings(TlsPort.class);
     private final TlsFiles files;
@@ -49,9 +47,9 @@ final class TlsPort {
     public void handshakeFailed(Event event, Throwable failure) {
       boolean valid = !files.left(Instant.now()).isNegative();
       log.warn(
-          "a client could not agree with this master on TLS: "
+          "TLS handshake with a client failed: "
               + failure.getMessage()
-              + "; this master shows "
+              + "; this master presents "
               + files.describe()
               + (valid ? "" : ", WHICH HAS EXPIRED"));
     }

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How far the formats of the registry have grown, and the operator's word that no older release
- * takes part any more: {@code /upgrade}.
+ * Serves {@code /upgrade}: shows the feature level, and lets an operator finish an upgrade once no
+ * older release is running.
  */
 final class UpgradeResource implements Resource {
   private static final int MOST_SECONDS = 3600;
@@ -50,7 +50,7 @@ final class UpgradeResource implements Resource {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RequestException(503, "this master stops; ask again once one leads");
+      throw new RequestException(503, "this master is stopping; retry once there is a new leader");
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** How much roles count when resources are shared out: {@code /weights}. */
+/** The resource allocation weights of roles: {@code /weights}. */
 final class WeightsResource implements Resource {
   private static final String NAME = "weights";
 

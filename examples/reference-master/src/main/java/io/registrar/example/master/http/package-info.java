@@ -1,5 +1,5 @@
 /**
- * The master over HTTP: one resource a class, JSON in and out, each error a sentence.
+ * The master's JSON API over HTTP, with one class per resource.
  *
  * <p>Internal: any release may change it.
  */

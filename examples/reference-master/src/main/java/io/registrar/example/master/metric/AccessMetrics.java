@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Who was let in over HTTP, and who would not be. Thread-safe. */
+/** Metrics of HTTP access control. Thread-safe. */
 @Singleton
 public final class AccessMetrics implements MeterBinder {
   private static final String DAYS_LEFT = "http/certificate_days_left";
@@ -28,7 +28,7 @@ public final class AccessMetrics implements MeterBinder {
     this.tls = rules.tls();
   }
 
-  /** Puts each under its name. */
+  /** Adds the metrics by name. */
   public void writeTo(Map<String, Number> metrics) {
     metrics.put("http/refused", authorizer.refused());
     metrics.put("http/tolerated", authorizer.tolerated());
@@ -38,18 +38,18 @@ public final class AccessMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    count(registry, "http.refused", Authorizer::refused, "Requests refused for want of a role.");
+    count(registry, "http.refused", Authorizer::refused, "Requests refused by access control.");
     count(
         registry,
         "http.tolerated",
         Authorizer::tolerated,
-        "Requests let in that would be refused if the master insisted on logging in.");
+        "Allowed requests that would be refused if authentication were enforced.");
     count(registry, "http.without.tls", Authorizer::withoutTls, "Requests that came without TLS.");
     tls.ifPresent(
         files ->
             Gauge.builder(
                     DAYS_LEFT.replace('/', '.').replace('_', '.'), files, AccessMetrics::daysLeft)
-                .description("For how many days the certificate for HTTP is valid yet.")
+                .description("Days until the HTTPS certificate expires.")
                 .register(registry));
   }
 

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the agents, once for all who ask while nothing changes. Thread-safe. */
+/** Counts agents, and caches the result until the registry changes. Thread-safe. */
 @Singleton
 public final class AgentCensus {
   private volatile @Nullable Counted last;
@@ -24,6 +24,6 @@ public final class AgentCensus {
     return known.counts;
   }
 
-  /** By the digest, so that an old copy of the records is not held. */
+  /** Keyed by digest, so that the cache does not retain an old registry. */
   private record Counted(Digest digest, AgentCounts counts) {}
 }

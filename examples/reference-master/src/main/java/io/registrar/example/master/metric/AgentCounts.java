@@ -10,12 +10,12 @@ import java.util.Map;
 /**
  * How many agents there are, at one version.
  *
- * @param byState without the states in which there is none
+ * @param byState omits states with no agents
  * @param deactivated how many are offered no new work
- * @param draining how many are being emptied, or are empty
+ * @param draining how many are draining or drained
  */
 public record AgentCounts(Map<AgentState, Integer> byState, int deactivated, int draining) {
-  /** Counts them in one pass: there may be very many. */
+  /** Counts in a single pass, because the registry may be large. */
   public static AgentCounts of(Registry registry) {
     Map<AgentState, Integer> byState = new EnumMap<>(AgentState.class);
     int deactivated = 0;

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * How the master stands, for Prometheus alone and as is the custom there: in seconds and bytes,
- * with times as moments, and kinds as labels. What is not known is left to NaN. Thread-safe.
+ * Prometheus-only gauges that follow its conventions: seconds, bytes, timestamps and labels.
+ * Unknown values are NaN. Thread-safe.
  */
 @Singleton
 public final class BaseUnitGauges implements MeterBinder {
@@ -66,7 +66,7 @@ public final class BaseUnitGauges implements MeterBinder {
         registry,
         "registrar.copy.age",
         "seconds",
-        "How long ago the records were read that a standby shows; 0 of a leader.",
+        "Age of a standby's copy of the records; 0 on the leader.",
         () ->
             leader.registrar().isPresent()
                 ? Optional.of(0.0)
@@ -75,7 +75,7 @@ public final class BaseUnitGauges implements MeterBinder {
         registry,
         "registrar.last.backup.timestamp",
         "seconds",
-        "When the last scheduled backup was made; not there without any.",
+        "Time of the last scheduled backup; NaN if there is none.",
         () ->
             leader
                 .registrar()
@@ -92,7 +92,7 @@ public final class BaseUnitGauges implements MeterBinder {
         registry,
         "registrar.disk.free",
         "bytes",
-        "What this master can still write where its work directory is.",
+        "Usable space on the work directory's file system.",
         () -> Optional.of((double) directory.getUsableSpace()));
     gauge(
         registry,
@@ -106,7 +106,7 @@ public final class BaseUnitGauges implements MeterBinder {
                 registry,
                 "http.certificate.expiry.timestamp",
                 "seconds",
-                "Until when the certificate for HTTP is valid.",
+                "Expiry time of the HTTPS certificate.",
                 () -> Optional.of((double) files.current().until().getEpochSecond())));
   }
 
@@ -133,7 +133,8 @@ public final class BaseUnitGauges implements MeterBinder {
                     .registrar()
                     .map(leading -> (double) count.applyAsInt(census.of(leading.registry())))
                     .orElse(Double.NaN))
-        .description("Agents by how they stand; one that is deactivated or draining counts twice.")
+        .description(
+            "Agents by state; deactivated and draining agents are also counted in their base state.")
         .tag("state", state.toLowerCase(Locale.ROOT))
         .register(registry);
   }

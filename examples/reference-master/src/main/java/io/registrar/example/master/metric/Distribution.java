@@ -5,9 +5,9 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * How values were spread over the last day, as Apache Mesos keeps its timers: the last value under
- * the metric's own name, and below it how many, the extremes and the percentiles, precise to one in
- * a thousand. The day is forgotten an hour at a time. Thread-safe.
+ * The distribution of values over the last day, in the form of Apache Mesos timers: the last value
+ * under the metric's name, and below it the count, extremes and percentiles, to three significant
+ * digits. The window slides by the hour. Thread-safe.
  */
 final class Distribution {
   private static final int HOURS = 24;
@@ -32,7 +32,7 @@ final class Distribution {
   private double total;
 
   /**
-   * @param unit how many of what is recorded make one of what is shown
+   * @param unit recorded units per reported unit
    */
   Distribution(double unit) {
     this.unit = unit;
@@ -73,7 +73,7 @@ final class Distribution {
             metrics.put(name + suffix, day.getValueAtPercentile(percentile) / unit));
   }
 
-  /** The histogram of this hour, once those of the hours that have passed unused are empty. */
+  /** Resets the expired histograms and returns the one for the current hour. */
   private Histogram current() {
     long now = System.nanoTime() / HOUR_NANOS;
     for (long passed = Math.max(hour, now - HOURS) + 1; passed <= now; passed++) {

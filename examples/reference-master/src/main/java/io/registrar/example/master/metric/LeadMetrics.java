@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often this master came to lead, and why it led no longer. Thread-safe. */
+/** Counts leadership terms and why they ended. Thread-safe. */
 @Singleton
 public final class LeadMetrics implements MeterBinder {
   private final LongAdder begun = new LongAdder();
@@ -24,12 +24,12 @@ public final class LeadMetrics implements MeterBinder {
     }
   }
 
-  /** It leads. */
+  /** Counts the start of a term. */
   public void begun() {
     begun.increment();
   }
 
-  /** It leads no longer. */
+  /** Counts the end of a term. */
   public void ended(LeaderEnd why) {
     ended.getOrDefault(why.reason(), new LongAdder()).increment();
   }
@@ -37,12 +37,12 @@ public final class LeadMetrics implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     FunctionCounter.builder("master.lead.begun", begun, LongAdder::sum)
-        .description("How often this master has begun to lead.")
+        .description("Times this master became leader.")
         .register(registry);
     ended.forEach(
         (reason, times) ->
             FunctionCounter.builder("master.lead.ended", times, LongAdder::sum)
-                .description("How often this master led no longer, and why.")
+                .description("Times this master stopped leading, by reason.")
                 .tag("reason", reason.name().toLowerCase(Locale.ROOT))
                 .register(registry));
   }

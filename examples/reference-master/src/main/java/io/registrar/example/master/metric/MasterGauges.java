@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * How the master stands at the moment, read when it is asked for: one list, for Apache Mesos's flat
- * JSON and for Prometheus. What cannot be known before it leads is left out. Thread-safe.
+ * Gauges read on demand, shared by the Apache Mesos JSON snapshot and Prometheus. Leader-only
+ * values are omitted until this master leads. Thread-safe.
  */
 @Singleton
 public final class MasterGauges implements MeterBinder {
@@ -49,7 +49,7 @@ public final class MasterGauges implements MeterBinder {
                     () -> Optional.of(leader.registrar().isPresent() ? 1L : 0L)),
                 new Reading(
                     "registrar/copy_age_ms",
-                    "How long ago the records were read that a standby shows; 0 of a leader.",
+                    "Age of a standby's copy of the records; 0 on the leader.",
                     () -> copyAge(leader)),
                 registrar.read(
                     "registrar/queued_operations",
@@ -69,7 +69,7 @@ public final class MasterGauges implements MeterBinder {
                     "registrar/version", "The latest commit.", now -> now.registry().version()),
                 registrar.read(
                     "registrar/feature_level",
-                    "How far the registry's formats have grown.",
+                    "The registry's feature level.",
                     now -> now.upgradeStatus().level()),
                 new Reading(
                     "registrar/newest_feature_level",
@@ -79,11 +79,11 @@ public final class MasterGauges implements MeterBinder {
                     "registrar/epoch", "The epoch of this leader.", now -> now.registry().epoch()),
                 registrar.read(
                     "registrar/clocks",
-                    "How many clocks tell what is old: 1 while no other machine's is known.",
+                    "Clocks used to judge record age: 1 if no other machine's clock is known.",
                     now -> now.ages().ahead().isPresent() ? 2 : 1),
                 registrar.read(
                     "registrar/clock_ahead_ms",
-                    "By how much this leader's clock is ahead of the other; 0 without one.",
+                    "How far the leader's clock is ahead of the reference clock; 0 without one.",
                     now -> now.ages().ahead().orElse(Duration.ZERO).toMillis()),
                 registrar.read(
                     "registrar/last_backup_secs",
@@ -95,34 +95,31 @@ public final class MasterGauges implements MeterBinder {
                     FailoverStatus::recovered),
                 failover.read(
                     "failover/reregistered",
-                    "Recovered agents that have come back.",
+                    "Recovered agents that have re-registered.",
                     FailoverStatus::returned),
                 failover.read(
                     "failover/missing",
-                    "Recovered agents that have not come back and are not given up.",
+                    "Recovered agents neither re-registered nor marked unreachable.",
                     FailoverStatus::missing),
                 failover.read(
                     "failover/limited",
-                    "Missing agents that wait for their turn in the rate.",
+                    "Missing agents waiting for the removal rate limit.",
                     FailoverStatus::limited),
                 failover.read(
                     "failover/unreachable",
-                    "Recovered agents that were given up.",
+                    "Recovered agents that were marked unreachable.",
                     FailoverStatus::unreachable),
                 failover.read(
                     "failover/refused",
-                    "Registrations of agents that may not come.",
+                    "Agent registrations refused as forbidden.",
                     status -> agentReregistration.refused()),
                 failover.read(
                     "failover/pruned",
-                    "Records of agents long unreachable or gone that were pruned.",
+                    "Unreachable or gone agents that were pruned.",
                     status -> agentReregistration.pruned())));
   }
 
-  /**
-   * Shows what the storage tells of its engine too, from now on: {@code registrar/storage/...}.
-   * Called again when it was opened anew.
-   */
+  /** Exports the storage's gauges as {@code registrar/storage/...}. Called after every open. */
   public synchronized void observe(Storage storage) {
     engine = storage::gauges;
     for (String name : new TreeSet<>(storage.gauges().keySet())) {
@@ -130,7 +127,7 @@ public final class MasterGauges implements MeterBinder {
         Reading reading =
             new Reading(
                 "registrar/storage/" + name,
-                "What the storage tells of its engine; see its page in the documentation.",
+                "A storage engine gauge; see the storage's documentation.",
                 () -> Optional.ofNullable(engine.get().get(name)));
         readings.add(reading);
         bound.forEach(registry -> register(registry, reading));
@@ -138,7 +135,7 @@ public final class MasterGauges implements MeterBinder {
     }
   }
 
-  /** Puts each under its name, so far as it is known. */
+  /** Adds the known values by name. */
   public void writeTo(Map<String, Number> metrics) {
     readings.forEach(
         reading -> reading.value().get().ifPresent(value -> metrics.put(reading.name(), value)));

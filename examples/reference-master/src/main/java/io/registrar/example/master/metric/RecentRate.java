@@ -2,12 +2,12 @@ package io.registrar.example.master.metric;
 
 import java.util.Arrays;
 
-/** How often something happened a second, over the last ten whole seconds. Thread-safe. */
+/** Events per second over the last ten complete seconds. Thread-safe. */
 final class RecentRate {
   private static final int SECONDS = 10;
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  // One more than is counted: the second that has not ended yet.
+  // The extra slot holds the current, incomplete second.
   private final long[] counts = new long[SECONDS + 1];
   private long second = System.nanoTime() / SECOND_NANOS;
 

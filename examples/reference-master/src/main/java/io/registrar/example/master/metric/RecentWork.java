@@ -7,10 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/**
- * What a registrar has done since this was last asked; one asks again and again, and any thread may
- * add.
- */
+/** A registrar's activity since the last sample. One thread samples; any thread may record. */
 final class RecentWork {
   private static final int DIGITS = 2;
   private static final double NANOS_A_MILLI = 1e6;
@@ -27,9 +24,9 @@ final class RecentWork {
   }
 
   /**
-   * What was done since the last time.
+   * Returns and resets the activity.
    *
-   * @param since how long ago that was
+   * @param since the time since the previous call
    */
   Work take(Duration since) {
     Histogram took = commits.getIntervalHistogram();

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * Counts what a registrar does. The names of Apache Mesos ({@code state_fetch_ms}, {@code
- * state_store_ms} and its statistics) mean what they meant there; beside them are what it lacked.
+ * state_store_ms} and its statistics) keep their meaning; the other metrics are additions.
  * Thread-safe.
  */
 @Singleton
@@ -84,9 +84,9 @@ public final class RegistrarMetrics implements RegistrarObserver, MeterBinder {
   }
 
   /**
-   * What was done since this was last asked, by the one who does.
+   * Returns and resets the recent activity. Supports only one consumer.
    *
-   * @param since how long ago that was
+   * @param since the time since the previous call
    */
   public Work takeRecent(Duration since) {
     return recent.take(since);

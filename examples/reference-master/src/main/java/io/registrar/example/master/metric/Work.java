@@ -3,7 +3,7 @@ package io.registrar.example.master.metric;
 import java.util.Optional;
 
 /**
- * What a registrar did in a while.
+ * A registrar's activity during one interval.
  *
  * @param operationsPerSecond how many operations were answered
  * @param commits how long commits took, if there were any
@@ -12,8 +12,8 @@ public record Work(double operationsPerSecond, Optional<Commits> commits) {
   /**
    * How long commits took, in milliseconds.
    *
-   * @param p50 half of them at most
-   * @param p99 all but the slowest in a hundred at most
+   * @param p50 the median
+   * @param p99 the 99th percentile
    */
   public record Commits(double p50, double p99) {}
 }

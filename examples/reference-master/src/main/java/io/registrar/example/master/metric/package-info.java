@@ -1,5 +1,5 @@
 /**
- * What the registrar does, as numbers: Apache Mesos's names, and those it lacked.
+ * The registrar's metrics, under Apache Mesos's names where those exist.
  *
  * <p>Internal: any release may change it.
  */

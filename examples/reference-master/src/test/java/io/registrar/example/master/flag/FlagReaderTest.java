@@ -92,7 +92,7 @@ class FlagReaderTest {
                 .get(quorum))
         .isEqualTo(3);
     assertThatThrownBy(() -> read("--registry=sharded", "--quorum=2"))
-        .hasMessageContaining("no flag '--quorum=2'");
+        .hasMessageContaining("unknown flag '--quorum=2'");
   }
 
   @Test
@@ -115,8 +115,8 @@ class FlagReaderTest {
       delimiter = '|',
       value = {
         "--registry=oracle      | 'oracle' on the class path; there are: in_memory, sharded",
-        "--regstry=in_memory    | no flag '--regstry=in_memory'",
-        "stray                  | no flag 'stray'",
+        "--regstry=in_memory    | unknown flag '--regstry=in_memory'",
+        "stray                  | unknown flag 'stray'",
         "--port=http            | --port: a whole number from 0 to 65535 is needed; got 'http'",
         "--port=65536           | got '65536'",
         "--recovery_agent_removal_limit=101% | --recovery_agent_removal_limit: a share must be 0% to 100%",

@@ -22,11 +22,12 @@ class ExposureWarningTest {
     assertThat(told("0.0.0.0", Set.of(), AccessRules.Administration.ANYWHERE))
         .singleElement()
         .asString()
-        .contains("ANYBODY", "0.0.0.0", "take away the votes", "register agents", "--credentials");
+        .contains(
+            "ANYBODY", "0.0.0.0", "remove voting members", "register agents", "--credentials");
     assertThat(told("192.0.2.1", Set.of(), AccessRules.Administration.LOCAL))
         .singleElement()
         .asString()
-        .doesNotContain("votes")
+        .doesNotContain("voting members")
         .contains("remove agents");
     assertThat(told("127.0.0.1", Set.of(), AccessRules.Administration.ANYWHERE)).isEmpty();
     assertThat(
