@@ -65,11 +65,11 @@ final class OwnedTree {
         Set<Path> files = new HashSet<>();
         visitRootFiles(directory, entry, (path, file) -> files.add(path));
         if (!before.containsAll(files)) {
-          visitRootFiles(directory, entry, (path, file) -> handOver(file));
+          visitRootFiles(directory, entry, (path, file) -> restoreOwner(file));
         }
       }
       if (view(directory).getOwner().equals(root)) { // 'log recover' replaces the directory itself
-        handOver(view(directory));
+        restoreOwner(view(directory));
       }
     }
   }
@@ -79,7 +79,7 @@ final class OwnedTree {
     return "chown -R " + original.owner().getName() + ":" + original.group().getName() + " " + top;
   }
 
-  private void handOver(PosixFileAttributeView file) throws IOException {
+  private void restoreOwner(PosixFileAttributeView file) throws IOException {
     file.setGroup(original.group());
     file.setOwner(original.owner());
   }

@@ -11,7 +11,7 @@ public final class ProgressReporter implements Progress {
 
   private final PrintWriter out;
   private final String done;
-  private long said = System.nanoTime();
+  private long lastPrinted = System.nanoTime();
 
   /**
    * @param done the verb for the message, such as {@code saved}
@@ -24,8 +24,8 @@ public final class ProgressReporter implements Progress {
   @Override
   public void reached(long records, long all) {
     long now = System.nanoTime();
-    if (now - said >= EVERY_NANOS) {
-      said = now;
+    if (now - lastPrinted >= EVERY_NANOS) {
+      lastPrinted = now;
       out.println(String.format(Locale.ROOT, "%s %,d of %,d records", done, records, all));
     }
   }

@@ -39,8 +39,8 @@ import picocli.CommandLine.Spec;
     })
 public final class CredentialVerb implements Callable<Integer> {
   private static final String INPUT = "-";
-  private static final int MOST_PASSWORD_BYTES = 72; // bcrypt's input limit
-  private static final int LEAST_PASSWORD = 8;
+  private static final int MAX_PASSWORD_BYTES = 72; // bcrypt's input limit
+  private static final int MIN_PASSWORD_LENGTH = 8;
 
   private enum Role {
     AGENT,
@@ -112,16 +112,21 @@ public final class CredentialVerb implements Callable<Integer> {
         throw misused("--password is for one name");
       }
       Map<String, String> lines = new LinkedHashMap<>();
-      List<String> told = new ArrayList<>();
+      List<String> secrets = new ArrayList<>();
       for (String name : all) {
         String encoded = Login.encoded(name);
         lines.put(
             encoded,
-            encoded + " " + known + " " + proof(encoded, told) + (forOthers ? " for-others" : ""));
+            encoded
+                + " "
+                + known
+                + " "
+                + proof(encoded, secrets)
+                + (forOthers ? " for-others" : ""));
       }
       new MastersFile(file)
-          .add(lines, replace ? MastersFile.Before.TAKEN_AWAY : MastersFile.Before.KEPT);
-      told.forEach(line -> spec.commandLine().getOut().println(line));
+          .add(lines, replace ? MastersFile.ExistingLines.REMOVE : MastersFile.ExistingLines.KEEP);
+      secrets.forEach(line -> spec.commandLine().getOut().println(line));
       return ExitStatus.OK.status();
     } catch (IOException e) {
       throw new CannotRunException("no credential was added: " + e, e);
@@ -137,7 +142,7 @@ public final class CredentialVerb implements Callable<Integer> {
     throw misused("--role must be agent, reader, operator or administrator; got '" + role + "'");
   }
 
-  private String proof(String name, List<String> told) throws IOException {
+  private String proof(String name, List<String> secrets) throws IOException {
     if (certificate) {
       return "certificate";
     }
@@ -145,7 +150,7 @@ public final class CredentialVerb implements Callable<Integer> {
       return BCrypt.hashpw(readPassword(), BCrypt.gensalt());
     }
     String secret = DrawnSecret.draw();
-    told.add(name + " " + secret);
+    secrets.add(name + " " + secret);
     return DrawnSecret.kept(secret);
   }
 
@@ -154,13 +159,13 @@ public final class CredentialVerb implements Callable<Integer> {
     char[] typed = console == null ? null : console.readPassword("Password: ");
     List<String> lines = console == null ? readLines() : List.of();
     String given = typed != null ? new String(typed) : lines.isEmpty() ? "" : lines.get(0);
-    if (given.length() < LEAST_PASSWORD
-        || given.getBytes(StandardCharsets.UTF_8).length > MOST_PASSWORD_BYTES) {
+    if (given.length() < MIN_PASSWORD_LENGTH
+        || given.getBytes(StandardCharsets.UTF_8).length > MAX_PASSWORD_BYTES) {
       throw misused(
           "a password must be "
-              + LEAST_PASSWORD
+              + MIN_PASSWORD_LENGTH
               + " characters to "
-              + MOST_PASSWORD_BYTES
+              + MAX_PASSWORD_BYTES
               + " bytes long");
     }
     return given;

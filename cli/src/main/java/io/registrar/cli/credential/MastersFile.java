@@ -16,13 +16,13 @@ import java.util.Set;
 
 /** The masters' credentials file, with one credential per line. It is replaced atomically. */
 record MastersFile(Path path) {
-  private static final Set<PosixFilePermission> OWNER_ALONE =
+  private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
 
   /** What to do with a name's existing lines. */
-  enum Before {
-    KEPT,
-    TAKEN_AWAY
+  enum ExistingLines {
+    KEEP,
+    REMOVE
   }
 
   /**
@@ -30,14 +30,14 @@ record MastersFile(Path path) {
    *
    * @param lines keyed by login name
    */
-  void add(Map<String, String> lines, Before before) throws IOException {
+  void add(Map<String, String> lines, ExistingLines existing) throws IOException {
     Path real = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
     List<String> all = new ArrayList<>();
     boolean exists = Files.exists(real);
     if (exists) {
       for (String line : SavedText.lines(real)) {
         String name = line.strip().split("\\s+", 2)[0];
-        if (before == Before.KEPT || !lines.containsKey(name)) {
+        if (existing == ExistingLines.KEEP || !lines.containsKey(name)) {
           all.add(line);
         }
       }
@@ -45,25 +45,25 @@ record MastersFile(Path path) {
     all.addAll(lines.values());
     Path next = real.resolveSibling(real.getFileName() + ".new");
     Files.deleteIfExists(next);
-    Files.createFile(next, PosixFilePermissions.asFileAttribute(OWNER_ALONE));
+    Files.createFile(next, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     Files.write(next, all);
     if (exists) {
-      belongAs(real, next);
+      copyOwnership(real, next);
     }
     Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Copies owner, group and permissions, because masters may run as a different user. */
-  private static void belongAs(Path file, Path next) throws IOException {
-    PosixFileAttributes was = Files.readAttributes(file, PosixFileAttributes.class);
+  private static void copyOwnership(Path file, Path next) throws IOException {
+    PosixFileAttributes original = Files.readAttributes(file, PosixFileAttributes.class);
     PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
-    PosixFileAttributes is = view.readAttributes();
-    if (!is.group().equals(was.group())) {
-      view.setGroup(was.group());
+    PosixFileAttributes current = view.readAttributes();
+    if (!current.group().equals(original.group())) {
+      view.setGroup(original.group());
     }
-    if (!is.owner().equals(was.owner())) {
-      view.setOwner(was.owner());
+    if (!current.owner().equals(original.owner())) {
+      view.setOwner(original.owner());
     }
-    view.setPermissions(was.permissions());
+    view.setPermissions(original.permissions());
   }
 }

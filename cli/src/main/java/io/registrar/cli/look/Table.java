@@ -12,43 +12,43 @@ import java.util.Map;
  * bounded.
  */
 final class Table {
-  private static final int DECIDING = 200;
-  private static final int WIDEST = 60;
+  private static final int LAYOUT_ROWS = 200;
+  private static final int MAX_WIDTH = 60;
 
   private final PrintWriter out;
   private final List<Map<String, String>> first = new ArrayList<>();
   private final Map<String, Integer> widths = new LinkedHashMap<>();
-  private boolean decided;
+  private boolean layoutFixed;
 
   Table(PrintWriter out) {
     this.out = out;
   }
 
   void add(Map<String, String> row) {
-    if (decided) {
+    if (layoutFixed) {
       print(row);
       return;
     }
     first.add(row);
-    if (first.size() == DECIDING) {
-      decide();
+    if (first.size() == LAYOUT_ROWS) {
+      fixLayout();
     }
   }
 
   /** Prints any buffered rows. */
   void finish() {
-    if (!decided && !first.isEmpty()) {
-      decide();
+    if (!layoutFixed && !first.isEmpty()) {
+      fixLayout();
     }
   }
 
-  private void decide() {
-    decided = true;
+  private void fixLayout() {
+    layoutFixed = true;
     for (Map<String, String> row : first) {
       row.forEach(
           (name, text) ->
               widths.merge(
-                  name, Math.min(WIDEST, Math.max(name.length(), text.length())), Math::max));
+                  name, Math.min(MAX_WIDTH, Math.max(name.length(), text.length())), Math::max));
     }
     Map<String, String> names = new LinkedHashMap<>();
     widths.keySet().forEach(name -> names.put(name, name.toUpperCase(Locale.ROOT)));

@@ -64,7 +64,7 @@ public final class WatchVerb extends LookVerb {
           "--seconds and --times must be 1 or more; got " + seconds + ", " + times);
     }
     int status = super.call();
-    for (int looked = 1; looked < times; looked++) {
+    for (int polls = 1; polls < times; polls++) {
       TimeUnit.SECONDS.sleep(seconds);
       status = super.call();
     }
@@ -84,18 +84,18 @@ public final class WatchVerb extends LookVerb {
       Digest digest = Digest.of(record.key(), record.value());
       Digest before = known.put(record.key(), digest);
       if (version >= 0 && !digest.equals(before)) {
-        tell(now, before == null ? "+" : "*", record.key(), SnapshotFile.line(record));
+        printChange(now, before == null ? "+" : "*", record.key(), SnapshotFile.line(record));
       }
     }
     for (RecordKey key : gone) {
       known.remove(key);
-      tell(now, "-", key, SnapshotFile.line(new StoredRecord(key, new byte[0])));
+      printChange(now, "-", key, SnapshotFile.line(new StoredRecord(key, new byte[0])));
     }
     version = now;
     return ExitStatus.OK;
   }
 
-  private void tell(long now, String change, RecordKey key, String line) {
+  private void printChange(long now, String change, RecordKey key, String line) {
     if (form() == OutputForm.JSON) {
       out()
           .println(

@@ -17,7 +17,7 @@ record Cluster(List<MasterReport> masters) {
   /** The leader's status, or else that of the first master that responded. */
   private JsonNode best() {
     return leader()
-        .or(() -> masters.stream().filter(MasterReport::isThere).findFirst())
+        .or(() -> masters.stream().filter(MasterReport::responded).findFirst())
         .map(MasterReport::status)
         .orElse(MissingNode.getInstance());
   }
@@ -37,13 +37,13 @@ record Cluster(List<MasterReport> masters) {
 
   /** By how much a master's clock is ahead of the leader's. */
   Duration clockOffset(MasterReport master) {
-    return master.isThere() && leader().isPresent()
+    return master.responded() && leader().isPresent()
         ? master.clock().minus(leader().get().clock())
         : Duration.ZERO;
   }
 
   /** The error bound of the clock offset: half of each request's round-trip time. */
-  Duration clockDoubt(MasterReport master) {
+  Duration clockErrorBound(MasterReport master) {
     return leader()
         .map(leads -> leads.took().plus(master.took()).dividedBy(2))
         .orElse(Duration.ZERO);

@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /** Lists the problems in a cluster that need an operator's attention, one sentence each. */
 final class ClusterCheck {
-  static final Duration CERTIFICATE_SOON = Duration.ofDays(14);
-  static final Duration CLOCK_MOST = Duration.ofSeconds(2);
-  static final int DISK_LEAST_PERCENT = 10;
+  static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+  static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(2);
+  static final int MIN_FREE_DISK_PERCENT = 10;
 
   private static final String HEALTHY = "healthy";
 
@@ -38,7 +38,7 @@ final class ClusterCheck {
   }
 
   private void master(MasterReport master) {
-    if (!master.isThere()) {
+    if (!master.responded()) {
       found.add(
           "the master at " + master.asked() + " does not tell how it is: " + master.failure());
       return;
@@ -48,7 +48,7 @@ final class ClusterCheck {
       found.add("the master at " + master.address() + " is kept from standing by: " + trouble);
     }
     Duration clock = cluster.clockOffset(master);
-    if (clock.abs().compareTo(CLOCK_MOST.plus(cluster.clockDoubt(master))) > 0) {
+    if (clock.abs().compareTo(MAX_CLOCK_SKEW.plus(cluster.clockErrorBound(master))) > 0) {
       found.add(
           "the clock of "
               + master.address()
@@ -68,7 +68,7 @@ final class ClusterCheck {
 
   private void certificate(MasterReport master, String flag) {
     Optional<Duration> left = Cluster.certificateLeft(master, flag);
-    if (left.filter(it -> it.compareTo(CERTIFICATE_SOON) < 0).isPresent()) {
+    if (left.filter(it -> it.compareTo(EXPIRY_WARNING) < 0).isPresent()) {
       found.add(
           "the certificate in --"
               + flag
@@ -82,7 +82,7 @@ final class ClusterCheck {
 
   private void disk(MasterReport master, String flag) {
     int free = Cluster.freePercent(master, flag);
-    if (free < DISK_LEAST_PERCENT) {
+    if (free < MIN_FREE_DISK_PERCENT) {
       found.add(
           "the disk of --" + flag + " of " + master.address() + " has only " + free + " % left");
     }
@@ -104,7 +104,7 @@ final class ClusterCheck {
   private boolean isAnyMasterMissing() {
     long answered =
         cluster.masters().stream()
-            .filter(MasterReport::isThere)
+            .filter(MasterReport::responded)
             .map(MasterReport::address)
             .distinct()
             .count();

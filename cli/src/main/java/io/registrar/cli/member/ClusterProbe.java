@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
  */
 final class ClusterProbe {
   /** Bounds discovery, since responses could name new masters indefinitely. */
-  private static final int MOST = 64;
+  private static final int MAX_MASTERS = 64;
 
   private final MasterClient client;
 
@@ -36,17 +36,17 @@ final class ClusterProbe {
     Set<URI> next = new LinkedHashSet<>(given);
     ExecutorService threads = Executors.newCachedThreadPool(ClusterProbe::daemon);
     try {
-      while (!next.isEmpty() && answers.size() < MOST) {
+      while (!next.isEmpty() && answers.size() < MAX_MASTERS) {
         List<Future<MasterReport>> asked = new ArrayList<>();
         next.forEach(master -> asked.add(threads.submit(() -> ask(master))));
-        Set<URI> told = new LinkedHashSet<>();
+        Set<URI> discovered = new LinkedHashSet<>();
         for (Future<MasterReport> each : asked) {
           MasterReport answer = each.get();
-          answers.put(place(answer.asked()), answer);
-          told.addAll(others(answer.status()));
+          answers.put(authority(answer.asked()), answer);
+          discovered.addAll(others(answer.status()));
         }
-        told.removeIf(master -> isKnown(master, answers));
-        next = told;
+        discovered.removeIf(master -> isKnown(master, answers));
+        next = discovered;
       }
     } catch (ExecutionException e) {
       throw new IllegalStateException("cannot query a master", e);
@@ -87,12 +87,12 @@ final class ClusterProbe {
 
   /** Matches both the address that was queried and the one that the master advertises. */
   private static boolean isKnown(URI master, Map<String, MasterReport> answers) {
-    return answers.containsKey(place(master))
+    return answers.containsKey(authority(master))
         || answers.values().stream()
-            .anyMatch(answer -> place(URI.create(answer.address())).equals(place(master)));
+            .anyMatch(answer -> authority(URI.create(answer.address())).equals(authority(master)));
   }
 
-  private static String place(URI master) {
+  private static String authority(URI master) {
     return String.valueOf(master.getAuthority());
   }
 

@@ -22,7 +22,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
   void print(PrintWriter out) {
     line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK LEFT", "CLOCK", "CERTIFICATE");
     for (MasterReport master : cluster.masters()) {
-      if (master.isThere()) {
+      if (master.responded()) {
         line(
             out,
             master.address(),
@@ -106,7 +106,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
     for (MasterReport master : cluster.masters()) {
       ObjectNode one = all.withArray("masters").addObject();
       one.put("address", master.address());
-      if (master.isThere()) {
+      if (master.responded()) {
         one.put("clockOffsetMillis", cluster.clockOffset(master).toMillis());
         master
             .status()

@@ -69,10 +69,10 @@ public final class ConnectionFlags {
    * A client for the master.
    *
    * @param verb the verb that has these flags
-   * @param telling the command to suggest for checking an unknown outcome
+   * @param checkCommand the command to suggest for checking an unknown outcome
    */
-  public MasterClient client(CommandLine verb, String telling) throws CannotRunException {
-    return client(verb, telling, MasterClient.PATIENCE);
+  public MasterClient client(CommandLine verb, String checkCommand) throws CannotRunException {
+    return client(verb, checkCommand, MasterClient.RESPONSE_TIMEOUT);
   }
 
   /** The masters that were named; the default one if none was. */
@@ -80,7 +80,7 @@ public final class ConnectionFlags {
     return masters == null ? List.of(DEFAULT_MASTER) : masters;
   }
 
-  MasterClient client(CommandLine verb, String telling, Duration patience)
+  MasterClient client(CommandLine verb, String checkCommand, Duration timeLimit)
       throws CannotRunException {
     List<URI> given = given();
     for (URI master : given) {
@@ -96,7 +96,7 @@ public final class ConnectionFlags {
               given,
               new MasterAccess.Files(credential, authority, certificate, key),
               System.getenv());
-      return new MasterClient(given, access, telling, patience);
+      return new MasterClient(given, access, checkCommand, timeLimit);
     } catch (IOException e) {
       throw new CannotRunException("no request was sent: " + e.getMessage(), e);
     }

@@ -16,18 +16,18 @@ import java.util.concurrent.TimeUnit;
 final class IdleTimeoutStream extends FilterInputStream {
   private static final long NOT_WAITING = Long.MIN_VALUE;
 
-  private final Duration patience;
+  private final Duration timeLimit;
   private final Executor later;
   private volatile long waitsSince = NOT_WAITING;
   private volatile boolean stalled;
   private volatile boolean closed;
 
-  IdleTimeoutStream(InputStream in, Duration patience) {
+  IdleTimeoutStream(InputStream in, Duration timeLimit) {
     super(in);
-    this.patience = patience;
+    this.timeLimit = timeLimit;
     this.later =
         CompletableFuture.delayedExecutor(
-            Math.max(1, patience.toMillis() / 4), TimeUnit.MILLISECONDS);
+            Math.max(1, timeLimit.toMillis() / 4), TimeUnit.MILLISECONDS);
     later.execute(this::watch);
   }
 
@@ -36,7 +36,7 @@ final class IdleTimeoutStream extends FilterInputStream {
     if (closed) {
       return;
     }
-    if (since != NOT_WAITING && System.nanoTime() - since > patience.toNanos()) {
+    if (since != NOT_WAITING && System.nanoTime() - since > timeLimit.toNanos()) {
       stalled = true;
       try {
         in.close();
@@ -60,7 +60,9 @@ final class IdleTimeoutStream extends FilterInputStream {
     try {
       return super.read(into, from, most);
     } catch (IOException e) {
-      throw stalled ? new IOException("no data received for " + patience.toSeconds() + " s", e) : e;
+      throw stalled
+          ? new IOException("no data received for " + timeLimit.toSeconds() + " s", e)
+          : e;
     } finally {
       waitsSince = NOT_WAITING;
     }

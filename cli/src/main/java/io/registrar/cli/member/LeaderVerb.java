@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "transfer",
     description = "Transfers leadership to another master, for example before maintenance.")
 public final class LeaderVerb extends MasterVerb {
-  private static final long LOOKS_AGAIN_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   public LeaderVerb() {
     super("transfer", "registrar status");
@@ -61,7 +61,7 @@ public final class LeaderVerb extends MasterVerb {
     long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     Optional<String> next = next(from);
     while (next.isEmpty() && System.nanoTime() < end) {
-      TimeUnit.MILLISECONDS.sleep(LOOKS_AGAIN_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       next = next(from);
     }
     if (next.isEmpty()) {
@@ -74,9 +74,9 @@ public final class LeaderVerb extends MasterVerb {
           null);
     }
     out().println(next.get() + " leads");
-    String wished = handed.path("to").asText(next.get());
-    if (!wished.equals(next.get())) {
-      err().println("it was elected instead of " + wished + ", the requested successor");
+    String requested = handed.path("to").asText(next.get());
+    if (!requested.equals(next.get())) {
+      err().println("it was elected instead of " + requested + ", the requested successor");
       return ExitStatus.NOT_KEPT.status();
     }
     return ExitStatus.OK.status();

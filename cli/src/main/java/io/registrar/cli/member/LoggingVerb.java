@@ -55,11 +55,11 @@ public final class LoggingVerb implements Callable<Integer> {
     if (level == null) {
       now = client.ask("GET", "/logging", BodyPublishers.noBody());
     } else {
-      ObjectNode wish = JsonNodeFactory.instance.objectNode().put("level", level);
+      ObjectNode request = JsonNodeFactory.instance.objectNode().put("level", level);
       if (logger != null) {
-        wish.put("logger", logger);
+        request.put("logger", logger);
       }
-      now = client.ask("PUT", "/logging", BodyPublishers.ofString(wish.toString()));
+      now = client.ask("PUT", "/logging", BodyPublishers.ofString(request.toString()));
     }
     spec.commandLine().getOut().println(now.path("level").asText());
     now.path("loggers")

@@ -35,21 +35,21 @@ import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for a master. Follows a standby's redirect to the leader. */
 public final class MasterClient {
-  private static final Duration CONNECTS_WITHIN = Duration.ofSeconds(10);
-  static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int SENT_ON = 307;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+  private static final int TEMPORARY_REDIRECT = 307;
   private static final int UNAUTHORIZED = 401;
-  private static final int MOST_SENT_ON = 5;
+  private static final int MAX_REDIRECTS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<URI> masters;
   private final String master;
-  private final String telling;
-  private final Duration patience;
+  private final String checkCommand;
+  private final Duration timeLimit;
   private final MasterAccess access;
   private final HttpClient http;
 
-  private record Question(
+  private record Call(
       String method,
       String path,
       BodyPublisher body,
@@ -58,38 +58,42 @@ public final class MasterClient {
 
   /** Discards an unread response body. */
   @FunctionalInterface
-  private interface Unread<T> {
+  private interface BodyCloser<T> {
     void close(T body) throws IOException;
   }
 
   /**
    * @param masters at least one; the first reachable one is used
    * @param access the credentials and TLS settings
-   * @param telling the command to suggest for checking an unknown outcome
-   * @param patience the response timeout, in addition to the time allowed for the change itself
+   * @param checkCommand the command to suggest for checking an unknown outcome
+   * @param timeLimit the response timeout, in addition to the time allowed for the change itself
    */
-  MasterClient(List<URI> masters, MasterAccess access, String telling, Duration patience) {
+  MasterClient(List<URI> masters, MasterAccess access, String checkCommand, Duration timeLimit) {
     this(
         masters,
         access,
-        telling,
-        patience,
-        HttpClient.newBuilder().connectTimeout(CONNECTS_WITHIN).sslContext(access.tls()).build());
+        checkCommand,
+        timeLimit,
+        HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).sslContext(access.tls()).build());
   }
 
   private MasterClient(
-      List<URI> masters, MasterAccess access, String telling, Duration patience, HttpClient http) {
+      List<URI> masters,
+      MasterAccess access,
+      String checkCommand,
+      Duration timeLimit,
+      HttpClient http) {
     this.masters = masters;
     this.master = masters.stream().map(URI::toString).collect(joining(" or "));
     this.access = access;
-    this.telling = telling;
-    this.patience = patience;
+    this.checkCommand = checkCommand;
+    this.timeLimit = timeLimit;
     this.http = http;
   }
 
   /** A client for another master, which receives the secret only if its address is trusted. */
   MasterClient at(URI other) {
-    return new MasterClient(List.of(other), access, telling, patience, http);
+    return new MasterClient(List.of(other), access, checkCommand, timeLimit, http);
   }
 
   /**
@@ -100,8 +104,8 @@ public final class MasterClient {
    */
   JsonNode ask(String method, String path, BodyPublisher body)
       throws CannotRunException, InterruptedException {
-    HttpResponse<Stream<String>> response = send(method, path, body, patience);
-    return read(whole(response));
+    HttpResponse<Stream<String>> response = send(method, path, body, timeLimit);
+    return read(readBody(response));
   }
 
   /**
@@ -120,7 +124,7 @@ public final class MasterClient {
   public void askAndFollow(
       String method, String path, BodyPublisher body, Duration most, Consumer<String> waiting)
       throws CannotRunException, InterruptedException {
-    HttpResponse<Stream<String>> response = send(method, path, body, most.plus(patience));
+    HttpResponse<Stream<String>> response = send(method, path, body, most.plus(timeLimit));
     try (Stream<String> lines = response.body()) {
       for (Iterator<String> each = lines.iterator(); each.hasNext(); ) {
         JsonNode line = read(each.next());
@@ -133,9 +137,9 @@ public final class MasterClient {
         waiting.accept(line.path("waiting").asText());
       }
     } catch (UncheckedIOException e) {
-      throw brokenOff(e);
+      throw truncated(e);
     }
-    throw brokenOff(null);
+    throw truncated(null);
   }
 
   /**
@@ -151,17 +155,18 @@ public final class MasterClient {
   /** As {@link #download(String)}, with additional request headers. */
   public InputStream download(String path, Map<String, String> headers)
       throws CannotRunException, InterruptedException {
-    Question question = new Question("GET", path, BodyPublishers.noBody(), patience, headers);
+    Call call = new Call("GET", path, BodyPublishers.noBody(), timeLimit, headers);
     try {
       HttpResponse<InputStream> response =
-          follow(question, BodyHandlers.ofInputStream(), InputStream::close);
+          follow(call, BodyHandlers.ofInputStream(), InputStream::close);
       if (response.statusCode() != 200) {
         try (InputStream body = response.body()) {
-          String said = new String(body.readAllBytes(), StandardCharsets.UTF_8);
-          throw new CannotRunException(refusal(response.statusCode(), said) + hint(response), null);
+          String errorBody = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+          throw new CannotRunException(
+              refusal(response.statusCode(), errorBody) + hint(response), null);
         }
       }
-      return new IdleTimeoutStream(response.body(), patience);
+      return new IdleTimeoutStream(response.body(), timeLimit);
     } catch (IOException e) {
       throw new CannotRunException(
           "the master at "
@@ -173,12 +178,12 @@ public final class MasterClient {
     }
   }
 
-  private CannotRunException brokenOff(@Nullable UncheckedIOException cause) {
+  private CannotRunException truncated(@Nullable UncheckedIOException cause) {
     return new CannotRunException(
         "the response from "
             + master
             + " broke off, so the outcome is unknown; check with '"
-            + telling
+            + checkCommand
             + "'",
         cause);
   }
@@ -190,7 +195,7 @@ public final class MasterClient {
     try {
       response =
           follow(
-              new Question(method, path, body, within, Map.of()),
+              new Call(method, path, body, within, Map.of()),
               BodyHandlers.ofLines(),
               Stream::close);
     } catch (ConnectException | HttpConnectTimeoutException e) {
@@ -217,7 +222,7 @@ public final class MasterClient {
               + " has not answered ("
               + e
               + "), so the outcome is unknown; check with '"
-              + telling
+              + checkCommand
               + "', and make sure that --master=URL is its address",
           e);
     }
@@ -225,19 +230,19 @@ public final class MasterClient {
     CompletableFuture.delayedExecutor(within.toMillis(), TimeUnit.MILLISECONDS)
         .execute(response.body()::close);
     if (response.statusCode() != 200) {
-      String refusal = refusal(response.statusCode(), whole(response));
+      String refusal = refusal(response.statusCode(), readBody(response));
       throw new CannotRunException(refusal + hint(response), null);
     }
     return response;
   }
 
   /** Tries the masters in order. Moves on only if connecting failed, when nothing has been sent. */
-  private <T> HttpResponse<T> follow(Question question, BodyHandler<T> form, Unread<T> unread)
+  private <T> HttpResponse<T> follow(Call call, BodyHandler<T> form, BodyCloser<T> closer)
       throws IOException, InterruptedException {
     Iterator<URI> next = masters.iterator();
     while (true) {
       try {
-        return follow(next.next(), question, form, unread);
+        return follow(next.next(), call, form, closer);
       } catch (ConnectException | HttpConnectTimeoutException e) {
         if (!next.hasNext()) {
           throw e;
@@ -248,22 +253,22 @@ public final class MasterClient {
 
   /** Sends the request and follows redirects. Only trusted addresses receive the secret. */
   private <T> HttpResponse<T> follow(
-      URI first, Question question, BodyHandler<T> form, Unread<T> unread)
+      URI first, Call call, BodyHandler<T> form, BodyCloser<T> closer)
       throws IOException, InterruptedException {
-    URI at = first.resolve(question.path());
+    URI at = first.resolve(call.path());
     for (int sent = 0; ; sent++) {
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(at)
-              .timeout(question.within())
-              .method(question.method(), question.body());
-      question.headers().forEach(request::header);
+          HttpRequest.newBuilder(at).timeout(call.within()).method(call.method(), call.body());
+      call.headers().forEach(request::header);
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
       HttpResponse<T> response = http.send(request.build(), form);
       Optional<String> location = response.headers().firstValue("Location");
-      if (response.statusCode() != SENT_ON || location.isEmpty() || sent == MOST_SENT_ON) {
+      if (response.statusCode() != TEMPORARY_REDIRECT
+          || location.isEmpty()
+          || sent == MAX_REDIRECTS) {
         return response;
       }
-      unread.close(response.body());
+      closer.close(response.body());
       at = at.resolve(location.get());
     }
   }
@@ -276,19 +281,19 @@ public final class MasterClient {
         : "";
   }
 
-  private String whole(HttpResponse<Stream<String>> response) throws CannotRunException {
+  private String readBody(HttpResponse<Stream<String>> response) throws CannotRunException {
     try (Stream<String> lines = response.body()) {
       return String.join("\n", lines.toList());
     } catch (UncheckedIOException e) {
-      throw brokenOff(e);
+      throw truncated(e);
     }
   }
 
   private String refusal(int status, String body) {
     try {
-      JsonNode said = JSON.readTree(body).path("error");
-      if (said.isTextual()) {
-        return said.asText();
+      JsonNode errorBody = JSON.readTree(body).path("error");
+      if (errorBody.isTextual()) {
+        return errorBody.asText();
       }
     } catch (JsonProcessingException e) {
       return "the server at "

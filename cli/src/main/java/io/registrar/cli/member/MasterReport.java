@@ -37,7 +37,7 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
         asked, MissingNode.getInstance(), failure, Duration.ZERO, Duration.ZERO);
   }
 
-  boolean isThere() {
+  boolean responded() {
     return failure.isEmpty();
   }
 

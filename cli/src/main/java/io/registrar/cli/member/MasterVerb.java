@@ -7,25 +7,25 @@ import picocli.CommandLine.Mixin;
 
 /** A group of verbs that send requests to a running master. */
 abstract class MasterVerb extends VerbGroup {
-  private final String telling;
+  private final String checkCommand;
 
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
 
   /**
    * @param verbs the verbs' names, joined for an error message
-   * @param telling the command to suggest for checking an unknown outcome
+   * @param checkCommand the command to suggest for checking an unknown outcome
    */
-  MasterVerb(String verbs, String telling) {
+  MasterVerb(String verbs, String checkCommand) {
     super(verbs);
-    this.telling = telling;
+    this.checkCommand = checkCommand;
   }
 
   final MasterClient client() throws CannotRunException {
-    return client(MasterClient.PATIENCE);
+    return client(MasterClient.RESPONSE_TIMEOUT);
   }
 
   /** A client with the given response timeout. */
-  final MasterClient client(Duration patience) throws CannotRunException {
-    return master.client(commandLine(), telling, patience);
+  final MasterClient client(Duration timeLimit) throws CannotRunException {
+    return master.client(commandLine(), checkCommand, timeLimit);
   }
 }

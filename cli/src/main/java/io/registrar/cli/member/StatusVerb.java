@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
       "Exits with status 4 if it finds problems, and lists them below the tables."
     })
 public final class StatusVerb implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final ConnectionFlags master = new ConnectionFlags();
@@ -44,9 +44,9 @@ public final class StatusVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
-    MasterClient client = master.client(spec.commandLine(), "registrar status", PATIENCE);
+    MasterClient client = master.client(spec.commandLine(), "registrar status", RESPONSE_TIMEOUT);
     Cluster cluster = new Cluster(new ClusterProbe(client).ask(master.given()));
-    if (cluster.masters().stream().noneMatch(MasterReport::isThere)) {
+    if (cluster.masters().stream().noneMatch(MasterReport::responded)) {
       throw new CannotRunException(cluster.masters().get(0).failure(), null);
     }
     List<String> found = ClusterCheck.of(cluster);

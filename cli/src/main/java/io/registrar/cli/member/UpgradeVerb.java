@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
       "Until it is finished, masters of the previous release can still join and lead."
     })
 public final class UpgradeVerb extends MasterVerb {
-  private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(60);
+  private static final Duration RESPONSE_MARGIN = Duration.ofSeconds(60);
 
   public UpgradeVerb() {
     super("status or finish", "registrar upgrade status");
@@ -48,7 +48,7 @@ public final class UpgradeVerb extends MasterVerb {
       throw misused("finish", "--seconds must be 1 to 3600; got " + seconds);
     }
     JsonNode answer =
-        client(ANSWERS_WITHIN.plusSeconds(seconds))
+        client(RESPONSE_MARGIN.plusSeconds(seconds))
             .ask("POST", "/upgrade?seconds=" + seconds, BodyPublishers.noBody());
     show(answer);
     return answer.path("finished").asBoolean()

@@ -46,7 +46,7 @@ import picocli.CommandLine.ParameterException;
       "With --from, moves it while no master runs, or finishes an interrupted move."
     })
 public final class MigrateVerb implements Callable<Integer> {
-  private static final Duration MOST = Duration.ofHours(12);
+  private static final Duration MOVE_TIMEOUT = Duration.ofHours(12);
 
   private final CommandSpec spec;
   private final StorageCatalog catalog;
@@ -108,7 +108,7 @@ public final class MigrateVerb implements Callable<Integer> {
               "POST",
               "/migrate",
               BodyPublishers.ofString(request.toString()),
-              MOST,
+              MOVE_TIMEOUT,
               out()::println);
     }
     return ExitStatus.OK.status();
@@ -118,11 +118,11 @@ public final class MigrateVerb implements Callable<Integer> {
     try (FileOwnership oldOwner = old.preserveOwnership();
         FileOwnership newOwner = target.preserveOwnership();
         Storage source = old.open();
-        Storage there = target.make()) {
-      requireNobodyLeads(source);
-      MovedRegistry both = new MovedRegistry(source, there, RegistryLocation.TIMEOUT);
+        Storage destination = target.make()) {
+      requireNoLeader(source);
+      MovedRegistry both = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT);
       if (back) {
-        requireNobodyLeads(there); // one that kept leading may not have changed a record yet
+        requireNoLeader(destination); // one that kept leading may not have changed a record yet
         RegistryHead head = both.takeBack(old.place());
         out().println("the registry " + head.registry() + " is at its old place again");
         out().println("start the masters with " + old.flags());
@@ -131,9 +131,9 @@ public final class MigrateVerb implements Callable<Integer> {
       if (MovedRegistry.hasLeft(source, RegistryLocation.TIMEOUT)) {
         out().println("the registry " + both.finish().registry() + " is at its new place");
       } else {
-        tell(move(source, old, there));
+        printResult(move(source, old, destination));
       }
-      target.remember(there);
+      target.remember(destination);
       out().println("start the masters with " + target.flags());
     } catch (StorageException | RegistrarException e) {
       throw new CannotRunException(String.valueOf(e.getMessage()), e);
@@ -141,8 +141,7 @@ public final class MigrateVerb implements Callable<Integer> {
   }
 
   /** Avoids fencing a running leader. */
-  private static void requireNobodyLeads(Storage source)
-      throws StorageException, CannotRunException {
+  private static void requireNoLeader(Storage source) throws StorageException, CannotRunException {
     if (source.capabilities().contains(Capability.ELECTION)) {
       var leader = source.election().leader(RegistryLocation.TIMEOUT);
       if (leader.isPresent()) {
@@ -156,7 +155,7 @@ public final class MigrateVerb implements Callable<Integer> {
     }
   }
 
-  private Moved move(Storage source, RegistryLocation old, Storage there)
+  private Moved move(Storage source, RegistryLocation old, Storage destination)
       throws CannotRunException, StorageException, RegistrarException, InterruptedException {
     RegistrarOptions.Builder options =
         RegistrarOptions.leading(
@@ -164,7 +163,7 @@ public final class MigrateVerb implements Callable<Integer> {
     old.witness().ifPresent(options::witness);
     try (Registrar registrar = Registrar.recover(source, options.build())) {
       return new RegistryMove(
-              there,
+              destination,
               target.place(),
               new ProgressReporter(spec.commandLine().getErr(), "sent"),
               RegistryLocation.TIMEOUT)
@@ -172,7 +171,7 @@ public final class MigrateVerb implements Callable<Integer> {
     }
   }
 
-  private void tell(Moved moved) {
+  private void printResult(Moved moved) {
     out()
         .println(
             String.format(

@@ -68,7 +68,7 @@ final class RestoreVerb implements Callable<Integer> {
         throw new CannotRunException(
             "the storage is not durable, so the restored registry would be lost", null);
       }
-      Imported made =
+      Imported imported =
           new RegistryImport(
                   () -> SnapshotFile.open(from),
                   target,
@@ -77,7 +77,7 @@ final class RestoreVerb implements Callable<Integer> {
                   RegistryLocation.TIMEOUT)
               .run();
       place.remember(target);
-      tell(made);
+      printResult(imported);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
       throw new CannotRunException("the restore failed: " + e.getMessage(), e);
@@ -93,15 +93,15 @@ final class RestoreVerb implements Callable<Integer> {
     }
   }
 
-  private void tell(Imported made) throws CannotRunException {
+  private void printResult(Imported imported) throws CannotRunException {
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         String.format(
             Locale.ROOT,
             "restored %,d records as registry %s, at version %d",
-            made.head().records(),
-            made.head().registry(),
-            made.version()));
+            imported.head().records(),
+            imported.head().registry(),
+            imported.version()));
     out.println(
         replace
             ? "masters that know the registry that was saved accept it, if they have seen no more"

@@ -123,12 +123,12 @@ public final class TckVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException {
-    mustSaySomething();
+    requireEnoughCalls();
     KitPlan plan = plan(storage.provider());
     Path directory = Objects.requireNonNull(report);
     setProperties(directory);
-    mustOpen(plan);
-    mustTakeTheReport(directory);
+    checkStorageOpens(plan);
+    prepareReportDirectory(directory);
     PrintWriter out = spec.commandLine().getOut();
     KitRun run = KitRun.of(plan, out);
     if (run.tests() == 0) {
@@ -140,10 +140,10 @@ public final class TckVerb implements Callable<Integer> {
       out.println("Proves nothing: no test has opened the storage.");
       return ExitStatus.NOT_KEPT.status();
     }
-    TckReport told = read(directory);
-    out.println(told.headline());
+    TckReport result = read(directory);
+    out.println(result.headline());
     out.println("report: " + directory.resolve("report.html").toAbsolutePath().normalize());
-    boolean kept = told.contractKept() && run.failures() == 0;
+    boolean kept = result.contractKept() && run.failures() == 0;
     return (kept ? ExitStatus.OK : ExitStatus.NOT_KEPT).status();
   }
 
@@ -151,7 +151,7 @@ public final class TckVerb implements Callable<Integer> {
     Faults faults = Faults.none();
     Path below = files;
     if (below != null) {
-      mustStayBelow(below);
+      requireInsideWorkDirectory(below);
       faults = faults.withFiles(target -> target.workDirectory().resolve(below));
     }
     if (diskBytes != null) {
@@ -162,7 +162,7 @@ public final class TckVerb implements Callable<Integer> {
   }
 
   /** The kit destroys these files, so they must be inside a directory that it created. */
-  private void mustStayBelow(Path below) {
+  private void requireInsideWorkDirectory(Path below) {
     if (below.isAbsolute() || below.normalize().startsWith("..")) {
       throw new ParameterException(
           spec.commandLine(),
@@ -174,7 +174,7 @@ public final class TckVerb implements Callable<Integer> {
     }
   }
 
-  private void mustSaySomething() {
+  private void requireEnoughCalls() {
     if (historyCalls != null && historyCalls < StorageTck.LEAST_CALLS) {
       throw new ParameterException(
           spec.commandLine(),
@@ -201,7 +201,7 @@ public final class TckVerb implements Callable<Integer> {
   }
 
   /** Fails early, instead of in every test, if the engine is unreachable. */
-  private static void mustOpen(KitPlan plan) throws CannotRunException {
+  private static void checkStorageOpens(KitPlan plan) throws CannotRunException {
     try {
       Path directory = Files.createTempDirectory("registrar-tck");
       try (Storage opened = plan.target(directory).open()) {
@@ -217,7 +217,7 @@ public final class TckVerb implements Callable<Integer> {
   }
 
   /** Fails before the run if the report cannot be written. */
-  private static void mustTakeTheReport(Path directory) throws CannotRunException {
+  private static void prepareReportDirectory(Path directory) throws CannotRunException {
     try {
       Files.createDirectories(directory);
       // An earlier run's report must not be mistaken for this run's.

@@ -30,7 +30,7 @@ final class AgentClient implements AutoCloseable {
   private final MasterAccess access;
   private final LeaderSearch leader;
   private final Population population;
-  private final Executor askers;
+  private final Executor executor;
   private final HttpClient http;
   private final Deque<HttpConnection> idle = new ConcurrentLinkedDeque<>();
   private final Set<HttpConnection> busy = ConcurrentHashMap.newKeySet();
@@ -38,12 +38,12 @@ final class AgentClient implements AutoCloseable {
   /**
    * @param masters the masters' addresses
    * @param access the credentials and TLS settings
-   * @param askers runs the blocking requests; needs one thread per request in flight
+   * @param executor runs the blocking requests; needs one thread per request in flight
    */
-  AgentClient(List<URI> masters, MasterAccess access, Population population, Executor askers) {
+  AgentClient(List<URI> masters, MasterAccess access, Population population, Executor executor) {
     this.access = access;
     this.population = population;
-    this.askers = askers;
+    this.executor = executor;
     this.http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -55,7 +55,7 @@ final class AgentClient implements AutoCloseable {
 
   /** Asks the master to bring an agent to this status; the future never fails. */
   CompletableFuture<Answer> ask(int agent, AgentStatus target) {
-    return CompletableFuture.supplyAsync(() -> exchange(agent, target), askers);
+    return CompletableFuture.supplyAsync(() -> exchange(agent, target), executor);
   }
 
   private Answer exchange(int agent, AgentStatus target) {

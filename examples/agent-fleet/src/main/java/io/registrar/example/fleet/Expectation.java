@@ -20,7 +20,7 @@ record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
     /** It may have had an effect. */
     UNKNOWN,
     /** The response contradicts what the master acknowledged earlier. */
-    BROKEN_WORD
+    VIOLATION
   }
 
   Verdict judge(Answer answer) {
@@ -31,7 +31,7 @@ record Expectation(boolean certain, AgentStatus before, AgentStatus target) {
       return switch (status.code()) {
         case 307, 503 -> Verdict.NO_EFFECT;
         case 500 -> Verdict.UNKNOWN;
-        default -> isPossible(status.code()) ? Verdict.DONE : Verdict.BROKEN_WORD;
+        default -> isPossible(status.code()) ? Verdict.DONE : Verdict.VIOLATION;
       };
     }
     return Verdict.UNKNOWN;

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** What a check has found. Not thread-safe. */
 final class Findings {
-  private static final int MOST_SHOWN = 20;
+  private static final int MAX_SHOWN = 20;
 
   private final Map<String, String> registry = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
@@ -18,7 +18,7 @@ final class Findings {
   private int problemCount;
 
   /** Agents that the master legitimately marked unreachable for not re-registering. */
-  int givenUp;
+  int markedUnreachable;
 
   /** The number of agents outside this fleet, which are not compared. */
   int others;
@@ -39,7 +39,7 @@ final class Findings {
 
   void problem(String sentence) {
     problemCount++;
-    if (problems.size() < MOST_SHOWN) {
+    if (problems.size() < MAX_SHOWN) {
       problems.add(sentence);
     }
   }
@@ -61,7 +61,7 @@ final class Findings {
             + " not come back, %,d wrong; %,d agents of others not compared (%s)",
         certain,
         either,
-        givenUp,
+        markedUnreachable,
         problemCount,
         others,
         registry.entrySet().stream()

@@ -34,7 +34,7 @@ final class Fleet {
   private final Deque<Integer> queue = new ArrayDeque<>();
   private final Set<Integer> busy = new HashSet<>();
   private int inFlight;
-  private boolean away;
+  private boolean paused;
 
   Fleet(
       FleetPlan plan,
@@ -53,7 +53,7 @@ final class Fleet {
     }
   }
 
-  FleetCounters tally() {
+  FleetCounters counters() {
     return fleetCounters;
   }
 
@@ -71,18 +71,18 @@ final class Fleet {
   }
 
   /** Whether the fleet waits for the master to come back. */
-  synchronized boolean isAway() {
-    return away;
+  synchronized boolean isPaused() {
+    return paused;
   }
 
   /** Waits until the fleet has nothing to do, or has lost the master, or this time has passed. */
-  synchronized void awaitNews(long millis) throws InterruptedException {
+  synchronized void awaitChange(long millis) throws InterruptedException {
     wait(millis);
   }
 
   /** Resumes sending after the master has returned in the same epoch. */
-  synchronized void masterIsBack() {
-    away = false;
+  synchronized void resume() {
+    paused = false;
     pump();
   }
 
@@ -95,12 +95,12 @@ final class Fleet {
         queue.add(agent);
       }
     }
-    masterIsBack();
+    resume();
   }
 
   /** Sends requests up to the concurrency limit. */
   private void pump() {
-    while (!away && inFlight < plan.concurrency()) {
+    while (!paused && inFlight < plan.concurrency()) {
       Optional<Integer> next = Optional.ofNullable(queue.poll()).or(this::churned);
       if (next.isEmpty()) {
         break;
@@ -127,7 +127,7 @@ final class Fleet {
       journal.sent(agent, target);
     } catch (IOException e) {
       settled.completeExceptionally(e);
-      away = true;
+      paused = true;
       return;
     }
     account.sent(target);
@@ -150,13 +150,13 @@ final class Fleet {
         case NO_EFFECT -> {
           expectedStates.account(agent).failed();
           journal.failed(agent);
-          again(agent);
+          retry(agent);
         }
         case UNKNOWN -> {
           fleetCounters.unknown++;
-          again(agent);
+          retry(agent);
         }
-        case BROKEN_WORD -> {
+        case VIOLATION -> {
           fleetCounters.broken(
               "the master answered "
                   + answer
@@ -171,13 +171,13 @@ final class Fleet {
       }
     } catch (IOException e) {
       settled.completeExceptionally(new UncheckedIOException(e));
-      away = true;
+      paused = true;
     }
     pump();
   }
 
-  private void again(int agent) {
-    away = true;
+  private void retry(int agent) {
+    paused = true;
     queue.addFirst(agent);
     notifyAll();
   }

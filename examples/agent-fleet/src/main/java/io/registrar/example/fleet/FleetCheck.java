@@ -87,8 +87,9 @@ final class FleetCheck {
     ExpectedStates.Account account = expectedStates.account(agent);
     if (account.possible().stream().anyMatch(status -> matches(agent, status, record))) {
       findings.agreed(account.isCertain());
-    } else if (account.possible().stream().anyMatch(status -> isGivenUp(agent, status, record))) {
-      findings.givenUp++;
+    } else if (account.possible().stream()
+        .anyMatch(status -> isMarkedUnreachable(agent, status, record))) {
+      findings.markedUnreachable++;
     } else {
       findings.problem(
           "changed: "
@@ -105,14 +106,14 @@ final class FleetCheck {
       return false;
     }
     // The record may have fields of the master's own besides those that the agent reported.
-    JsonNode said = population.description(agent, status.generation());
+    JsonNode reported = population.description(agent, status.generation());
     return record.has("since") == (status.presence() == Presence.UNREACHABLE)
-        && said.properties().stream()
+        && reported.properties().stream()
             .allMatch(field -> field.getValue().equals(record.get(field.getKey())));
   }
 
   /** Whether the agent had this registration, but was marked unreachable after a failover. */
-  private boolean isGivenUp(int agent, AgentStatus status, JsonNode record) {
+  private boolean isMarkedUnreachable(int agent, AgentStatus status, JsonNode record) {
     return status.presence() == Presence.REGISTERED
         && matches(agent, new AgentStatus(Presence.UNREACHABLE, status.generation()), record);
   }

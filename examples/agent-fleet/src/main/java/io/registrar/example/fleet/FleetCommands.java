@@ -34,17 +34,17 @@ record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
    */
   FleetCounters work(long seed, FleetPlan plan, PrintStream progress)
       throws IOException, InterruptedException, TimeoutException {
-    ExecutorService askers =
+    ExecutorService executor =
         Executors.newFixedThreadPool(plan.concurrency(), FleetCommands::daemon);
     ExpectedStates expectedStates = new ExpectedStates();
     try (FleetJournal journal = FleetJournal.append(file, seed, expectedStates);
-        AgentClient client = new AgentClient(masters, access, new Population(seed), askers)) {
+        AgentClient client = new AgentClient(masters, access, new Population(seed), executor)) {
       Churn churn = new Churn(seed, plan.agents(), plan.churn());
       Fleet fleet = new Fleet(plan, client, journal, expectedStates, churn);
       new RestartWatcher(fleet, client, plan, progress).untilDone();
-      return fleet.tally();
+      return fleet.counters();
     } finally {
-      askers.shutdown();
+      executor.shutdown();
     }
   }
 
@@ -58,8 +58,8 @@ record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
         registry = client.registry();
       }
       ExpectedStates expectedStates = new ExpectedStates();
-      journalReader.tell(expectedStates);
-      JournalReader.of(journal).tellSince(journalReader, expectedStates);
+      journalReader.replay(expectedStates);
+      JournalReader.of(journal).replaySince(journalReader, expectedStates);
       return FleetCheck.of(registry, population, expectedStates);
     }
   }

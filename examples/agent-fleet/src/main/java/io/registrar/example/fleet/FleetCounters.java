@@ -5,26 +5,26 @@ import java.util.List;
 
 /** A fleet's statistics. Written under the fleet's lock; any thread may read them for display. */
 final class FleetCounters {
-  private static final int MOST_SHOWN = 20;
+  private static final int MAX_SHOWN = 20;
 
   volatile long acknowledged;
   volatile long unknown;
   volatile int restarts;
   volatile int inFlight;
   private final List<String> broken = new ArrayList<>();
-  private int brokenCount;
+  private int violationCount;
 
   /** Records a violation: a response that contradicts an earlier acknowledgement. */
   synchronized void broken(String how) {
-    brokenCount++;
-    if (broken.size() < MOST_SHOWN) {
+    violationCount++;
+    if (broken.size() < MAX_SHOWN) {
       broken.add(how);
     }
   }
 
   /** The number of violations. */
-  synchronized int brokenCount() {
-    return brokenCount;
+  synchronized int violationCount() {
+    return violationCount;
   }
 
   /** The first violations, up to the display limit. */

@@ -36,8 +36,8 @@ final class FleetJournal implements AutoCloseable {
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     boolean ready = false;
     try {
-      requireAlone(file.getChannel(), path);
-      long whole = file.length() == 0 ? 0 : goOn(file.getChannel(), path, seed, expectedStates);
+      lockExclusively(file.getChannel(), path);
+      long whole = file.length() == 0 ? 0 : resume(file.getChannel(), path, seed, expectedStates);
       file.setLength(whole);
       file.seek(whole);
       FleetJournal journal = new FleetJournal(file);
@@ -54,24 +54,24 @@ final class FleetJournal implements AutoCloseable {
   }
 
   /** Locks the file until it is closed, without blocking readers. */
-  private static void requireAlone(FileChannel file, Path path) throws IOException {
-    boolean alone;
+  private static void lockExclusively(FileChannel file, Path path) throws IOException {
+    boolean locked;
     try {
-      alone = file.tryLock(Long.MAX_VALUE - 1, 1, false) != null;
+      locked = file.tryLock(Long.MAX_VALUE - 1, 1, false) != null;
     } catch (OverlappingFileLockException e) {
-      alone = false; // by this process
+      locked = false; // by this process
     }
-    if (!alone) {
+    if (!locked) {
       throw new IOException(path + " is in use by another fleet; give this one another --file");
     }
   }
 
-  private static long goOn(FileChannel file, Path path, long seed, ExpectedStates expectedStates)
+  private static long resume(FileChannel file, Path path, long seed, ExpectedStates expectedStates)
       throws IOException {
     JournalReader journalReader;
     try {
       journalReader = JournalReader.of(file);
-      journalReader.tell(expectedStates);
+      journalReader.replay(expectedStates);
     } catch (IOException e) {
       throw new IOException(path + " cannot be resumed: " + e.getMessage(), e);
     }

@@ -48,7 +48,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
   }
 
   /** Replays the whole journal into the expected states. */
-  void tell(ExpectedStates expectedStates) throws IOException {
+  void replay(ExpectedStates expectedStates) throws IOException {
     forEach(
         0,
         line -> {
@@ -66,7 +66,7 @@ record JournalReader(FileChannel file, long seed, long bytes) {
    * Adds the target of every request since an earlier view as a possible state. Earlier possible
    * states remain.
    */
-  void tellSince(JournalReader earlier, ExpectedStates expectedStates) throws IOException {
+  void replaySince(JournalReader earlier, ExpectedStates expectedStates) throws IOException {
     forEach(
         earlier.bytes,
         line -> {

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
     })
 public final class Main implements Callable<Integer> {
   private static final int OK = 0;
-  private static final int BROKEN_WORD = 1;
+  private static final int VIOLATION = 1;
   private static final int USAGE = 2;
   private static final int CANNOT = 3;
 
@@ -195,9 +195,9 @@ public final class Main implements Callable<Integer> {
         fleetCounters.acknowledged / seconds,
         fleetCounters.unknown,
         fleetCounters.restarts,
-        fleetCounters.brokenCount());
+        fleetCounters.violationCount());
     fleetCounters.broken().forEach(System.out::println);
-    return fleetCounters.brokenCount() == 0 ? OK : BROKEN_WORD;
+    return fleetCounters.violationCount() == 0 ? OK : VIOLATION;
   }
 
   private int check(FleetCommands fleetCommands) throws IOException, InterruptedException {
@@ -205,7 +205,7 @@ public final class Main implements Callable<Integer> {
     Findings findings = fleetCommands.check();
     System.out.println("agent-fleet: " + findings);
     findings.problems().forEach(System.out::println);
-    return findings.isClean() ? OK : BROKEN_WORD;
+    return findings.isClean() ? OK : VIOLATION;
   }
 
   private void require(boolean holds, String otherwise) {

@@ -14,7 +14,7 @@ final class RestartWatcher {
   private static final long SHORTEST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 1_000;
   private static final long PERIOD_MILLIS = 250;
-  private static final long NANOS_A_MILLI = 1_000_000;
+  private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Fleet fleet;
   private final AgentClient master;
@@ -47,7 +47,7 @@ final class RestartWatcher {
       if (fleet.settled().isCompletedExceptionally()) {
         throw new IOException("the fleet's journal cannot be written", cause());
       }
-      boolean there = look();
+      boolean there = poll();
       boolean idle = there && fleet.isIdle();
       if (!idle) {
         idleSince = Long.MIN_VALUE;
@@ -59,14 +59,14 @@ final class RestartWatcher {
         return;
       }
       pause = there ? SHORTEST_PAUSE_MILLIS : Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
-      fleet.awaitNews(there ? PERIOD_MILLIS : pause);
-      if (System.nanoTime() - lastShown >= 1_000 * NANOS_A_MILLI) {
+      fleet.awaitChange(there ? PERIOD_MILLIS : pause);
+      if (System.nanoTime() - lastShown >= 1_000 * NANOS_PER_MILLI) {
         show();
       }
     }
   }
 
-  private boolean look() throws InterruptedException, TimeoutException {
+  private boolean poll() throws InterruptedException, TimeoutException {
     long now;
     try {
       now = master.epoch();
@@ -84,8 +84,8 @@ final class RestartWatcher {
     lastSeen = System.nanoTime();
     if (known && now != epoch) {
       fleet.masterRestarted();
-    } else if (!known || fleet.isAway()) {
-      fleet.masterIsBack();
+    } else if (!known || fleet.isPaused()) {
+      fleet.resume();
     }
     known = true;
     epoch = now;
@@ -93,7 +93,7 @@ final class RestartWatcher {
   }
 
   private void show() {
-    FleetCounters fleetCounters = fleet.tally();
+    FleetCounters fleetCounters = fleet.counters();
     long now = System.nanoTime();
     long acknowledged = fleetCounters.acknowledged;
     double seconds = Math.max(1e-3, (now - lastShown) / 1e9);
@@ -106,10 +106,10 @@ final class RestartWatcher {
             fleetCounters.inFlight,
             fleetCounters.unknown,
             fleetCounters.restarts,
-            fleetCounters.brokenCount() > 0
-                ? ", " + fleetCounters.brokenCount() + " answers that cannot be"
+            fleetCounters.violationCount() > 0
+                ? ", " + fleetCounters.violationCount() + " answers that cannot be"
                 : "",
-            fleet.isAway() ? "; the master is unavailable" : "");
+            fleet.isPaused() ? "; the master is unavailable" : "");
     progress.println(TimedLine.now(TimedLine.Level.INFO, text));
     lastShown = now;
     shownAcknowledged = acknowledged;

@@ -15,14 +15,14 @@ class ExpectationTest {
   @Test
   void anAgentThatWasAcknowledgedMustNotBeNewToTheMaster() {
     assertThat(certainly(THERE, THERE, 200)).isEqualTo(Verdict.DONE);
-    assertThat(certainly(THERE, THERE, 201)).isEqualTo(Verdict.BROKEN_WORD);
-    assertThat(certainly(LOST, THERE, 201)).isEqualTo(Verdict.BROKEN_WORD);
+    assertThat(certainly(THERE, THERE, 201)).isEqualTo(Verdict.VIOLATION);
+    assertThat(certainly(LOST, THERE, 201)).isEqualTo(Verdict.VIOLATION);
   }
 
   @Test
   void anAgentThatIsNewMustNotBeKnownToTheMaster() {
     assertThat(certainly(ABSENT, THERE, 201)).isEqualTo(Verdict.DONE);
-    assertThat(certainly(ABSENT, THERE, 200)).isEqualTo(Verdict.BROKEN_WORD);
+    assertThat(certainly(ABSENT, THERE, 200)).isEqualTo(Verdict.VIOLATION);
   }
 
   @Test
@@ -36,8 +36,8 @@ class ExpectationTest {
   @Test
   void whatIsToLeaveMustBeThere() {
     assertThat(certainly(THERE, ABSENT, 200)).isEqualTo(Verdict.DONE);
-    assertThat(certainly(THERE, ABSENT, 404)).isEqualTo(Verdict.BROKEN_WORD);
-    assertThat(certainly(THERE, LOST, 409)).isEqualTo(Verdict.BROKEN_WORD);
+    assertThat(certainly(THERE, ABSENT, 404)).isEqualTo(Verdict.VIOLATION);
+    assertThat(certainly(THERE, LOST, 409)).isEqualTo(Verdict.VIOLATION);
   }
 
   @Test

@@ -173,7 +173,7 @@ class FailoverAtScaleTest {
     try (Stream<String> lines = Files.lines(directory.resolve("master.err"))) {
       return lines
           .filter(line -> line.contains("did not re-register and was marked unreachable"))
-          .map(line -> line.replaceFirst(".*the agent (\\S+) on .*", "$1"))
+          .map(line -> line.replaceFirst(".* agent (\\S+) on .*", "$1"))
           .toList();
     }
   }

@@ -88,8 +88,8 @@ class FleetJournalTest {
             journal.acknowledged(5);
             journal.sent(6, FIRST);
           });
-      earlier.tell(expectedStates);
-      JournalReader.of(file).tellSince(earlier, expectedStates);
+      earlier.replay(expectedStates);
+      JournalReader.of(file).replaySince(earlier, expectedStates);
     }
     assertThat(expectedStates.account(5).possible()).containsExactly(FIRST, SECOND);
     assertThat(expectedStates.knows(6)).isTrue();
@@ -154,7 +154,7 @@ class FleetJournalTest {
       }
       ExpectedStates expectedStates = new ExpectedStates();
       try (FileChannel file = FileChannel.open(path)) {
-        JournalReader.of(file).tell(expectedStates);
+        JournalReader.of(file).replay(expectedStates);
       }
       System.exit(expectedStates.size() == 10 ? 0 : 1);
     }
@@ -173,7 +173,7 @@ class FleetJournalTest {
   private ExpectedStates read() throws IOException {
     ExpectedStates expectedStates = new ExpectedStates();
     try (FileChannel file = FileChannel.open(file())) {
-      JournalReader.of(file).tell(expectedStates);
+      JournalReader.of(file).replay(expectedStates);
     }
     return expectedStates;
   }

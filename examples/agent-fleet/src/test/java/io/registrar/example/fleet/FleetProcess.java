@@ -99,7 +99,7 @@ final class FleetProcess implements AutoCloseable {
         throw new AssertionError("a master broke its word: " + process.errorText());
       }
       Findings findings = fleetCommands.check();
-      if (findings.givenUp > 0) { // no leader here is old enough for that
+      if (findings.markedUnreachable > 0) { // no leader here is old enough for that
         throw new AssertionError("a master gave up agents that have come back: " + findings);
       }
       return findings;

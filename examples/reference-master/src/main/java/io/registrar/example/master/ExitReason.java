@@ -41,7 +41,7 @@ record ExitReason(ExitCode code, String explanation) {
   }
 
   /** Converts this to a startup failure. The explanation already says what to do. */
-  CannotStartException beforeItBegan(@Nullable Throwable cause) {
+  CannotStartException toStartupFailure(@Nullable Throwable cause) {
     boolean known = code == ExitCode.MOVED || code == ExitCode.USAGE;
     return new CannotStartException(known ? code : ExitCode.CANNOT_START, explanation, cause);
   }

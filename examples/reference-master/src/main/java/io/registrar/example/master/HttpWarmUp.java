@@ -19,7 +19,7 @@ import java.time.Duration;
  * that the classes are loaded before a real takeover.
  */
 final class HttpWarmUp {
-  private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
   private static final int AGENTS = 20;
   private static final String AGENT = "{\"hostname\":\"localhost\",\"port\":5051}";
 
@@ -30,13 +30,12 @@ final class HttpWarmUp {
    *
    * @param registrar the registrar of a temporary registry
    */
-  static void play(MasterFlags flags, Registrar registrar)
-      throws IOException, InterruptedException {
-    Injector stage = Guice.createInjector(new MasterModule(flags.forWarmUp()));
-    try (AgentReregistration agentReregistration = stage.getInstance(AgentReregistration.class);
-        HttpServer http = stage.getInstance(HttpServer.class)) {
+  static void run(MasterFlags flags, Registrar registrar) throws IOException, InterruptedException {
+    Injector injector = Guice.createInjector(new MasterModule(flags.forWarmUp()));
+    try (AgentReregistration agentReregistration = injector.getInstance(AgentReregistration.class);
+        HttpServer http = injector.getInstance(HttpServer.class)) {
       agentReregistration.begin(registrar, FailoverOptions.DEFAULT);
-      stage.getInstance(Leader.class).leads(registrar);
+      injector.getInstance(Leader.class).leads(registrar);
       register(http.start());
     }
   }
@@ -49,7 +48,7 @@ final class HttpWarmUp {
       String path = n % 2 == 0 ? "/agents/" : "/agent?id=";
       HttpRequest request =
           HttpRequest.newBuilder(master.resolve(path + "rehearsal-" + n))
-              .timeout(ANSWERS_WITHIN)
+              .timeout(REQUEST_TIMEOUT)
               .PUT(BodyPublishers.ofString(AGENT))
               .build();
       int status = agents.send(request, BodyHandlers.discarding()).statusCode();

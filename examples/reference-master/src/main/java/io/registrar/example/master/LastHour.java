@@ -28,13 +28,13 @@ public final class LastHour {
   /** The sampling interval. */
   public static final Duration STEP = Duration.ofSeconds(10);
 
-  private static final int MOST = (int) Duration.ofHours(1).dividedBy(STEP);
+  private static final int MAX_SAMPLES = (int) Duration.ofHours(1).dividedBy(STEP);
 
   private final Leader leader;
   private final RegistrarMetrics metrics;
   private final AgentCensus census;
-  private final RingBuffer<Moment> moments = new RingBuffer<>(MOST);
-  private long lookedAt = System.nanoTime();
+  private final RingBuffer<Moment> moments = new RingBuffer<>(MAX_SAMPLES);
+  private long sampledAt = System.nanoTime();
 
   @Inject
   LastHour(Leader leader, RegistrarMetrics metrics, AgentCensus census) {
@@ -65,8 +65,8 @@ public final class LastHour {
               thread.setDaemon(true);
               return thread;
             });
-    clock.scheduleAtFixedRate(this::look, 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
-    leads.thenRunAsync(this::look, clock);
+    clock.scheduleAtFixedRate(this::sample, 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
+    leads.thenRunAsync(this::sample, clock);
     return clock::shutdownNow;
   }
 
@@ -76,7 +76,7 @@ public final class LastHour {
   }
 
   /** An uncaught exception would cancel all later samples. */
-  private void look() {
+  private void sample() {
     try {
       moments.add(moment(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     } catch (RuntimeException e) {
@@ -86,14 +86,14 @@ public final class LastHour {
 
   private Moment moment(Instant at) {
     long now = System.nanoTime(); // a busy machine may sample late
-    Work done = metrics.takeRecent(Duration.ofNanos(now - lookedAt));
-    lookedAt = now;
+    Work done = metrics.takeRecent(Duration.ofNanos(now - sampledAt));
+    sampledAt = now;
     Optional<Registry> own = leader.registrar().map(Registrar::registry);
-    return new Moment(at, own.map(registry -> done), own.or(this::youngCopy).map(census::of));
+    return new Moment(at, own.map(registry -> done), own.or(this::freshCopy).map(census::of));
   }
 
   /** Ignores a stale copy; a plot is not worth a read from the storage. */
-  private Optional<Registry> youngCopy() {
+  private Optional<Registry> freshCopy() {
     return leader
         .standby()
         .flatMap(Standby::copied)

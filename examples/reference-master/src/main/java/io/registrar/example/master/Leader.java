@@ -39,7 +39,7 @@ public final class Leader {
   }
 
   /** Switches to the standby role at the end of a term. */
-  void leadsNoLonger(LeaderEnd why, Standby standby) {
+  void stepDown(LeaderEnd why, Standby standby) {
     standsBy(standby);
     metrics.ended(why);
   }

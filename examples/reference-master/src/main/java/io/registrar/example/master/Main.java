@@ -32,7 +32,7 @@ public final class Main {
       Optional<MasterFlags> flags = reader.read(arguments, System.getenv());
       if (flags.isPresent()) {
         setLogLevel(flags.get().logLevel());
-        SighupHandler.does(() -> readAgain(flags.get(), reader, arguments));
+        SighupHandler.install(() -> readAgain(flags.get(), reader, arguments));
         end = run(flags.get());
       } else {
         System.out.print(reader.help());
@@ -54,7 +54,7 @@ public final class Main {
     Master master = Guice.createInjector(new MasterModule(flags)).getInstance(Master.class);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(master), "master-stop"));
     try (master) {
-      master.start(new Spoken());
+      master.start(new RolePrinter());
       ExitReason exitReason = master.ended().join();
       if (exitReason.code() != ExitCode.OK) {
         END.complete(exitReason.code());
@@ -65,7 +65,7 @@ public final class Main {
   }
 
   /** Scripts and supervisors wait for these lines. */
-  private static final class Spoken implements RoleListener {
+  private static final class RolePrinter implements RoleListener {
     @Override
     public void standsBy(URI address) {
       System.out.println("reference-master stands by at " + address);

@@ -82,18 +82,18 @@ final class Master implements AutoCloseable {
     open.push(http);
     open.push(lastHour.begin(leads));
     URI advertised = flags.election().advertised(flags.ip(), address.getPort());
-    masterRole.isAt(advertised);
+    masterRole.setAddress(advertised);
     Service service = new Service(address, roleListener);
     LeaderElector begun =
         LeaderElector.start(storage, leaderStartup.options(directory.path(), advertised), service);
     elector.complete(begun);
-    masterRole.elects(begun);
+    masterRole.setElector(begun);
     open.push(begun::standDown);
     agentReregistration.tooManyMissing().thenAccept(ended::complete);
     CompletableFuture.anyOf(service.begun, begun.ended()).join();
     if (!service.begun.isDone()) {
       LeaderEnd end = begun.ended().join();
-      throw explain(end).beforeItBegan(end.cause().orElse(null));
+      throw explain(end).toStartupFailure(end.cause().orElse(null));
     }
     begun.ended().thenAccept(end -> ended.complete(explain(end)));
     started = true;
@@ -164,7 +164,7 @@ final class Master implements AutoCloseable {
     @Override
     public void standBy() {
       leader.standsBy(new Standby(elector.join()));
-      masterRole.changes();
+      masterRole.roleChanged();
       roleListener.standsBy(address);
       begun.complete(null);
     }
@@ -174,7 +174,7 @@ final class Master implements AutoCloseable {
       agentReregistration.begin(registrar, flags.failover());
       leader.leads(registrar);
       storageSwitch.startedLeading();
-      masterRole.changes();
+      masterRole.roleChanged();
       leads.complete(registrar.registry());
       roleListener.leads(address, registrar.registry());
       begun.complete(null);
@@ -183,14 +183,14 @@ final class Master implements AutoCloseable {
     /** Switches the role first, so that requests no longer see this master as leader. */
     @Override
     public void stopLeading(LeaderEnd why) {
-      leader.leadsNoLonger(why, new Standby(elector.join()));
+      leader.stepDown(why, new Standby(elector.join()));
       storageSwitch.stoppedLeading(why);
       agentReregistration.close();
     }
 
     @Override
     public void rehearse(Registrar registrar) throws Exception {
-      HttpWarmUp.play(flags, registrar);
+      HttpWarmUp.run(flags, registrar);
     }
   }
 }

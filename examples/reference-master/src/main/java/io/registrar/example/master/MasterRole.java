@@ -19,12 +19,12 @@ public final class MasterRole {
   MasterRole() {}
 
   /** Sets the advertised address. */
-  void isAt(URI advertised) {
+  void setAddress(URI advertised) {
     address = Optional.of(advertised);
   }
 
   /** Sets the running elector. */
-  void elects(LeaderElector begun) {
+  void setElector(LeaderElector begun) {
     elector = begun;
   }
 
@@ -33,7 +33,7 @@ public final class MasterRole {
   }
 
   /** Records a change of role. */
-  void changes() {
+  void roleChanged() {
     since = Instant.now();
   }
 

@@ -26,7 +26,7 @@ final class OwnedDirectory implements AutoCloseable {
   static final String LOCK_FILE = "master.lock";
 
   // Entries in the root of a new file system.
-  private static final Set<String> NOBODYS = Set.of("lost+found");
+  private static final Set<String> IGNORED_ENTRIES = Set.of("lost+found");
 
   private final WorkDirectory directory;
   private final OwnerFile lock;
@@ -89,7 +89,9 @@ final class OwnedDirectory implements AutoCloseable {
     }
     try (Stream<Path> files = Files.list(path)) {
       Optional<Path> foreign =
-          files.filter(file -> !NOBODYS.contains(String.valueOf(file.getFileName()))).findFirst();
+          files
+              .filter(file -> !IGNORED_ENTRIES.contains(String.valueOf(file.getFileName())))
+              .findFirst();
       if (foreign.isPresent()) {
         throw new CannotStartException(
             "--work_dir="

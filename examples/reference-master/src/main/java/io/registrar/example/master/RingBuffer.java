@@ -6,22 +6,22 @@ import java.util.List;
 
 /** A bounded buffer that evicts its oldest element when full. Thread-safe. */
 final class RingBuffer<T> {
-  private final int most;
-  private final Deque<T> kept = new ArrayDeque<>();
+  private final int max;
+  private final Deque<T> elements = new ArrayDeque<>();
 
-  RingBuffer(int most) {
-    this.most = most;
+  RingBuffer(int max) {
+    this.max = max;
   }
 
   synchronized void add(T next) {
-    if (kept.size() == most) {
-      kept.removeFirst();
+    if (elements.size() == max) {
+      elements.removeFirst();
     }
-    kept.addLast(next);
+    elements.addLast(next);
   }
 
   /** A copy of the elements, oldest first. */
   synchronized List<T> all() {
-    return List.copyOf(kept);
+    return List.copyOf(elements);
   }
 }

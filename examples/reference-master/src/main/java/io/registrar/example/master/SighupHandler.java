@@ -15,7 +15,7 @@ final class SighupHandler {
   private SighupHandler() {}
 
   /** Runs the task on a new thread for each SIGHUP. */
-  static void does(Runnable task) {
+  static void install(Runnable task) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           if (method.getName().equals("handle")) {
@@ -27,12 +27,12 @@ final class SighupHandler {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> type = Class.forName("sun.misc.SignalHandler");
-      Object told =
+      Object signalHandler =
           Proxy.newProxyInstance(
               SighupHandler.class.getClassLoader(), new Class<?>[] {type}, handler);
       signal
           .getMethod("handle", signal, type)
-          .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), told);
+          .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), signalHandler);
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.debug("cannot install a SIGHUP handler; the JVM's default applies", e);
     }

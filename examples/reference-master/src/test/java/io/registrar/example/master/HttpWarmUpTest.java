@@ -28,7 +28,7 @@ class HttpWarmUpTest {
     MasterInfo self = new MasterInfo("m1", "localhost", "http://127.0.0.1:5050", "");
     try (Registrar registrar =
         Registrar.recover(new InMemoryStorage(), RegistrarOptions.leading(self).build())) {
-      HttpWarmUp.play(flags, registrar);
+      HttpWarmUp.run(flags, registrar);
       assertThat(registrar.registry().count(Agent.TYPE)).isEqualTo(20);
     }
   }

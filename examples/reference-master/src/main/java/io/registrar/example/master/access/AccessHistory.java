@@ -36,10 +36,10 @@ public final class AccessHistory {
   private static final long PERIOD_MILLIS = 1_000;
 
   /** This many names fit into one commit, even at maximum length. */
-  private static final int MOST_NAMES = 200;
+  private static final int MAX_NAMES_PER_COMMIT = 200;
 
   private final CredentialsFile file;
-  private Credentials noted;
+  private Credentials baseline;
 
   /** The change recorded for a name. */
   private record Note(String action, String detail) implements Comparable<Note> {
@@ -52,7 +52,7 @@ public final class AccessHistory {
   /** Uses the file's current content as the baseline. */
   public AccessHistory(CredentialsFile file) {
     this.file = file;
-    this.noted = file.current();
+    this.baseline = file.current();
   }
 
   /** Records changes from the baseline until the registrar ends. Does not block. */
@@ -70,18 +70,20 @@ public final class AccessHistory {
 
   private synchronized void catchUp(Registrar registrar) {
     Credentials now = file.current();
-    if (now == noted) {
+    if (now == baseline) {
       return;
     }
     try {
       for (Map.Entry<Note, List<String>> change : changes(now, registrar.registry()).entrySet()) {
         List<String> names = change.getValue();
-        for (int i = 0; i < names.size(); i += MOST_NAMES) {
+        for (int i = 0; i < names.size(); i += MAX_NAMES_PER_COMMIT) {
           note(
-              registrar, change.getKey(), names.subList(i, Math.min(i + MOST_NAMES, names.size())));
+              registrar,
+              change.getKey(),
+              names.subList(i, Math.min(i + MAX_NAMES_PER_COMMIT, names.size())));
         }
       }
-      noted = now;
+      baseline = now;
     } catch (RegistrarException e) {
       LOG.debug("cannot record access changes now; will retry", e);
     } catch (InterruptedException e) {
@@ -108,13 +110,13 @@ public final class AccessHistory {
 
   /** Groups names by change, omitting changes already in the history. */
   private Map<Note, List<String>> changes(Credentials now, Registry registry) {
-    Map<String, Note> told = told(registry);
-    TreeSet<String> names = new TreeSet<>(noted.names());
+    Map<String, Note> lastRecorded = lastRecorded(registry);
+    TreeSet<String> names = new TreeSet<>(baseline.names());
     names.addAll(now.names());
     Map<Note, List<String>> changes = new TreeMap<>();
     for (String name : names) {
-      change(noted.identity(name), now.identity(name))
-          .filter(note -> !note.equals(told.get(name)))
+      change(baseline.identity(name), now.identity(name))
+          .filter(note -> !note.equals(lastRecorded.get(name)))
           .ifPresent(note -> changes.computeIfAbsent(note, same -> new ArrayList<>()).add(name));
     }
     return changes;
@@ -137,16 +139,16 @@ public final class AccessHistory {
   }
 
   /** The latest recorded change for each name. */
-  private static Map<String, Note> told(Registry registry) {
-    Map<String, Note> told = new HashMap<>();
+  private static Map<String, Note> lastRecorded(Registry registry) {
+    Map<String, Note> lastRecorded = new HashMap<>();
     registry
         .all(AuditEntry.DECISION)
         .filter(entry -> entry.subjectKind().equals(KIND))
         .forEach(
             entry -> {
               Note note = new Note(entry.action(), entry.detail());
-              entry.subjects().forEach(name -> told.put(name, note));
+              entry.subjects().forEach(name -> lastRecorded.put(name, note));
             });
-    return told;
+    return lastRecorded;
   }
 }

@@ -16,15 +16,15 @@ public final class Authenticator {
   private static final String BEARER = "bearer ";
 
   /** Password checks are CPU-intensive; the limit leaves processors for agent requests. */
-  private static final int PASSWORDS_AT_ONCE = 4;
+  private static final int MAX_CONCURRENT_CHECKS = 4;
 
   /** Checked for unknown names, so that rejecting them takes as long as a wrong password. */
-  private static final CredentialHash.Password NOBODYS =
+  private static final CredentialHash.Password DUMMY_PASSWORD =
       new CredentialHash.Password("$2a$10$0AL2UukiSoZSd6.tY2HoSOn0f6l9UrtNKkyJWo.n1vbY009/g6rda");
 
   private final Optional<CredentialsFile> file;
-  private final LoginThrottle tries = new LoginThrottle();
-  private final Semaphore checking = new Semaphore(PASSWORDS_AT_ONCE);
+  private final LoginThrottle throttle = new LoginThrottle();
+  private final Semaphore checking = new Semaphore(MAX_CONCURRENT_CHECKS);
 
   @Inject
   Authenticator(AccessRules rules) {
@@ -61,7 +61,7 @@ public final class Authenticator {
   private Authentication byHeader(Credentials credentials, String header, String address) {
     if (header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return credentials
-          .having(DrawnSecret.hash(header.substring(BEARER.length()).strip()))
+          .findBySecretHash(DrawnSecret.hash(header.substring(BEARER.length()).strip()))
           .<Authentication>map(Authentication.Known::new)
           .orElseGet(() -> new Authentication.Wrong("the secret is unknown"));
     }
@@ -85,25 +85,28 @@ public final class Authenticator {
     List<Credentials.Entry> entries = credentials.named(name);
     byte[] hash = DrawnSecret.hash(secret);
     for (Credentials.Entry entry : entries) {
-      if (entry.proof() instanceof CredentialHash.Drawn drawn && drawn.isOf(hash)) {
+      if (entry.proof() instanceof CredentialHash.Generated generated && generated.verify(hash)) {
         return new Authentication.Known(entry.identity());
       }
     }
-    List<Credentials.Entry> people =
+    List<Credentials.Entry> passwordEntries =
         entries.stream().filter(entry -> entry.proof() instanceof CredentialHash.Password).toList();
     // An unknown name must be indistinguishable from one that has a password.
-    return !people.isEmpty() || entries.isEmpty() && credentials.hasPasswords()
-        ? byPassword(people, secret, people.isEmpty() ? address : address + " " + name)
+    return !passwordEntries.isEmpty() || entries.isEmpty() && credentials.hasPasswords()
+        ? byPassword(
+            passwordEntries, secret, passwordEntries.isEmpty() ? address : address + " " + name)
         : wrong();
   }
 
-  private Authentication byPassword(List<Credentials.Entry> people, String secret, String who) {
-    int seconds = tries.secondsToWait(who, System.nanoTime());
+  private Authentication byPassword(
+      List<Credentials.Entry> passwordEntries, String secret, String who) {
+    int seconds = throttle.secondsToWait(who, System.nanoTime());
     if (seconds > 0) {
       return new Authentication.TooManyTries(seconds);
     }
-    for (Credentials.Entry entry : people) {
-      if (entry.proof() instanceof CredentialHash.Password password && password.hasPassed(secret)) {
+    for (Credentials.Entry entry : passwordEntries) {
+      if (entry.proof() instanceof CredentialHash.Password password
+          && password.matchesCached(secret)) {
         return new Authentication.Known(entry.identity());
       }
     }
@@ -111,18 +114,18 @@ public final class Authenticator {
       return new Authentication.TooManyTries(1);
     }
     try {
-      for (Credentials.Entry entry : people) {
-        if (entry.proof() instanceof CredentialHash.Password password && password.isOf(secret)) {
+      for (Credentials.Entry entry : passwordEntries) {
+        if (entry.proof() instanceof CredentialHash.Password password && password.verify(secret)) {
           return new Authentication.Known(entry.identity());
         }
       }
-      if (people.isEmpty() && NOBODYS.isOf(secret)) {
+      if (passwordEntries.isEmpty() && DUMMY_PASSWORD.verify(secret)) {
         return wrong();
       }
     } finally {
       checking.release();
     }
-    tries.failed(who, System.nanoTime());
+    throttle.failed(who, System.nanoTime());
     return wrong();
   }
 

@@ -56,15 +56,15 @@ public final class Authorizer {
     Optional<Identity> who =
         shown instanceof Authentication.Known known ? Optional.of(known.who()) : Optional.empty();
     if (permission == Permission.NONE
-        || who.filter(one -> permission.isOf(one, agent)).isPresent()) {
+        || who.filter(one -> permission.isGrantedTo(one, agent)).isPresent()) {
       return new Decision.LetIn(who);
     }
-    boolean closed =
+    boolean enforced =
         rules.insisted().contains(permission)
             || permission == Permission.ADMINISTER
                 && rules.administration() == AccessRules.Administration.LOCAL
                 && from.get() == From.ELSEWHERE;
-    if (!closed) {
+    if (!enforced) {
       tolerated.increment();
       return new Decision.LetIn(who);
     }
@@ -75,7 +75,7 @@ public final class Authorizer {
   /** Whether the caller would be allowed from any machine; used to show the available actions. */
   public boolean wouldLetIn(Permission permission, Optional<Identity> who) {
     return !rules.insisted().contains(permission)
-        || who.filter(one -> permission.isOf(one, () -> "")).isPresent();
+        || who.filter(one -> permission.isGrantedTo(one, () -> "")).isPresent();
   }
 
   private Decision refusal(Permission permission, Authentication shown) {
@@ -84,7 +84,7 @@ public final class Authorizer {
     }
     if (shown instanceof Authentication.Known known) {
       return new Decision.Forbidden(
-          "'" + known.who().name() + "' may not do this: it requires " + permission.holders());
+          "'" + known.who().name() + "' may not do this: it requires " + permission.requiredRole());
     }
     if (!rules.insisted().contains(permission)) {
       return new Decision.Forbidden(
@@ -94,7 +94,7 @@ public final class Authorizer {
     return new Decision.Unknown(
         shown instanceof Authentication.Wrong wrong
             ? wrong.why()
-            : "log in; this requires " + permission.holders());
+            : "log in; this requires " + permission.requiredRole());
   }
 
   /** Counts a request rejected for its origin, before authentication. */

@@ -13,8 +13,8 @@ sealed interface CredentialHash {
   record Certificate() implements CredentialHash {}
 
   /** The SHA-256 hash of a randomly generated secret. */
-  record Drawn(byte[] hash) implements CredentialHash {
-    boolean isOf(byte[] shown) {
+  record Generated(byte[] hash) implements CredentialHash {
+    boolean verify(byte[] shown) {
       return MessageDigest.isEqual(hash, shown);
     }
 
@@ -31,28 +31,28 @@ sealed interface CredentialHash {
   final class Password implements CredentialHash {
     private final String salt = UUID.randomUUID().toString();
     private final String hash;
-    private volatile byte @Nullable [] passed;
+    private volatile byte @Nullable [] cached;
 
     Password(String hash) {
       this.hash = hash;
     }
 
     /** Whether the password matches the cached successful check. */
-    boolean hasPassed(String shown) {
-      byte[] before = passed;
-      return before != null && MessageDigest.isEqual(before, quick(shown));
+    boolean matchesCached(String shown) {
+      byte[] before = cached;
+      return before != null && MessageDigest.isEqual(before, fastHash(shown));
     }
 
     /** Takes a tenth of a second. */
-    boolean isOf(String shown) {
+    boolean verify(String shown) {
       boolean right = BCrypt.checkpw(shown, hash);
       if (right) {
-        passed = quick(shown);
+        cached = fastHash(shown);
       }
       return right;
     }
 
-    private byte[] quick(String shown) {
+    private byte[] fastHash(String shown) {
       return DrawnSecret.hash(salt + shown);
     }
 
@@ -72,7 +72,7 @@ sealed interface CredentialHash {
       return new Certificate();
     }
     if (text.matches(DrawnSecret.PREFIX + "[0-9a-f]{64}")) {
-      return new Drawn(HexFormat.of().parseHex(text.substring(DrawnSecret.PREFIX.length())));
+      return new Generated(HexFormat.of().parseHex(text.substring(DrawnSecret.PREFIX.length())));
     }
     if (text.matches("[$]2[aby][$][0-9]{2}[$][./A-Za-z0-9]{53}")) {
       return new Password(text);

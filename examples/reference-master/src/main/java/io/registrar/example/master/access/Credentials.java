@@ -89,8 +89,8 @@ final class Credentials {
     }
     same.add(entry);
     passwords |= entry.proof() instanceof CredentialHash.Password;
-    if (entry.proof() instanceof CredentialHash.Drawn drawn) {
-      bySecret.put(key(drawn.hash()), entry.identity());
+    if (entry.proof() instanceof CredentialHash.Generated generated) {
+      bySecret.put(key(generated.hash()), entry.identity());
     }
   }
 
@@ -115,7 +115,7 @@ final class Credentials {
   }
 
   /** Looks up a generated secret by its hash, so the lookup reveals nothing about the secret. */
-  Optional<Identity> having(byte[] hash) {
+  Optional<Identity> findBySecretHash(byte[] hash) {
     return Optional.ofNullable(bySecret.get(key(hash)));
   }
 

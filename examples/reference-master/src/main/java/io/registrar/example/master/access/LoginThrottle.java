@@ -9,30 +9,30 @@ import java.util.Map;
  * name, so that an attacker at another address cannot lock a user out. Thread-safe.
  */
 final class LoginThrottle {
-  private static final long MOST = 10;
-  private static final long FORGOTTEN_NANOS = Duration.ofSeconds(6).toNanos();
-  private static final int MOST_KEPT = 10_000;
+  private static final long MAX_BURST = 10;
+  private static final long REFILL_NANOS = Duration.ofSeconds(6).toNanos();
+  private static final int MAX_KEYS = 10_000;
 
   /** For each key, the time at which all its failures will have expired. */
-  private final Map<String, Long> debts =
+  private final Map<String, Long> expiries =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-          return size() > MOST_KEPT;
+          return size() > MAX_KEYS;
         }
       };
 
   /** Seconds to wait before the next try; 0 for none. */
-  synchronized int secondsToWait(String who, long now) {
-    Long debt = debts.get(who);
-    long over = debt == null ? 0 : debt - now - (MOST - 1) * FORGOTTEN_NANOS;
+  synchronized int secondsToWait(String key, long now) {
+    Long expiry = expiries.get(key);
+    long over = expiry == null ? 0 : expiry - now - (MAX_BURST - 1) * REFILL_NANOS;
     return over <= 0 ? 0 : (int) Duration.ofNanos(over).toSeconds() + 1;
   }
 
-  synchronized void failed(String who, long now) {
-    Long debt = debts.get(who);
-    debts.put(who, (debt == null || debt - now < 0 ? now : debt) + FORGOTTEN_NANOS);
+  synchronized void failed(String key, long now) {
+    Long expiry = expiries.get(key);
+    expiries.put(key, (expiry == null || expiry - now < 0 ? now : expiry) + REFILL_NANOS);
   }
 }

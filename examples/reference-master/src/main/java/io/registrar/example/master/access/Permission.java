@@ -37,14 +37,14 @@ public enum Permission {
    *
    * @param agent supplies the id of the agent concerned, or an empty string
    */
-  boolean isOf(Identity who, Supplier<String> agent) {
+  boolean isGrantedTo(Identity who, Supplier<String> agent) {
     return this == NONE
         || who.role().isAtLeast(role)
         || who.role() == Role.AGENT && agents == Agents.ITSELF && who.name().equals(agent.get());
   }
 
   /** Describes the required role for an error message. */
-  String holders() {
+  String requiredRole() {
     String one =
         role == Role.READER
             ? "a reader"

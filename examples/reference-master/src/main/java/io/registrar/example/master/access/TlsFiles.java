@@ -15,12 +15,12 @@ import java.util.Optional;
 /** The server certificate, its key and the client CA, reloaded on change. Thread-safe. */
 public final class TlsFiles {
   private final Path certificate;
-  private final boolean believing;
+  private final boolean hasClientCa;
   private final WatchedFiles<Material> watched;
 
-  private TlsFiles(Path certificate, boolean believing, WatchedFiles<Material> watched) {
+  private TlsFiles(Path certificate, boolean hasClientCa, WatchedFiles<Material> watched) {
     this.certificate = certificate;
-    this.believing = believing;
+    this.hasClientCa = hasClientCa;
     this.watched = watched;
   }
 
@@ -70,7 +70,7 @@ public final class TlsFiles {
 
   /** Whether clients can log in by a certificate. */
   public boolean believesClients() {
-    return believing;
+    return hasClientCa;
   }
 
   /** The time until the certificate expires; negative if it has expired. */

@@ -21,15 +21,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class WatchedFiles<T> {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFiles.class);
-  private static final long LOOK_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final List<Path> files;
   private final Reader<T> reader;
-  private final AtomicLong look = new AtomicLong();
+  private final AtomicLong nextPoll = new AtomicLong();
   private volatile T current;
-  private List<Object> marks;
+  private List<Object> fingerprint;
   private List<Object> last;
-  private String told = "";
+  private String lastWarning = "";
 
   /** Reads the files. */
   @FunctionalInterface
@@ -45,27 +45,27 @@ public final class WatchedFiles<T> {
   public WatchedFiles(List<Path> files, Reader<T> reader) throws IOException {
     this.files = List.copyOf(files);
     this.reader = reader;
-    this.marks = marks();
-    this.last = marks;
+    this.fingerprint = fingerprint();
+    this.last = fingerprint;
     this.current = reader.read();
-    look.set(System.nanoTime() + LOOK_AGAIN_NANOS);
+    nextPoll.set(System.nanoTime() + POLL_NANOS);
   }
 
   /** The current content. */
   public T current() {
-    long due = look.get();
+    long due = nextPoll.get();
     long now = System.nanoTime();
-    if (now - due >= 0 && look.compareAndSet(due, now + LOOK_AGAIN_NANOS)) {
-      lookAgain();
+    if (now - due >= 0 && nextPoll.compareAndSet(due, now + POLL_NANOS)) {
+      poll();
     }
     return current;
   }
 
   /** Reloads the files, even if unchanged. */
   synchronized void readAgain() {
-    told = "";
+    lastWarning = "";
     try {
-      read(marks());
+      read(fingerprint());
     } catch (IOException e) {
       LOG.warn("cannot reload {}; keeping the previous content: {}", files, e.getMessage());
     }
@@ -73,36 +73,36 @@ public final class WatchedFiles<T> {
 
   private void read(List<Object> found) throws IOException {
     current = reader.read();
-    marks = found;
+    fingerprint = found;
     last = found;
-    told = "";
+    lastWarning = "";
     LOG.info("reloaded {}", files);
   }
 
-  private synchronized void lookAgain() {
+  private synchronized void poll() {
     try {
-      List<Object> found = marks();
-      boolean still = found.equals(last);
+      List<Object> found = fingerprint();
+      boolean stable = found.equals(last);
       last = found;
-      if (still && !found.equals(marks)) {
+      if (stable && !found.equals(fingerprint)) {
         read(found);
       }
     } catch (IOException e) {
       String why = String.valueOf(e.getMessage());
-      if (!why.equals(told)) {
-        told = why; // once, not every second
+      if (!why.equals(lastWarning)) {
+        lastWarning = why; // once, not every second
         LOG.warn("cannot reload {}; keeping the previous content: {}", files, why);
       }
     }
   }
 
-  private List<Object> marks() throws IOException {
+  private List<Object> fingerprint() throws IOException {
     List<Object> found = new ArrayList<>();
     for (Path file : files) {
-      BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
-      found.add(is.lastModifiedTime());
-      found.add(is.size());
-      found.add(String.valueOf(is.fileKey()));
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      found.add(attributes.lastModifiedTime());
+      found.add(attributes.size());
+      found.add(String.valueOf(attributes.fileKey()));
     }
     return found;
   }

@@ -78,8 +78,8 @@ final class AccessFlags {
   static AccessRules read(FlagTexts texts) {
     Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(AccessFlags::open);
     Optional<TlsFiles> tls = tls(texts);
-    Set<Permission> insisted = insisted(texts);
-    if (!insisted.isEmpty()
+    Set<Permission> enforced = enforced(texts);
+    if (!enforced.isEmpty()
         && credentials.isEmpty()
         && tls.filter(TlsFiles::believesClients).isEmpty()) {
       throw new IllegalArgumentException(
@@ -87,7 +87,7 @@ final class AccessFlags {
     }
     return new AccessRules(
         credentials,
-        insisted,
+        enforced,
         texts.get(LOCAL) ? AccessRules.Administration.LOCAL : AccessRules.Administration.ANYWHERE,
         texts.find(HOSTS).orElse(Set.of()),
         tls,
@@ -99,18 +99,18 @@ final class AccessFlags {
     return texts.find(TLS_CERT).isPresent() && !texts.get(SUPPORT_DOWNGRADE) ? "https" : "http";
   }
 
-  private static Set<Permission> insisted(FlagTexts texts) {
-    Set<Permission> insisted = EnumSet.noneOf(Permission.class);
+  private static Set<Permission> enforced(FlagTexts texts) {
+    Set<Permission> enforced = EnumSet.noneOf(Permission.class);
     if (texts.get(AGENTS)) {
-      insisted.addAll(List.of(Permission.REGISTER, Permission.CHANGE_AGENT));
+      enforced.addAll(List.of(Permission.REGISTER, Permission.CHANGE_AGENT));
     }
     if (texts.get(READONLY)) {
-      insisted.addAll(List.of(Permission.READ, Permission.READ_AGENT));
+      enforced.addAll(List.of(Permission.READ, Permission.READ_AGENT));
     }
     if (texts.get(READWRITE)) {
-      insisted.addAll(List.of(Permission.CHANGE_AGENT, Permission.CHANGE, Permission.ADMINISTER));
+      enforced.addAll(List.of(Permission.CHANGE_AGENT, Permission.CHANGE, Permission.ADMINISTER));
     }
-    return insisted;
+    return enforced;
   }
 
   private static Optional<TlsFiles> tls(FlagTexts texts) {

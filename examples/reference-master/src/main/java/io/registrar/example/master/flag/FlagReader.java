@@ -29,13 +29,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class FlagReader {
   private static final String HELP = "--help";
   private static final String VARIABLE_PREFIX = "REGISTRAR_";
-  private static final int MOST_SUGGESTIONS = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   /** Maps Apache Mesos flag names to ours. An alias applies only if a storage has the option. */
   private static final Map<String, String> MESOS_ALIASES = Map.of("quorum", "log_quorum");
 
   /** Kubernetes sets {@code REGISTRAR_PORT} to such a value if a service is named registrar. */
-  private static final Pattern OF_A_SERVICE = Pattern.compile("(tcp|udp|sctp)://.*:[0-9]+");
+  private static final Pattern KUBERNETES_SERVICE_LINK =
+      Pattern.compile("(tcp|udp|sctp)://.*:[0-9]+");
 
   private final StorageCatalog catalog;
   private final Map<String, StorageOption<?>> known = new LinkedHashMap<>();
@@ -73,7 +74,9 @@ public final class FlagReader {
     for (String name : known.keySet()) {
       String variable = VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT);
       String text = environment.get(variable);
-      if (text != null && !OF_A_SERVICE.matcher(text).matches() && !isUnset(name, text)) {
+      if (text != null
+          && !KUBERNETES_SERVICE_LINK.matcher(text).matches()
+          && !isUnset(name, text)) {
         texts.add(name, text, "the environment's " + variable);
       }
     }
@@ -115,7 +118,7 @@ public final class FlagReader {
               storage,
               texts.get(MasterFlags.REGISTRY_NAME),
               directory.path(),
-              texts.textsBeside(MasterFlags.OPTIONS));
+              texts.valuesExcept(MasterFlags.OPTIONS));
       return new MasterFlags(
           storage,
           settings,
@@ -166,7 +169,7 @@ public final class FlagReader {
   }
 
   private static String unknown(UnmatchedArgumentException e) {
-    List<String> suggestions = e.getSuggestions().stream().limit(MOST_SUGGESTIONS).toList();
+    List<String> suggestions = e.getSuggestions().stream().limit(MAX_SUGGESTIONS).toList();
     return "unknown flag '"
         + e.getUnmatched().get(0)
         + "'"

@@ -53,7 +53,7 @@ final class FlagTexts {
   }
 
   /** The values of all flags except these. */
-  Map<String, String> textsBeside(Iterable<StorageOption<?>> others) {
+  Map<String, String> valuesExcept(Iterable<StorageOption<?>> others) {
     Map<String, String> texts = new LinkedHashMap<>();
     given.forEach((name, text) -> texts.put(name, text.text()));
     others.forEach(option -> texts.remove(option.name()));

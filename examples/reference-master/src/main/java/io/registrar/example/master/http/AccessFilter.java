@@ -49,7 +49,7 @@ final class AccessFilter {
             ServletContextRequest.getServletContextRequest(ctx.req()),
             permission,
             () -> agent.apply(ctx))
-        .ifPresent(who -> Caller.isKnown(ctx, who));
+        .ifPresent(identity -> Caller.setIdentity(ctx, identity));
   }
 
   /** Authorizes a request outside the router. Returns the authenticated identity, if any. */
@@ -59,9 +59,9 @@ final class AccessFilter {
     }
     Decision decision =
         authorizer.decide(
-            permission, authenticator.authenticate(shown(request)), agent, () -> from(request));
-    if (decision instanceof Decision.LetIn let) {
-      return let.as();
+            permission, authenticator.authenticate(presented(request)), agent, () -> from(request));
+    if (decision instanceof Decision.LetIn allowed) {
+      return allowed.as();
     } else if (decision instanceof Decision.Unknown unknown) {
       throw new RequestException(401, unknown.why()).with("WWW-Authenticate", CHALLENGE);
     } else if (decision instanceof Decision.Forbidden forbidden) {
@@ -74,7 +74,7 @@ final class AccessFilter {
     throw new IllegalStateException("unknown decision: " + decision);
   }
 
-  private static Shown shown(Request request) {
+  private static Shown presented(Request request) {
     return new Shown(
         Optional.ofNullable(request.getHeaders().get("Authorization")),
         certificateName(request),
@@ -83,14 +83,14 @@ final class AccessFilter {
 
   /** The common name of the client certificate. */
   private static Optional<String> certificateName(Request request) {
-    X509Certificate[] shown =
+    X509Certificate[] presented =
         request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
                 instanceof EndPoint.SslSessionData tls
             ? tls.peerCertificates()
             : null;
-    if (shown != null && shown.length > 0) {
+    if (presented != null && presented.length > 0) {
       try {
-        return new LdapName(shown[0].getSubjectX500Principal().getName())
+        return new LdapName(presented[0].getSubjectX500Principal().getName())
             .getRdns().stream()
                 .filter(part -> part.getType().equalsIgnoreCase("CN"))
                 .map(part -> part.getValue().toString())
@@ -104,11 +104,11 @@ final class AccessFilter {
 
   /** A proxied request counts as remote, even if the proxy is local. */
   private static Authorizer.From from(Request request) {
-    boolean handedOn =
+    boolean proxied =
         request.getHeaders().get("Forwarded") != null
             || request.getHeaders().get("X-Forwarded-For") != null;
     String remote = Request.getRemoteAddr(request);
-    return !handedOn && (remote.equals(Request.getLocalAddr(request)) || isLoopback(remote))
+    return !proxied && (remote.equals(Request.getLocalAddr(request)) || isLoopback(remote))
         ? Authorizer.From.THIS_MACHINE
         : Authorizer.From.ELSEWHERE;
   }

@@ -12,8 +12,9 @@ import java.util.List;
  */
 final class AgentBody {
   private static final List<String> FIELDS = List.of("hostname", "port", "attributes", "resources");
-  private static final List<String> FIXED = List.of("id", "state", "since", "deactivated", "drain");
-  private static final int MOST_PORT = 65_535;
+  private static final List<String> READ_ONLY =
+      List.of("id", "state", "since", "deactivated", "drain");
+  private static final int MAX_PORT = 65_535;
 
   private final RecordBody body;
   private final AgentInfo info;
@@ -24,7 +25,7 @@ final class AgentBody {
   }
 
   static AgentBody read(byte[] bytes) {
-    RecordBody body = RecordBody.parse(bytes, "agent", FIELDS, FIXED);
+    RecordBody body = RecordBody.parse(bytes, "agent", FIELDS, READ_ONLY);
     JsonBody fields = body.fields();
     return new AgentBody(
         body,
@@ -32,7 +33,7 @@ final class AgentBody {
             () ->
                 new AgentInfo(
                     fields.text("hostname"),
-                    fields.integer("port", 1, MOST_PORT),
+                    fields.integer("port", 1, MAX_PORT),
                     fields.texts("attributes"),
                     fields.amounts("resources"))));
   }
@@ -42,7 +43,7 @@ final class AgentBody {
   }
 
   /** Wraps the operation so that it is refused if the body's read-only fields do not match. */
-  <R> Operation<R> agreed(Registry now, String id, Operation<R> operation) {
-    return body.agreed(now, Agent.TYPE, id, operation);
+  <R> Operation<R> withPreconditions(Registry now, String id, Operation<R> operation) {
+    return body.withPreconditions(now, Agent.TYPE, id, operation);
   }
 }

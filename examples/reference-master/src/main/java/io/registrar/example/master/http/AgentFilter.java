@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param machine the host name, ignoring case
  */
 record AgentFilter(
-    Optional<Standing> state,
+    Optional<Status> state,
     Optional<String> search,
     Optional<String> attribute,
     Optional<String> machine)
@@ -28,34 +28,34 @@ record AgentFilter(
   static final List<String> PARAMETERS = List.of("state", "search", "attribute", "machine");
 
   /** An agent's state, or its drain or activation status. */
-  enum Standing {
+  enum Status {
     REGISTERED(agent -> agent.state() == AgentState.REGISTERED),
     UNREACHABLE(agent -> agent.state() == AgentState.UNREACHABLE),
     GONE(agent -> agent.state() == AgentState.GONE),
     DEACTIVATED(Agent::deactivated),
-    DRAINING(agent -> isAt(agent, Drain.State.DRAINING)),
-    DRAINED(agent -> isAt(agent, Drain.State.DRAINED));
+    DRAINING(agent -> hasDrainState(agent, Drain.State.DRAINING)),
+    DRAINED(agent -> hasDrainState(agent, Drain.State.DRAINED));
 
-    private final Predicate<Agent> holds;
+    private final Predicate<Agent> predicate;
 
-    Standing(Predicate<Agent> holds) {
-      this.holds = holds;
+    Status(Predicate<Agent> predicate) {
+      this.predicate = predicate;
     }
 
-    private static boolean isAt(Agent agent, Drain.State state) {
+    private static boolean hasDrainState(Agent agent, Drain.State state) {
       return agent.drain().filter(drain -> drain.state() == state).isPresent();
     }
 
-    private static Standing read(String text) {
+    private static Status read(String text) {
       return Arrays.stream(values())
-          .filter(standing -> standing.name().equals(text.toUpperCase(Locale.ROOT)))
+          .filter(status -> status.name().equals(text.toUpperCase(Locale.ROOT)))
           .findFirst()
           .orElseThrow(
               () ->
                   RequestException.malformed(
                       "the parameter 'state' must be one of "
                           + Arrays.stream(values())
-                              .map(standing -> standing.name().toLowerCase(Locale.ROOT))
+                              .map(status -> status.name().toLowerCase(Locale.ROOT))
                               .collect(Collectors.joining(", "))
                           + "; got '"
                           + text
@@ -65,20 +65,20 @@ record AgentFilter(
 
   static AgentFilter read(Query query) {
     return new AgentFilter(
-        query.find("state").map(Standing::read),
+        query.find("state").map(Status::read),
         query.find("search").map(text -> text.toLowerCase(Locale.ROOT)),
         query.find("attribute"),
         query.find("machine"));
   }
 
   /** Whether no condition is set. */
-  boolean isOpen() {
+  boolean matchesAll() {
     return state.isEmpty() && search.isEmpty() && attribute.isEmpty() && machine.isEmpty();
   }
 
   @Override
   public boolean test(Agent agent) {
-    return state.filter(standing -> !standing.holds.test(agent)).isEmpty()
+    return state.filter(status -> !status.predicate.test(agent)).isEmpty()
         && search.filter(part -> !contains(agent, part)).isEmpty()
         && machine.filter(name -> !agent.hostname().equalsIgnoreCase(name)).isEmpty()
         && attribute.filter(wanted -> !has(agent.attributes(), wanted)).isEmpty();

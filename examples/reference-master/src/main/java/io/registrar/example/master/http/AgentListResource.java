@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class AgentListResource implements Resource {
   private static final int DEFAULT_LIMIT = 1_000;
-  private static final int MOST = 10_000;
+  private static final int MAX_LIMIT = 10_000;
   private static final List<String> PARAMETERS =
       Stream.concat(AgentFilter.PARAMETERS.stream(), Stream.of("after", "limit", "skip")).toList();
 
@@ -40,8 +40,8 @@ final class AgentListResource implements Resource {
     Query query = Query.of(ctx, PARAMETERS);
     AgentFilter filter = AgentFilter.read(query);
     Optional<String> after = query.find("after").map(RecordId::wellFormed);
-    int limit = query.count("limit", MOST, DEFAULT_LIMIT);
-    OptionalInt skip = query.findWhole("skip");
+    int limit = query.count("limit", MAX_LIMIT, DEFAULT_LIMIT);
+    OptionalInt skip = query.findNonNegative("skip");
     Registry registry = readSource.registry(ctx);
     Stream<Agent> agents =
         after.map(id -> registry.after(Agent.TYPE, id)).orElseGet(() -> registry.all(Agent.TYPE));
@@ -55,7 +55,7 @@ final class AgentListResource implements Resource {
           }
           int shown = writePage(json, registry, matching, limit);
           if (skip.isPresent()) {
-            boolean all = filter.isOpen() && after.isEmpty();
+            boolean all = filter.matchesAll() && after.isEmpty();
             json.writeNumberField(
                 "matching", all ? registry.count(Agent.TYPE) : skipped + shown + count(matching));
           }

@@ -55,7 +55,7 @@ final class AgentResource implements Resource {
 
   private void register(Context ctx, String id) {
     AgentBody body = AgentBody.read(RequestBody.read(ctx));
-    changes.performBy(
+    changes.performWith(
         ctx,
         (registrar, principal) -> register(registrar, id, body, principal),
         AgentResource::registered);
@@ -66,7 +66,7 @@ final class AgentResource implements Resource {
       Registrar registrar, String id, AgentBody body, Principal principal) {
     RegisterAgent registration = new RegisterAgent(id, body.info(), unknownAgents);
     return agentReregistration.register(
-        id, body.agreed(registrar.registry(), id, registration), principal);
+        id, body.withPreconditions(registrar.registry(), id, registration), principal);
   }
 
   static ChangeResponse registered(RegisterAgent.Result result) {
@@ -95,7 +95,7 @@ final class AgentResource implements Resource {
 
   private Operation<Agent> described(String id, byte[] bytes) {
     AgentBody body = AgentBody.read(bytes);
-    return body.agreed(changes.now(), id, new MarkAgentReachable(id, body.info()));
+    return body.withPreconditions(changes.now(), id, new MarkAgentReachable(id, body.info()));
   }
 
   /** Admits a new agent, even if unknown agents may not register themselves. */
@@ -104,7 +104,7 @@ final class AgentResource implements Resource {
     report(
         ctx,
         id,
-        body.agreed(changes.now(), id, new AdmitAgent(id, body.info())),
+        body.withPreconditions(changes.now(), id, new AdmitAgent(id, body.info())),
         agent -> ChangeResponse.of(201, NAME, Agent.TYPE, agent));
   }
 
@@ -114,7 +114,7 @@ final class AgentResource implements Resource {
 
   private <R> void report(
       Context ctx, String id, Operation<R> registration, Function<R, ChangeResponse> answer) {
-    changes.performBy(
+    changes.performWith(
         ctx,
         (registrar, principal) -> agentReregistration.register(id, registration, principal),
         answer);

@@ -12,32 +12,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class Caller {
   static final String HEADER = "X-Registrar-Principal";
-  private static final String KNOWN = Caller.class.getName();
-  private static final Principal NOBODY_IN_PARTICULAR = new Principal("anonymous");
+  private static final String IDENTITY_ATTRIBUTE = Caller.class.getName();
+  private static final Principal ANONYMOUS = new Principal("anonymous");
 
   private Caller() {}
 
   /** Attaches the authenticated identity to the request. */
-  static void isKnown(Context ctx, Identity who) {
-    ctx.attribute(KNOWN, who);
+  static void setIdentity(Context ctx, Identity identity) {
+    ctx.attribute(IDENTITY_ATTRIBUTE, identity);
   }
 
   /** The authenticated identity, if any. */
   static Optional<Identity> known(Context ctx) {
-    return Optional.ofNullable(ctx.attribute(KNOWN));
+    return Optional.ofNullable(ctx.attribute(IDENTITY_ATTRIBUTE));
   }
 
   static Principal of(Context ctx) {
-    return of(ctx.attribute(KNOWN), ctx.header(HEADER));
+    return of(ctx.attribute(IDENTITY_ATTRIBUTE), ctx.header(HEADER));
   }
 
-  static Principal of(@Nullable Identity who, @Nullable String header) {
-    if (who != null && (header == null || who.speaks() == Identity.Speaks.FOR_ITSELF)) {
-      return named("the authenticated name", who.name());
+  static Principal of(@Nullable Identity identity, @Nullable String header) {
+    if (identity != null && (header == null || identity.speaks() == Identity.Speaks.FOR_ITSELF)) {
+      return named("the authenticated name", identity.name());
     }
-    return header == null
-        ? NOBODY_IN_PARTICULAR
-        : named("the header " + HEADER, HeaderText.read(header));
+    return header == null ? ANONYMOUS : named("the header " + HEADER, HeaderText.read(header));
   }
 
   private static Principal named(String what, String name) {

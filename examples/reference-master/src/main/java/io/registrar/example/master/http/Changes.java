@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 final class Changes {
   private final Leader leader;
-  private final Executor answering;
+  private final Executor responseExecutor;
 
   @Inject
   Changes(Leader leader, HttpThreads threads) {
     this.leader = leader;
-    this.answering = threads.pool();
+    this.responseExecutor = threads.pool();
   }
 
   /**
@@ -43,15 +43,15 @@ final class Changes {
   /**
    * Performs an operation for a request.
    *
-   * @param first receives the outcome before the response is sent; it must not block
+   * @param onOutcome receives the outcome before the response is sent; it must not block
    * @param answer maps the operation's result to a response
    */
   <R> void perform(
       Context ctx,
       Operation<R> operation,
-      Consumer<Outcome<R>> first,
+      Consumer<Outcome<R>> onOutcome,
       Function<R, ChangeResponse> answer) {
-    performBy(
+    performWith(
         ctx,
         (registrar, principal) ->
             registrar
@@ -59,7 +59,7 @@ final class Changes {
                 .whenComplete(
                     (outcome, failure) -> {
                       if (failure == null) {
-                        first.accept(outcome);
+                        onOutcome.accept(outcome);
                       }
                     }),
         answer);
@@ -70,21 +70,22 @@ final class Changes {
    *
    * @param answer maps the operation's result to a response
    */
-  <R> void performBy(
+  <R> void performWith(
       Context ctx,
-      BiFunction<Registrar, Principal, CompletableFuture<Outcome<R>>> way,
+      BiFunction<Registrar, Principal, CompletableFuture<Outcome<R>>> submit,
       Function<R, ChangeResponse> answer) {
     Registrar registrar = registrar(leader);
     Principal principal = Caller.of(ctx);
     ctx.future(
         () ->
-            way.apply(registrar, principal)
+            submit
+                .apply(registrar, principal)
                 .handleAsync(
                     (outcome, failure) -> {
                       answer(ctx, outcome, failure, answer);
                       return outcome;
                     },
-                    answering));
+                    responseExecutor));
   }
 
   /** Returns the current registry, or throws {@link NotLeadingException}. */

@@ -31,21 +31,21 @@ final class ClockResource implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    JsonResponses.send(ctx, 200, shown(Changes.registrar(leader)));
+    JsonResponses.send(ctx, 200, clockFields(Changes.registrar(leader)));
   }
 
   private void confirm(Context ctx) {
     Query.of(ctx, List.of());
-    Instant said = JsonBody.parse(RequestBody.read(ctx), List.of("time")).instant("time");
+    Instant confirmed = JsonBody.parse(RequestBody.read(ctx), List.of("time")).instant("time");
     Registrar registrar = Changes.registrar(leader);
     changes.perform(
         ctx,
-        new NoteDecision("time confirmed", "clock", registrar.master().id(), said.toString()),
-        outcome -> registrar.ages().confirm(said),
-        noted -> new ChangeResponse(200, shown(registrar)));
+        new NoteDecision("time confirmed", "clock", registrar.master().id(), confirmed.toString()),
+        outcome -> registrar.ages().confirm(confirmed),
+        noted -> new ChangeResponse(200, clockFields(registrar)));
   }
 
-  private static JsonResponses.Content shown(Registrar registrar) {
+  private static JsonResponses.Content clockFields(Registrar registrar) {
     return json -> {
       json.writeStringField("time", Instant.now().toString());
       if (registrar.ages().ahead().isPresent()) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsoleResource implements Resource {
   private static final String FOLDER = "/console/";
-  private static final String FIRST = "index.html";
+  private static final String INDEX = "index.html";
   private static final Pattern NAME = Pattern.compile("[a-z-]+[.](css|js|svg)");
 
   private static final Map<String, String> TYPES =
@@ -27,7 +27,7 @@ final class ConsoleResource implements Resource {
           "svg", "image/svg+xml");
 
   /** Trusted Types prevent scripts from turning text into markup. */
-  private static final String OWN_ALONE =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
@@ -37,13 +37,13 @@ final class ConsoleResource implements Resource {
 
   @Override
   public void install(Routes routes) {
-    routes.get("/", Permission.READ, ConsoleResource::first);
+    routes.get("/", Permission.READ, ConsoleResource::index);
     routes.get(FOLDER + "{file}", Permission.NONE, ConsoleResource::file);
   }
 
-  private static void first(Context ctx) throws IOException {
+  private static void index(Context ctx) throws IOException {
     Query.of(ctx, List.of());
-    send(ctx, FIRST);
+    send(ctx, INDEX);
   }
 
   private static void file(Context ctx) throws IOException {
@@ -61,7 +61,7 @@ final class ConsoleResource implements Resource {
         throw missing(name);
       }
       ctx.contentType(TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"))
-          .header("Content-Security-Policy", OWN_ALONE)
+          .header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
           .header("X-Content-Type-Options", "nosniff")
           .header("Referrer-Policy", "no-referrer")
           .header("Cache-Control", "no-cache") // never mix files from different releases

@@ -20,8 +20,8 @@ import org.eclipse.jetty.util.Callback;
  * a loopback address under an unknown host name. Only browsers send the origin headers.
  */
 final class CrossOriginFilter extends Handler.Wrapper {
-  private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
-  private static final Set<String> OWN_PAGES = Set.of("same-origin", "none");
+  private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
+  private static final Set<String> SAME_ORIGIN_SITES = Set.of("same-origin", "none");
 
   private final Set<String> hosts;
   private final Authorizer authorizer;
@@ -34,7 +34,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    if (!hosts.isEmpty() && isLocal(request) && !isOwn(Request.getServerName(request))) {
+    if (!hosts.isEmpty() && isLocal(request) && !isAllowedHost(Request.getServerName(request))) {
       authorizer.turnedAway();
       JettyErrors.write(
           response,
@@ -45,7 +45,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
           callback);
       return true;
     }
-    if (!READING.contains(request.getMethod()) && isForeign(request.getHeaders())) {
+    if (!SAFE_METHODS.contains(request.getMethod()) && isCrossOrigin(request.getHeaders())) {
       authorizer.turnedAway();
       JettyErrors.write(
           response,
@@ -68,7 +68,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
   }
 
   /** IP literals and {@code localhost} cannot be rebound, so they are always allowed. */
-  private boolean isOwn(String name) {
+  private boolean isAllowedHost(String name) {
     String host = name.toLowerCase(Locale.ROOT);
     return host.matches("[0-9.]+|\\[?[0-9a-f:.]*:[0-9a-f:.]*]?")
         || host.equals("localhost")
@@ -76,12 +76,12 @@ final class CrossOriginFilter extends Handler.Wrapper {
   }
 
   /** Current browsers send Sec-Fetch-Site; older ones send only Origin. */
-  private boolean isForeign(HttpFields headers) {
+  private boolean isCrossOrigin(HttpFields headers) {
     String origin = headers.get(HttpHeader.ORIGIN);
     String site = headers.get("Sec-Fetch-Site");
     boolean own =
         site != null
-            ? OWN_PAGES.contains(site)
+            ? SAME_ORIGIN_SITES.contains(site)
             : origin == null || authority(origin).equalsIgnoreCase(headers.get(HttpHeader.HOST));
     return !own && (origin == null || !hosts.contains(host(origin)));
   }

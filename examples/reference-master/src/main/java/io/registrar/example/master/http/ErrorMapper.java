@@ -66,7 +66,7 @@ final class ErrorMapper {
     }
     if (problem instanceof HttpResponseException http) {
       RequestException answer = new RequestException(http.getStatus(), describe(http, request));
-      return http.getStatus() == 405 ? answer.with("Allow", possible(http)) : answer;
+      return http.getStatus() == 405 ? answer.with("Allow", allowedMethods(http)) : answer;
     }
     LOG.error("internal error while handling {}", request, problem);
     return new RequestException(500, "internal error in the master: " + problem + "; see its log");
@@ -90,7 +90,7 @@ final class ErrorMapper {
     return what + "; the master is stopping: check the outcome once there is a new leader";
   }
 
-  private static String possible(HttpResponseException http) {
+  private static String allowedMethods(HttpResponseException http) {
     return String.join(", ", http.getDetails().values());
   }
 
@@ -100,7 +100,7 @@ final class ErrorMapper {
           "no route for "
               + request
               + "; /openapi.json lists the routes, such as /agents and /agent?id=";
-      case 405 -> request + " is not allowed; allowed methods: " + possible(http);
+      case 405 -> request + " is not allowed; allowed methods: " + allowedMethods(http);
       default -> request + " was refused: " + http.getMessage();
     };
   }

@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 final class ExposureWarning {
   private static final Logger LOG = LoggerFactory.getLogger(ExposureWarning.class);
 
-  private static final Duration SOON = Duration.ofDays(14);
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
   private ExposureWarning() {}
 
-  static void tell(InetAddress ip, AccessRules rules) {
+  static void log(InetAddress ip, AccessRules rules) {
     List<String> open = ip.isLoopbackAddress() ? List.of() : open(rules);
     if (!open.isEmpty()) {
       LOG.warn(
@@ -32,8 +32,8 @@ final class ExposureWarning {
   }
 
   /** Warns if the certificate has expired or expires soon. */
-  static void tell(TlsFiles files, Instant now) {
-    if (files.left(now).compareTo(SOON) < 0) {
+  static void log(TlsFiles files, Instant now) {
+    if (files.left(now).compareTo(EXPIRY_WARNING) < 0) {
       LOG.warn(
           "{} {}; replace the file, which is reloaded automatically",
           files.describe(),

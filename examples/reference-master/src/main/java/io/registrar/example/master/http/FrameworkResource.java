@@ -45,7 +45,9 @@ final class FrameworkResource implements Resource {
                 ? answer(200, new UpdateFramework(framework).perform(edit))
                 : answer(201, new AdmitFramework(framework).perform(edit));
     changes.perform(
-        ctx, body.agreed(changes.now(), Framework.TYPE, id, operation), answer -> answer);
+        ctx,
+        body.withPreconditions(changes.now(), Framework.TYPE, id, operation),
+        answer -> answer);
   }
 
   private void show(Context ctx, String id) {

@@ -62,12 +62,12 @@ public final class HttpServer implements AutoCloseable {
               Routes routes =
                   new Routes(
                       config.routes,
-                      (ctx, right, agent) -> {
-                        accessFilter.admit(ctx, right, agent);
-                        return !leaderRedirect.takes(ctx);
+                      (ctx, permission, agent) -> {
+                        accessFilter.admit(ctx, permission, agent);
+                        return !leaderRedirect.redirectIfWrite(ctx);
                       },
-                      (ctx, right, agent) -> {
-                        accessFilter.admit(ctx, right, agent);
+                      (ctx, permission, agent) -> {
+                        accessFilter.admit(ctx, permission, agent);
                         return true;
                       });
               leaderRedirect.install(config.routes, routes);
@@ -100,8 +100,8 @@ public final class HttpServer implements AutoCloseable {
     } catch (JavalinException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
-    ExposureWarning.tell(flags.ip(), flags.access());
-    flags.access().tls().ifPresent(tls -> ExposureWarning.tell(tls, Instant.now()));
+    ExposureWarning.log(flags.ip(), flags.access());
+    flags.access().tls().ifPresent(tls -> ExposureWarning.log(tls, Instant.now()));
     String shown = flags.ip() instanceof Inet6Address ? "[" + host + "]" : host;
     String scheme = flags.access().plain() == AccessRules.Plain.REFUSED ? "https" : "http";
     return URI.create(scheme + "://" + shown + ":" + javalin.port());
@@ -135,11 +135,11 @@ public final class HttpServer implements AutoCloseable {
     config.http.asyncTimeout = 0; // each commit has its own timeout
     config.http.responseBufferSize = COPY_BUFFER_BYTES;
     config.jetty.threadPool = threads.pool();
-    config.jetty.modifyServer(HttpServer::gracefully);
-    config.jetty.modifyHttpConfiguration(HttpServer::verbatim);
+    config.jetty.modifyServer(HttpServer::configureServer);
+    config.jetty.modifyHttpConfiguration(HttpServer::configureHttp);
   }
 
-  private static void gracefully(Server server) {
+  private static void configureServer(Server server) {
     server.setStopTimeout(STOP_MILLIS);
     server.insertHandler(new MethodOverrideFilter());
     server.insertHandler(new GracefulHandler());
@@ -147,7 +147,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /** Ids are arbitrary: Jetty must not refuse or normalise paths that the resources decode. */
-  private static void verbatim(HttpConfiguration http) {
+  private static void configureHttp(HttpConfiguration http) {
     http.setUriCompliance(UriCompliance.UNSAFE);
     http.setSendServerVersion(false);
     // The cache takes 100 KB for each connection, and matches values regardless of case.

@@ -60,9 +60,9 @@ final class JsonBody {
   }
 
   /** Builds a value, and reports its validation errors as a malformed request. */
-  static <T> T valid(Supplier<T> made) {
+  static <T> T valid(Supplier<T> factory) {
     try {
-      return made.get();
+      return factory.get();
     } catch (IllegalArgumentException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
     }
@@ -76,25 +76,25 @@ final class JsonBody {
     return find(field).map(value -> text(path + field, value));
   }
 
-  int integer(String field, int least, int most) {
+  int integer(String field, int min, int max) {
     JsonNode value = required(field);
-    if (!isWhole(value) || value.doubleValue() < least || value.doubleValue() > most) {
-      throw wrong(path + field, "a whole number from " + least + " to " + most, value);
+    if (!isInteger(value) || value.doubleValue() < min || value.doubleValue() > max) {
+      throw wrong(path + field, "a whole number from " + min + " to " + max, value);
     }
     return value.intValue();
   }
 
   /** A whole number of 0 or more. */
-  Optional<Long> findWhole(String field) {
+  Optional<Long> findNonNegative(String field) {
     Optional<JsonNode> value = find(field);
-    if (value.isPresent() && (!isWhole(value.get()) || value.get().doubleValue() < 0)) {
+    if (value.isPresent() && (!isInteger(value.get()) || value.get().doubleValue() < 0)) {
       throw wrong(path + field, "a whole number of 0 or more", value.get());
     }
     return value.map(JsonNode::longValue);
   }
 
   /** In JSON, 1, 1.0 and 1e0 are the same number. */
-  private static boolean isWhole(JsonNode value) {
+  private static boolean isInteger(JsonNode value) {
     return value.isNumber() && value.doubleValue() == Math.rint(value.doubleValue());
   }
 

@@ -15,8 +15,8 @@ import java.util.List;
 
 /** Parses a request body as one JSON object, rejecting duplicate fields and trailing content. */
 final class JsonDocument {
-  private static final int MOST_SHOWN = 60;
-  private static final String TWICE = "Duplicate field";
+  private static final int MAX_QUOTED_LENGTH = 60;
+  private static final String DUPLICATE_FIELD = "Duplicate field";
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -53,13 +53,13 @@ final class JsonDocument {
   /** Replaces Jackson's messages, which refer to its features and classes. */
   private static String explain(JsonProcessingException e) {
     if (e instanceof StreamConstraintsException) {
-      StreamReadConstraints most = StreamReadConstraints.defaults();
+      StreamReadConstraints limits = StreamReadConstraints.defaults();
       return "the body exceeds the parser's limits: nested more than "
-          + most.getMaxNestingDepth()
+          + limits.getMaxNestingDepth()
           + " deep, or with a number of more than "
-          + most.getMaxNumberLength()
+          + limits.getMaxNumberLength()
           + " digits or a name of more than "
-          + most.getMaxNameLength()
+          + limits.getMaxNameLength()
           + " characters";
     }
     String why =
@@ -67,15 +67,15 @@ final class JsonDocument {
             ? "it ends too early"
             : e instanceof MismatchedInputException
                 ? "trailing content"
-                : String.valueOf(e.getOriginalMessage()).startsWith(TWICE)
+                : String.valueOf(e.getOriginalMessage()).startsWith(DUPLICATE_FIELD)
                     ? e.getOriginalMessage()
                     : "unexpected input";
-    JsonLocation place = e.getLocation();
+    JsonLocation location = e.getLocation();
     return "the body is not valid JSON: "
         + why
-        + (place == null
+        + (location == null
             ? ""
-            : " at line " + place.getLineNr() + ", column " + place.getColumnNr());
+            : " at line " + location.getLineNr() + ", column " + location.getColumnNr());
   }
 
   /** Formats a value for an error message, truncated if long. */
@@ -84,6 +84,6 @@ final class JsonDocument {
       return "nothing";
     }
     String json = node.toString();
-    return json.length() <= MOST_SHOWN ? json : json.substring(0, MOST_SHOWN) + "...";
+    return json.length() <= MAX_QUOTED_LENGTH ? json : json.substring(0, MAX_QUOTED_LENGTH) + "...";
   }
 }

@@ -61,8 +61,8 @@ final class JsonResponses {
   }
 
   /** Sends an error, whose message says what was wrong and what to do. */
-  static void error(Context ctx, int status, String sentence) {
-    send(ctx, status, json -> json.writeStringField("error", sentence));
+  static void error(Context ctx, int status, String message) {
+    send(ctx, status, json -> json.writeStringField("error", message));
   }
 
   /** Writes a field whose value is JSON already. */

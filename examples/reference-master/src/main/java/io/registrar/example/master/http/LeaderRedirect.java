@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class LeaderRedirect {
   static final String PATH = "/redirect";
-  private static final Set<HandlerType> READING =
+  private static final Set<HandlerType> SAFE_METHODS =
       Set.of(HandlerType.GET, HandlerType.HEAD, HandlerType.OPTIONS);
   private static final int TEMPORARY_REDIRECT = 307;
 
@@ -43,8 +43,8 @@ final class LeaderRedirect {
    * Redirects a write if this master is a standby, and returns whether it did. Runs before the body
    * is read, because validation is also left to the leader.
    */
-  boolean takes(Context ctx) {
-    boolean changes = leader.standby().isPresent() && !READING.contains(ctx.method());
+  boolean redirectIfWrite(Context ctx) {
+    boolean changes = leader.standby().isPresent() && !SAFE_METHODS.contains(ctx.method());
     if (changes) {
       redirect(ctx, target(ctx));
     }
@@ -65,11 +65,11 @@ final class LeaderRedirect {
   private void redirect(Context ctx, String target) {
     try {
       Optional<Standby> standby = leader.standby();
-      Optional<URI> there = standby.isPresent() ? standby.get().leader() : Optional.empty();
-      if (there.isPresent()) {
-        send(ctx, there.get().toString(), target);
+      Optional<URI> leaderAddress = standby.isPresent() ? standby.get().leader() : Optional.empty();
+      if (leaderAddress.isPresent()) {
+        send(ctx, leaderAddress.get().toString(), target);
       } else {
-        ErrorMapper.answer(notYet(standby.isPresent()), ctx);
+        ErrorMapper.answer(noLeader(standby.isPresent()), ctx);
       }
     } catch (NotKnownException e) {
       ErrorMapper.answer(
@@ -79,7 +79,7 @@ final class LeaderRedirect {
     }
   }
 
-  private static RequestException notYet(boolean elected) {
+  private static RequestException noLeader(boolean elected) {
     return new RequestException(
         503,
         elected
@@ -98,7 +98,7 @@ final class LeaderRedirect {
   }
 
   private static void send(Context ctx, String known, String target) {
-    String address = asAsked(ctx, known);
+    String address = withRequestScheme(ctx, known);
     String base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
     ctx.header("Location", base + target);
     JsonResponses.error(ctx, TEMPORARY_REDIRECT, "send this request to the leader at " + address);
@@ -108,7 +108,7 @@ final class LeaderRedirect {
    * The leader's address for this request. TLS requests stay on TLS, although the leader advertises
    * an http address while the cluster is migrating to TLS.
    */
-  static String asAsked(Context ctx, String known) {
+  static String withRequestScheme(Context ctx, String known) {
     return ctx.req().isSecure() ? known.replaceFirst("^http:", "https:") : known;
   }
 

@@ -34,7 +34,7 @@ final class LoggingResource implements Resource {
   @Override
   public void install(Routes routes) {
     routes.get("/logging", Permission.READ, this::show);
-    routes.putHere("/logging", Permission.ADMINISTER, this::change);
+    routes.putLocal("/logging", Permission.ADMINISTER, this::change);
   }
 
   private void show(Context ctx) {

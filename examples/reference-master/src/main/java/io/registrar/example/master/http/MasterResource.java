@@ -72,7 +72,8 @@ final class MasterResource implements Resource {
       Optional<Standby> standby = leader.standby();
       Optional<URI> there = standby.isPresent() ? standby.get().leader() : Optional.empty();
       if (there.isPresent()) {
-        json.writeStringField("leader", LeaderRedirect.asAsked(ctx, there.get().toString()));
+        json.writeStringField(
+            "leader", LeaderRedirect.withRequestScheme(ctx, there.get().toString()));
       } else {
         json.writeStringField("noLeader", "no master leads at the moment");
       }

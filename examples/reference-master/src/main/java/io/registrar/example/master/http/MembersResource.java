@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 final class MembersResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(MembersResource.class);
-  private static final int MOST_SECONDS = 3600;
-  private static final int SECONDS = 120;
-  private static final int MOST_ID = 65_535;
+  private static final int MAX_SECONDS = 3600;
+  private static final int DEFAULT_SECONDS = 120;
+  private static final int MAX_ID = 65_535;
   private static final String LEARNER = "learner";
   private static final List<String> FIELDS =
       List.of("address", "id", "role", "position", "state", "lag", "lastHeardMillis", "master");
@@ -46,7 +46,7 @@ final class MembersResource implements Resource {
   public void install(Routes routes) {
     routes.get("/members", Permission.READ, this::list);
     routes.put("/members/{id}", Permission.ADMINISTER, this::add);
-    routes.putHere("/members/{id}/address", Permission.ADMINISTER, this::move);
+    routes.putLocal("/members/{id}/address", Permission.ADMINISTER, this::move);
     routes.post("/members/{id}/promote", Permission.ADMINISTER, this::promote);
     routes.delete("/members/{id}", Permission.ADMINISTER, this::remove);
   }
@@ -77,14 +77,15 @@ final class MembersResource implements Resource {
     int id = id(ctx);
     Duration timeout = timeout(ctx);
     String address = address(id, JsonBody.parse(RequestBody.read(ctx), FIELDS));
-    tell(ctx);
+    logRequest(ctx);
     answerFlags(ctx, "member added", id, address, () -> members().addMember(id, address, timeout));
   }
 
-  private void answerFlags(Context ctx, String action, int id, String address, Telling telling) {
+  private void answerFlags(
+      Context ctx, String action, int id, String address, AddressChange addressChange) {
     try {
-      String flags = telling.flags();
-      remember(ctx, action, id, address);
+      String flags = addressChange.flags();
+      audit(ctx, action, id, address);
       JsonResponses.send(ctx, 200, json -> json.writeStringField("flags", flags));
     } catch (IllegalArgumentException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
@@ -104,14 +105,14 @@ final class MembersResource implements Resource {
       throw new NotLeadingException();
     }
     String address = JsonBody.parse(RequestBody.read(ctx), FIELDS).text("address");
-    tell(ctx);
+    logRequest(ctx);
     answerFlags(ctx, "member moved", id, address, () -> members().moveMember(id, address, timeout));
   }
 
   /** Accepts just an address, or an entry of {@code GET /members} whose id and role match. */
   private static String address(int id, JsonBody body) {
     Optional<String> role = body.findText("role");
-    if (body.findWhole("id").filter(given -> given != id).isPresent()
+    if (body.findNonNegative("id").filter(given -> given != id).isPresent()
         || role.filter(given -> !given.equals(LEARNER)).isPresent()) {
       throw new RequestException(
           409,
@@ -140,11 +141,11 @@ final class MembersResource implements Resource {
     int id = id(ctx);
     Duration timeout = timeout(ctx);
     MembershipAdmin members = members();
-    tell(ctx);
+    logRequest(ctx);
     try (ProgressLines lines = ProgressLines.answer(ctx)) {
       try {
         change.make(members, id, timeout, lines::waitingFor);
-        remember(ctx, action, id, "");
+        audit(ctx, action, id, "");
         lines.done();
       } catch (StorageException e) {
         lines.failed(String.valueOf(e.getMessage()));
@@ -153,7 +154,7 @@ final class MembersResource implements Resource {
   }
 
   /** Records the change in the history. The change takes effect even if this fails. */
-  private void remember(Context ctx, String action, int id, String detail) {
+  private void audit(Context ctx, String action, int id, String detail) {
     Optional<Registrar> registrar = leader.registrar();
     registrar.ifPresent(
         leading ->
@@ -169,7 +170,7 @@ final class MembersResource implements Resource {
   }
 
   /** Logs the caller, because failed changes do not appear in the history. */
-  private static void tell(Context ctx) {
+  private static void logRequest(Context ctx) {
     LOG.info("{} {} requested by '{}'", ctx.method(), ctx.path(), Caller.of(ctx));
   }
 
@@ -185,17 +186,17 @@ final class MembersResource implements Resource {
   }
 
   private static int id(Context ctx) {
-    return Query.count("a member's id", ctx.pathParam("id"), MOST_ID);
+    return Query.count("a member's id", ctx.pathParam("id"), MAX_ID);
   }
 
   private static Duration timeout(Context ctx) {
     return Duration.ofSeconds(
-        Query.of(ctx, List.of("seconds")).count("seconds", MOST_SECONDS, SECONDS));
+        Query.of(ctx, List.of("seconds")).count("seconds", MAX_SECONDS, DEFAULT_SECONDS));
   }
 
   /** Sets a member's address, and returns the flags to start it with. */
   @FunctionalInterface
-  private interface Telling {
+  private interface AddressChange {
     String flags() throws StorageException;
   }
 

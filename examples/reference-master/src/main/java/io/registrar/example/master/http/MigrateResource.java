@@ -95,10 +95,10 @@ final class MigrateResource implements Resource {
       throws StorageException, RegistrarException, InterruptedException {
     try (Storage storage = target.provider().open(target.settings(), flags.fetchTimeout())) {
       StorageSwitch.requireDurable(target.location(), storage);
-      Progress progress = (done, all) -> tell(lines, done, all);
+      Progress progress = (done, all) -> reportProgress(lines, done, all);
       Moved moved =
           new RegistryMove(storage, target.place(), progress, flags.storeTimeout()).run(registrar);
-      target.remember(storage, flags.fetchTimeout());
+      target.writeWitness(storage, flags.fetchTimeout());
       lines.waitingFor(summary(moved));
       lines.waitingFor("start the masters with " + target.flags());
       lines.done();
@@ -109,7 +109,7 @@ final class MigrateResource implements Resource {
       throws StorageException, RegistrarException, InterruptedException {
     StorageSwitch.Result result =
         storageSwitch.move(
-            target.location(), target.place(), (done, all) -> tell(lines, done, all));
+            target.location(), target.place(), (done, all) -> reportProgress(lines, done, all));
     lines.waitingFor(summary(result.moved()));
     if (result.takeover().isEmpty()) {
       lines.failed(
@@ -132,7 +132,7 @@ final class MigrateResource implements Resource {
         moved.held().toMillis());
   }
 
-  private static void tell(ProgressLines lines, long done, long all) {
+  private static void reportProgress(ProgressLines lines, long done, long all) {
     if (done >= EVERY_RECORDS) {
       lines.waitingFor(String.format(Locale.ROOT, "sent %,d of %,d records", done, all));
     }
@@ -164,7 +164,7 @@ final class MigrateResource implements Resource {
     }
 
     /** Writes a witness into the target's work directory, so that a master accepts it. */
-    void remember(Storage filled, Duration timeout) throws StorageException {
+    void writeWitness(Storage filled, Duration timeout) throws StorageException {
       Path directory = settings.workDirectory();
       try {
         if (Files.isDirectory(directory)) {

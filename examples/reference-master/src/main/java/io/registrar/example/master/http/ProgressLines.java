@@ -28,16 +28,16 @@ final class ProgressLines implements AutoCloseable {
     return new ProgressLines(ctx.outputStream());
   }
 
-  void waitingFor(String sentence) {
-    line(json -> json.writeStringField("waiting", sentence));
+  void waitingFor(String message) {
+    line(json -> json.writeStringField("waiting", message));
   }
 
   void done() {
     line(json -> json.writeBooleanField("done", true));
   }
 
-  void failed(String sentence) {
-    line(json -> json.writeStringField("error", sentence));
+  void failed(String message) {
+    line(json -> json.writeStringField("error", message));
   }
 
   private synchronized void line(JsonResponses.Content content) {

@@ -53,35 +53,35 @@ final class Query {
   }
 
   /** An optional non-negative integer. */
-  OptionalInt findWhole(String name) {
+  OptionalInt findNonNegative(String name) {
     String text = values.get(name);
     return text == null
         ? OptionalInt.empty()
         : OptionalInt.of(text.equals("0") ? 0 : count(name, Integer.MAX_VALUE, 0));
   }
 
-  /** A whole number from 1 to {@code most}. */
-  int count(String name, int most, int otherwise) {
+  /** A whole number from 1 to {@code max}. */
+  int count(String name, int max, int defaultValue) {
     String text = values.get(name);
     if (text == null) {
-      return otherwise;
+      return defaultValue;
     }
-    return count("the parameter '" + name + "'", text, most);
+    return count("the parameter '" + name + "'", text, max);
   }
 
   /**
-   * A whole number from 1 to {@code most} in decimal digits.
+   * A whole number from 1 to {@code max} in decimal digits.
    *
    * @param what describes the value in the error message
    */
-  static int count(String what, String text, int most) {
+  static int count(String what, String text, int max) {
     if (DIGITS.matcher(text).matches()) {
       long number = Long.parseLong(text);
-      if (number >= 1 && number <= most) {
+      if (number >= 1 && number <= max) {
         return (int) number;
       }
     }
     throw RequestException.malformed(
-        what + " must be a whole number from 1 to " + most + "; got '" + text + "'");
+        what + " must be a whole number from 1 to " + max + "; got '" + text + "'");
   }
 }

@@ -56,7 +56,7 @@ final class QuotaResource implements Resource {
     }
     changes.perform(
         ctx,
-        sent.agreed(changes.now(), Quota.TYPE, role, new UpdateQuota(List.of(quota))),
+        sent.withPreconditions(changes.now(), Quota.TYPE, role, new UpdateQuota(List.of(quota))),
         quotas -> answer(quotas.get(0)));
   }
 

@@ -27,9 +27,9 @@ final class RecordBody {
       String path,
       SeenVersion version,
       List<String> settable,
-      List<String> fixed) {
+      List<String> readOnly) {
     ObjectNode set = record.deepCopy();
-    for (String field : fixed) {
+    for (String field : readOnly) {
       JsonNode value = set.remove(field);
       if (value != null) {
         shown.put(field, value);
@@ -44,15 +44,15 @@ final class RecordBody {
    *
    * @param name the field that holds the record in a response
    * @param settable the fields that the request sets
-   * @param fixed the read-only fields
+   * @param readOnly the read-only fields
    */
-  static RecordBody parse(byte[] bytes, String name, List<String> settable, List<String> fixed) {
+  static RecordBody parse(byte[] bytes, String name, List<String> settable, List<String> readOnly) {
     JsonNode body = JsonDocument.parse(bytes, settable);
     if (!body.path(name).isObject()) {
-      return new RecordBody(body, "", new SeenVersion(Optional.empty()), settable, fixed);
+      return new RecordBody(body, "", new SeenVersion(Optional.empty()), settable, readOnly);
     }
-    SeenVersion version = SeenVersion.in(JsonBody.of(body, "", SeenVersion.beside(name)));
-    return new RecordBody(body.get(name), name + ".", version, settable, fixed);
+    SeenVersion version = SeenVersion.in(JsonBody.of(body, "", SeenVersion.withMetadata(name)));
+    return new RecordBody(body.get(name), name + ".", version, settable, readOnly);
   }
 
   /** The writable fields. */
@@ -71,19 +71,21 @@ final class RecordBody {
    * @param now the current registry
    * @param id the id of the record that the operation puts
    */
-  <R> Operation<R> agreed(Registry now, RecordType<?> type, String id, Operation<R> operation) {
+  <R> Operation<R> withPreconditions(
+      Registry now, RecordType<?> type, String id, Operation<R> operation) {
     Operation<R> current = version.unchanged(now, type, id, operation);
     if (shown.isEmpty()) {
       return current;
     }
     return edit -> {
       R result = current.perform(edit);
-      requireShown(edit, type, id);
+      checkReadOnlyFields(edit, type, id);
       return result;
     };
   }
 
-  private <V> void requireShown(RegistryEdit edit, RecordType<V> type, String id) throws Refusal {
+  private <V> void checkReadOnlyFields(RegistryEdit edit, RecordType<V> type, String id)
+      throws Refusal {
     Optional<V> record = edit.get(type, id);
     if (record.isEmpty()) {
       return;

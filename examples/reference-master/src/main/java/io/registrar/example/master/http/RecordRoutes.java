@@ -25,36 +25,37 @@ final class RecordRoutes {
 
   /** Handles a request for one record. */
   @FunctionalInterface
-  interface About {
+  interface RecordHandler {
     void handle(Context ctx, String id);
   }
 
-  RecordRoutes get(Permission permission, About about) {
-    return add(HandlerType.GET, permission, about);
+  RecordRoutes get(Permission permission, RecordHandler handler) {
+    return add(HandlerType.GET, permission, handler);
   }
 
-  RecordRoutes put(Permission permission, About about) {
-    return add(HandlerType.PUT, permission, about);
+  RecordRoutes put(Permission permission, RecordHandler handler) {
+    return add(HandlerType.PUT, permission, handler);
   }
 
-  RecordRoutes delete(Permission permission, About about) {
-    return add(HandlerType.DELETE, permission, about);
+  RecordRoutes delete(Permission permission, RecordHandler handler) {
+    return add(HandlerType.DELETE, permission, handler);
   }
 
   /** Adds an action below the record's path. */
-  RecordRoutes post(String action, Permission permission, About about) {
-    return add(HandlerType.POST, "/" + action, permission, about);
+  RecordRoutes post(String action, Permission permission, RecordHandler handler) {
+    return add(HandlerType.POST, "/" + action, permission, handler);
   }
 
-  private RecordRoutes add(HandlerType method, Permission permission, About about) {
+  private RecordRoutes add(HandlerType method, Permission permission, RecordHandler handler) {
     // An empty id produces this path, which the {id} route does not match.
     routes.add(method, prefix, permission, ctx -> "", ctx -> RecordId.wellFormed(""));
-    return add(method, "", permission, about);
+    return add(method, "", permission, handler);
   }
 
-  private RecordRoutes add(HandlerType method, String below, Permission permission, About about) {
-    add(method, prefix + "{id}" + below, permission, ctx -> RecordId.ofPath(ctx, prefix), about);
-    add(method, singular + below, permission, ctx -> RecordId.ofQuery(ctx, singular), about);
+  private RecordRoutes add(
+      HandlerType method, String below, Permission permission, RecordHandler handler) {
+    add(method, prefix + "{id}" + below, permission, ctx -> RecordId.ofPath(ctx, prefix), handler);
+    add(method, singular + below, permission, ctx -> RecordId.ofQuery(ctx, singular), handler);
     return this;
   }
 
@@ -63,7 +64,7 @@ final class RecordRoutes {
       String path,
       Permission permission,
       Function<Context, String> id,
-      About about) {
-    routes.add(method, path, permission, id, ctx -> about.handle(ctx, id.apply(ctx)));
+      RecordHandler handler) {
+    routes.add(method, path, permission, id, ctx -> handler.handle(ctx, id.apply(ctx)));
   }
 }

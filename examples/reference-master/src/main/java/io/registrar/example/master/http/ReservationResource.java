@@ -52,12 +52,12 @@ final class ReservationResource implements Resource {
   }
 
   private void show(Context ctx) {
-    Place place = Place.of(ctx);
-    JsonResponses.record(ctx, readSource.registry(ctx), Reservation.TYPE.key(place.id()), NAME);
+    Key target = Key.of(ctx);
+    JsonResponses.record(ctx, readSource.registry(ctx), Reservation.TYPE.key(target.id()), NAME);
   }
 
   private void put(Context ctx) {
-    Place place = Place.of(ctx);
+    Key target = Key.of(ctx);
     RecordBody sent =
         RecordBody.parse(
             RequestBody.read(ctx), NAME, List.of("resources", "labels"), List.of("agent", "role"));
@@ -66,16 +66,20 @@ final class ReservationResource implements Resource {
         JsonBody.valid(
             () ->
                 new Reservation(
-                    place.agent(), place.role(), body.amounts("resources"), body.texts("labels")));
+                    target.agent(),
+                    target.role(),
+                    body.amounts("resources"),
+                    body.texts("labels")));
     changes.perform(
         ctx,
-        sent.agreed(changes.now(), Reservation.TYPE, place.id(), new Reserve(reservation)),
+        sent.withPreconditions(
+            changes.now(), Reservation.TYPE, target.id(), new Reserve(reservation)),
         ReservationResource::answer);
   }
 
   private void remove(Context ctx) {
-    Place place = Place.of(ctx);
-    changes.perform(ctx, new Unreserve(place.agent(), place.role()), ReservationResource::answer);
+    Key target = Key.of(ctx);
+    changes.perform(ctx, new Unreserve(target.agent(), target.role()), ReservationResource::answer);
   }
 
   private static ChangeResponse answer(Reservation reservation) {
@@ -83,14 +87,14 @@ final class ReservationResource implements Resource {
   }
 
   /** Identifies a reservation. */
-  private record Place(String agent, String role) {
-    static Place of(Context ctx) {
+  private record Key(String agent, String role) {
+    static Key of(Context ctx) {
       Query query = Query.of(ctx, List.of("agent", "role"));
-      String agent = query.find("agent").orElseThrow(Place::incomplete);
-      String role = query.find("role").orElseThrow(Place::incomplete);
+      String agent = query.find("agent").orElseThrow(Key::incomplete);
+      String role = query.find("role").orElseThrow(Key::incomplete);
       // The combined id must also be a valid record id.
       RecordId.wellFormed(Reservation.idOf(RecordId.wellFormed(agent), role));
-      return new Place(agent, JsonBody.valid(() -> Roles.require(role)));
+      return new Key(agent, JsonBody.valid(() -> Roles.require(role)));
     }
 
     String id() {

@@ -49,7 +49,9 @@ final class ResourceProviderResource implements Resource {
                 ? answer(200, wanted)
                 : answer(201, new AdmitResourceProvider(id, type, name).perform(edit));
     changes.perform(
-        ctx, sent.agreed(changes.now(), ResourceProvider.TYPE, id, operation), answer -> answer);
+        ctx,
+        sent.withPreconditions(changes.now(), ResourceProvider.TYPE, id, operation),
+        answer -> answer);
   }
 
   private void show(Context ctx, String id) {

@@ -15,28 +15,28 @@ final class Routes {
   private static final Function<Context, String> NO_AGENT = ctx -> "";
 
   private final RoutesConfig routes;
-  private final Gate gate;
-  private final Gate here;
+  private final Filter leaderFilter;
+  private final Filter localFilter;
 
   /** Runs before every route. */
   @FunctionalInterface
-  interface Gate {
+  interface Filter {
     /**
      * Returns whether the request may proceed; otherwise a response has been sent.
      *
      * @param agent extracts the id of the agent that the request concerns
      */
-    boolean opens(Context ctx, Permission permission, Function<Context, String> agent);
+    boolean allows(Context ctx, Permission permission, Function<Context, String> agent);
   }
 
   /**
-   * @param gate redirects writes to the leader
-   * @param here handles requests locally, even on a standby
+   * @param leaderFilter redirects writes to the leader
+   * @param localFilter handles requests locally, even on a standby
    */
-  Routes(RoutesConfig routes, Gate gate, Gate here) {
+  Routes(RoutesConfig routes, Filter leaderFilter, Filter localFilter) {
     this.routes = routes;
-    this.gate = gate;
-    this.here = here;
+    this.leaderFilter = leaderFilter;
+    this.localFilter = localFilter;
   }
 
   Routes get(String path, Permission permission, Handler handler) {
@@ -48,8 +48,8 @@ final class Routes {
   }
 
   /** A change that concerns this master alone, or that needs no leader. */
-  Routes putHere(String path, Permission permission, Handler handler) {
-    return add(here, HandlerType.PUT, path, permission, NO_AGENT, handler);
+  Routes putLocal(String path, Permission permission, Handler handler) {
+    return add(localFilter, HandlerType.PUT, path, permission, NO_AGENT, handler);
   }
 
   Routes post(String path, Permission permission, Handler handler) {
@@ -67,11 +67,11 @@ final class Routes {
       Permission permission,
       Function<Context, String> agent,
       Handler handler) {
-    return add(gate, method, path, permission, agent, handler);
+    return add(leaderFilter, method, path, permission, agent, handler);
   }
 
   private Routes add(
-      Gate before,
+      Filter before,
       HandlerType method,
       String path,
       Permission permission,
@@ -79,7 +79,7 @@ final class Routes {
       Handler handler) {
     Handler guarded =
         ctx -> {
-          if (before.opens(ctx, permission, agent)) {
+          if (before.allows(ctx, permission, agent)) {
             handler.handle(ctx);
           }
         };

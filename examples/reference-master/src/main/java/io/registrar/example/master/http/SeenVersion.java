@@ -18,17 +18,17 @@ record SeenVersion(Optional<Long> number) {
   private static final String FIELD = "version";
 
   /** The metadata fields of a response. */
-  private static final List<String> BESIDE = List.of(FIELD, "ageMillis");
+  private static final List<String> METADATA = List.of(FIELD, "ageMillis");
 
   /** The given fields plus the metadata fields. */
-  static List<String> beside(String... fields) {
+  static List<String> withMetadata(String... fields) {
     List<String> all = new ArrayList<>(List.of(fields));
-    all.addAll(BESIDE);
+    all.addAll(METADATA);
     return all;
   }
 
   static SeenVersion in(JsonBody body) {
-    return new SeenVersion(body.findWhole(FIELD));
+    return new SeenVersion(body.findNonNegative(FIELD));
   }
 
   /** Wraps the operation so that it is refused if the record has changed. */

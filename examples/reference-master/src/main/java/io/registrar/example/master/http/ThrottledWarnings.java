@@ -11,20 +11,20 @@ final class ThrottledWarnings {
 
   private final Logger log;
   private final AtomicLong next = new AtomicLong(System.nanoTime());
-  private final AtomicLong kept = new AtomicLong();
+  private final AtomicLong suppressed = new AtomicLong();
 
   ThrottledWarnings(Class<?> source) {
     this.log = LoggerFactory.getLogger(source);
   }
 
-  void warn(String sentence) {
+  void warn(String message) {
     long due = next.get();
     long now = System.nanoTime();
     if (now - due >= 0 && next.compareAndSet(due, now + PAUSE_NANOS)) {
-      long others = kept.getAndSet(0);
-      log.warn("{}{}", sentence, others == 0 ? "" : " (and " + others + " suppressed earlier)");
+      long others = suppressed.getAndSet(0);
+      log.warn("{}{}", message, others == 0 ? "" : " (and " + others + " suppressed earlier)");
     } else {
-      kept.incrementAndGet();
+      suppressed.incrementAndGet();
     }
   }
 }

@@ -23,23 +23,23 @@ final class TlsPort {
       Server server, HttpConfiguration http, TlsFiles files, AccessRules.Plain plain) {
     // Clients may use names that are not in the certificate; host verification is up to them.
     http.addCustomizer(new SecureRequestCustomizer(false));
-    HttpConnectionFactory spoken = new HttpConnectionFactory(http);
+    HttpConnectionFactory httpFactory = new HttpConnectionFactory(http);
     SslConnectionFactory tls =
-        new SslConnectionFactory(new CurrentTls(files), spoken.getProtocol());
+        new SslConnectionFactory(new CurrentTls(files), httpFactory.getProtocol());
     ServerConnector connector =
         plain == AccessRules.Plain.REFUSED
-            ? new ServerConnector(server, tls, spoken)
-            : new ServerConnector(server, new DetectorConnectionFactory(tls), spoken);
-    connector.addBean(new Handshakes(files));
+            ? new ServerConnector(server, tls, httpFactory)
+            : new ServerConnector(server, new DetectorConnectionFactory(tls), httpFactory);
+    connector.addBean(new HandshakeLogger(files));
     return connector;
   }
 
   /** Logs failed handshakes, such as when either side rejects the other's certificate. */
-  private static final class Handshakes implements SslHandshakeListener {
+  private static final class HandshakeLogger implements SslHandshakeListener {
     private final ThrottledWarnings log = new ThrottledWarnings(TlsPort.class);
     private final TlsFiles files;
 
-    Handshakes(TlsFiles files) {
+    HandshakeLogger(TlsFiles files) {
       this.files = files;
     }
 

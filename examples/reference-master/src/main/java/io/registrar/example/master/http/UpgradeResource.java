@@ -16,7 +16,7 @@ import java.util.List;
  * older release is running.
  */
 final class UpgradeResource implements Resource {
-  private static final int MOST_SECONDS = 3600;
+  private static final int MAX_SECONDS = 3600;
   private static final int SECONDS = 120;
 
   private final Leader leader;
@@ -38,7 +38,7 @@ final class UpgradeResource implements Resource {
   }
 
   private void finish(Context ctx) throws RegistrarException {
-    int seconds = Query.of(ctx, List.of("seconds")).count("seconds", MOST_SECONDS, SECONDS);
+    int seconds = Query.of(ctx, List.of("seconds")).count("seconds", MAX_SECONDS, SECONDS);
     Registrar registrar = Changes.registrar(leader);
     try {
       Outcome<UpgradeStatus> outcome =

@@ -38,7 +38,7 @@ final class WeightsResource implements Resource {
 
   private void put(Context ctx) {
     Query.of(ctx, List.of());
-    JsonBody body = JsonBody.parse(RequestBody.read(ctx), SeenVersion.beside(NAME));
+    JsonBody body = JsonBody.parse(RequestBody.read(ctx), SeenVersion.withMetadata(NAME));
     changes.perform(
         ctx,
         SeenVersion.in(body).unchanged(changes.now(), Weight.TYPE, new UpdateWeights(read(body))),

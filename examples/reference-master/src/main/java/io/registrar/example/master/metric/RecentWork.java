@@ -10,7 +10,7 @@ import org.HdrHistogram.Recorder;
 /** A registrar's activity since the last sample. One thread samples; any thread may record. */
 final class RecentWork {
   private static final int DIGITS = 2;
-  private static final double NANOS_A_MILLI = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private final Recorder commits = new Recorder(DIGITS);
   private final LongAdder operations = new LongAdder();
@@ -36,7 +36,7 @@ final class RecentWork {
             ? Optional.empty()
             : Optional.of(
                 new Work.Commits(
-                    took.getValueAtPercentile(50) / NANOS_A_MILLI,
-                    took.getValueAtPercentile(99) / NANOS_A_MILLI)));
+                    took.getValueAtPercentile(50) / NANOS_PER_MILLI,
+                    took.getValueAtPercentile(99) / NANOS_PER_MILLI)));
   }
 }

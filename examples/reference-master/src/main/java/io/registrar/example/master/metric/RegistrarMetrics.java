@@ -26,14 +26,14 @@ import java.util.stream.IntStream;
  */
 @Singleton
 public final class RegistrarMetrics implements RegistrarObserver, MeterBinder {
-  private static final double NANOS_A_MILLI = 1e6;
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private static final Duration[] COMMIT_BUCKETS =
       IntStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000)
           .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
-  private final Distribution stores = new Distribution(NANOS_A_MILLI);
+  private final Distribution stores = new Distribution(NANOS_PER_MILLI);
   private final Distribution batches = new Distribution(1);
   private final RecentRate rate = new RecentRate();
   private final RecentWork recent = new RecentWork();
@@ -94,7 +94,7 @@ public final class RegistrarMetrics implements RegistrarObserver, MeterBinder {
 
   /** Puts every metric under {@code registrar/}. */
   public void writeTo(Map<String, Number> metrics) {
-    metrics.put("registrar/state_fetch_ms", fetch.toNanos() / NANOS_A_MILLI);
+    metrics.put("registrar/state_fetch_ms", fetch.toNanos() / NANOS_PER_MILLI);
     stores.writeTo("registrar/state_store_ms", metrics);
     batches.writeTo("registrar/batch_size", metrics);
     metrics.put("registrar/operations", operations.sum());

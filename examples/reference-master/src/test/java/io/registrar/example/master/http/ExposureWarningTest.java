@@ -43,7 +43,7 @@ class ExposureWarningTest {
     Logger log = (Logger) LoggerFactory.getLogger(ExposureWarning.class);
     log.addAppender(heard);
     try {
-      ExposureWarning.tell(
+      ExposureWarning.log(
           InetAddress.getByName(ip),
           new AccessRules(
               Optional.empty(),
