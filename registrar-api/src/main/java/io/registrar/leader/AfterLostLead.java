@@ -1,6 +1,6 @@
 package io.registrar.leader;
 
-/** What becomes of a master that has lost the lead, or could not take it. Both are safe. */
+/** What a master does after losing or failing to take leadership. Both choices are safe. */
 public enum AfterLostLead {
   /**
    * The elector ends, so that the process can exit and a supervisor restart it. This also applies

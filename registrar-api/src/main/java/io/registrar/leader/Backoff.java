@@ -11,22 +11,22 @@ final class Backoff {
   private static final long FIRST_MILLIS = 250;
 
   /** Short, because the cluster may have no leader meanwhile. */
-  private static final long MOST_MILLIS = 2_000;
+  private static final long MAX_MILLIS = 2_000;
 
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private long most = FIRST_MILLIS;
+  private long ceiling = FIRST_MILLIS;
 
   long nextMillis() {
-    long millis = ThreadLocalRandom.current().nextLong(most / 2, most + 1);
-    most = Math.min(2 * most, MOST_MILLIS);
+    long millis = ThreadLocalRandom.current().nextLong(ceiling / 2, ceiling + 1);
+    ceiling = Math.min(2 * ceiling, MAX_MILLIS);
     return millis;
   }
 
   /** Resets the backoff after a long term. */
   void led(long nanos) {
     if (nanos >= STEADY_NANOS) {
-      most = FIRST_MILLIS;
+      ceiling = FIRST_MILLIS;
     }
   }
 }

@@ -9,12 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What was read last. It is read anew, by one caller at a time, when it is asked for and older than
- * it may be; the others get the last reading meanwhile, so that an engine that is slow holds up one
- * thread alone. Thread-safe.
+ * Caches a value and refreshes it on access once it is too old. One caller refreshes while the
+ * others get the stale value, so a slow engine blocks only one thread. Thread-safe.
  */
 final class CachedValue<T> {
-  /** For the first reading the others wait, but not for long. */
+  /** How long other callers wait for the first value. */
   private static final long FIRST_WITHIN_MILLIS = 1_000;
 
   private final Source<T> source;
@@ -27,19 +26,19 @@ final class CachedValue<T> {
     this.maxAge = maxAge;
   }
 
-  /** Where it is read; blocks for a bounded time. */
+  /** Loads the value; blocks for a bounded time. */
   @FunctionalInterface
   interface Source<T> {
     /**
-     * Reads it.
+     * Reads the value.
      *
-     * @param last what was read before, which may still hold
+     * @param last the previous value, which may still be current
      */
     T read(Optional<T> last) throws StorageException, RecoveryException;
   }
 
   /**
-   * A value, and when its reading began: it is no older than that.
+   * A value and the start time of its read, which bounds its age.
    *
    * @param begun by {@link System#nanoTime}
    */
@@ -55,12 +54,12 @@ final class CachedValue<T> {
   }
 
   /**
-   * A reading; an older one than it should be only while another caller reads.
+   * Returns the value, which exceeds the maximum age only while another caller refreshes it.
    *
    * @throws UnavailableException if it cannot be read, for whatever reason
    */
   Reading<T> get() throws UnavailableException {
-    Optional<Reading<T>> last = young();
+    Optional<Reading<T>> last = fresh();
     if (last.isPresent()) {
       return last.get();
     }
@@ -68,14 +67,14 @@ final class CachedValue<T> {
       return latest.orElseThrow(() -> new UnavailableException("the storage has not answered yet"));
     }
     try {
-      Optional<Reading<T>> meanwhile = young();
+      Optional<Reading<T>> meanwhile = fresh();
       return meanwhile.isPresent() ? meanwhile.get() : read();
     } finally {
       reading.unlock();
     }
   }
 
-  private Optional<Reading<T>> young() {
+  private Optional<Reading<T>> fresh() {
     return latest.filter(last -> last.age().compareTo(maxAge) <= 0);
   }
 
@@ -95,7 +94,8 @@ final class CachedValue<T> {
       return reading.tryLock() || reading.tryLock(withinMillis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while another asked the storage", e);
+      throw new UnavailableException(
+          "interrupted while waiting for another thread's storage read", e);
     }
   }
 }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election until this master is elected, or told to stand down. An election that cannot
- * be reached ends nothing: a standby waits for its storage to come back.
+ * Campaigns until this master is elected or stands down. An unreachable election is not fatal: a
+ * standby waits for its storage to recover.
  */
 final class Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(Candidacy.class);
@@ -27,30 +27,30 @@ final class Candidacy {
   private static final Duration COPY_WITHIN = Duration.ofSeconds(10);
 
   private static final long YIELDS_NANOS = TimeUnit.SECONDS.toNanos(10);
-  private static final long LOOKS_AGAIN_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
 
   private final StandbyState standby;
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
-  private final Duration mostPatience;
+  private final Duration maxGracePeriod;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
   Candidacy(
       StandbyState standby,
       StepDownSignal stepDownSignal,
       PauseDetector pauseDetector,
-      Duration mostPatience) {
+      Duration maxGracePeriod) {
     this.standby = standby;
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
-    this.mostPatience = mostPatience;
+    this.maxGracePeriod = maxGracePeriod;
   }
 
   /** After a handover, gives other masters time to take over. */
   void yieldToOthers() throws InterruptedException {
     long began = System.nanoTime();
     while (!anotherLeads() && System.nanoTime() - began < YIELDS_NANOS) {
-      stepDownSignal.pause(LOOKS_AGAIN_MILLIS);
+      stepDownSignal.pause(POLL_MILLIS);
     }
   }
 
@@ -58,14 +58,14 @@ final class Candidacy {
    * On an overloaded machine, waits until there has been no leader for a while. Otherwise masters
    * would keep deposing each other after short pauses.
    *
-   * @return whether the machine is as busy as that
+   * @return whether the machine is overloaded
    */
-  private boolean takeTime() throws InterruptedException {
+  private boolean waitIfOverloaded() throws InterruptedException {
     double share = ThreadLocalRandom.current().nextDouble(0.5, 1);
     long quietSince = System.nanoTime();
     boolean busy = false;
     while (true) {
-      long patience = pauseDetector.patience(mostPatience, System.nanoTime()).toNanos();
+      long patience = pauseDetector.patience(maxGracePeriod, System.nanoTime()).toNanos();
       if (patience < BUSY_NANOS || System.nanoTime() - quietSince > share * patience) {
         return busy;
       }
@@ -73,7 +73,7 @@ final class Candidacy {
       if (anotherLeads()) {
         quietSince = System.nanoTime();
       }
-      stepDownSignal.pause(LOOKS_AGAIN_MILLIS);
+      stepDownSignal.pause(POLL_MILLIS);
     }
   }
 
@@ -81,37 +81,37 @@ final class Candidacy {
     try {
       return standby.leader().isPresent();
     } catch (UnavailableException e) {
-      LOG.debug("whether another leads cannot be found out", e);
+      LOG.debug("cannot determine whether another master leads", e);
       return false;
     }
   }
 
   /**
-   * The lease, once it is won.
+   * Blocks until the lease is won.
    *
-   * @throws InterruptedException if this was told to stand down
-   * @throws StorageException if the election is refused, or its storage must be opened anew
-   * @throws RecoveryException if the registry has moved to another place meanwhile
+   * @throws InterruptedException if the elector stands down
+   * @throws StorageException if the election is refused, or its storage must be reopened
+   * @throws RecoveryException if the registry has moved to another storage meanwhile
    */
   Leadership campaign(OpenStorage storage, Election election)
       throws StorageException, RecoveryException, InterruptedException {
-    if (!stepDownSignal.cutShort(() -> storage.awaitCopy(COPY_WITHIN))) {
+    if (!stepDownSignal.interruptibly(() -> storage.awaitCopy(COPY_WITHIN))) {
       LOG.info("this master stands for election without a copy of the records");
     }
     while (true) {
       storage.requireStillHere();
       try {
-        Duration round = takeTime() ? SHORT_ROUND : ROUND;
+        Duration round = waitIfOverloaded() ? SHORT_ROUND : ROUND;
         Optional<Leadership> won =
-            stepDownSignal.cutShort(() -> election.campaign(standby.self(), round));
-        warning.isOver();
+            stepDownSignal.interruptibly(() -> election.campaign(standby.self(), round));
+        warning.reset();
         if (won.isPresent()) {
           LOG.info("{} was elected", name());
           return won.get();
         }
       } catch (UnavailableException e) {
-        if (!stepDownSignal.isSaid()) { // or else it was interrupted by that
-          warning.say(
+        if (!stepDownSignal.isSet()) { // otherwise the step-down interrupt caused this
+          warning.warn(
               "the election cannot be reached; trying again", String.valueOf(e.getMessage()));
         }
         stepDownSignal.pause(PAUSE_MILLIS);
@@ -123,7 +123,7 @@ final class Candidacy {
   Optional<Leadership> campaignNow(Election election)
       throws StorageException, InterruptedException {
     try {
-      return stepDownSignal.cutShort(() -> election.campaign(standby.self(), ROUND));
+      return stepDownSignal.interruptibly(() -> election.campaign(standby.self(), ROUND));
     } catch (UnavailableException e) {
       LOG.warn("the election on the move's target is unreachable: {}", e.getMessage());
       return Optional.empty();

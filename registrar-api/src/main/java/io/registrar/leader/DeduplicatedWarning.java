@@ -3,39 +3,39 @@ package io.registrar.leader;
 import org.slf4j.Logger;
 
 /**
- * Warns of what is tried again all the time: once for each reason, whatever numbers are in it. One
- * thread warns, any may ask.
+ * Logs a repeated failure only when its reason changes, ignoring numbers in it. One thread warns;
+ * any thread may read.
  */
 final class DeduplicatedWarning {
   private final Logger log;
-  private String told = "";
+  private String lastLogged = "";
   private volatile String latest = "";
 
   DeduplicatedWarning(Logger log) {
     this.log = log;
   }
 
-  void say(String what, String reason) {
+  void warn(String what, String reason) {
     latest = reason;
-    String sort = reason.replaceAll("[0-9]+", "N");
-    if (!sort.equals(told)) {
+    String pattern = reason.replaceAll("[0-9]+", "N");
+    if (!pattern.equals(lastLogged)) {
       log.warn("{}: {}", what, reason);
     }
-    told = sort;
+    lastLogged = pattern;
   }
 
-  /** It has succeeded: the next failure is new. */
-  void isOver() {
-    told = "";
+  /** Resets after a success, so that the next failure is logged. */
+  void reset() {
+    lastLogged = "";
     latest = "";
   }
 
-  /** It is tried again, and has not failed so far. */
-  void isTriedAgain() {
+  /** Clears the latest reason for a retry, but still suppresses a repeat of it. */
+  void retrying() {
     latest = "";
   }
 
-  /** The latest reason; empty if it is over, or is tried again. */
+  /** The latest reason; empty after a success or during a retry. */
   String latest() {
     return latest;
   }

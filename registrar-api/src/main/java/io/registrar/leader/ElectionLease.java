@@ -18,12 +18,12 @@ final class ElectionLease {
   private static final Duration WATCH = Duration.ofHours(1);
 
   private final Campaign campaign;
-  private final Duration mostPatience;
+  private final Duration maxGracePeriod;
   private final PauseDetector pauseDetector;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
-  private volatile Runnable atReturn = () -> {};
+  private volatile Runnable onRegained = () -> {};
   private Leadership held;
-  private boolean givenBack;
+  private boolean released;
 
   /** Stands for election again. */
   @FunctionalInterface
@@ -32,10 +32,10 @@ final class ElectionLease {
   }
 
   ElectionLease(
-      Leadership won, Campaign campaign, Duration mostPatience, PauseDetector pauseDetector) {
+      Leadership won, Campaign campaign, Duration maxGracePeriod, PauseDetector pauseDetector) {
     this.held = won;
     this.campaign = campaign;
-    this.mostPatience = mostPatience;
+    this.maxGracePeriod = maxGracePeriod;
     this.pauseDetector = pauseDetector;
   }
 
@@ -46,47 +46,47 @@ final class ElectionLease {
     thread.start();
   }
 
-  /** Completes when it is lost for good, or was given back. */
+  /** Completes when the lease is permanently lost or released. */
   CompletableFuture<Void> lost() {
     return lost;
   }
 
   /** Sets the task to run whenever the lease is regained: another master may have led meanwhile. */
-  void atReturn(Runnable task) {
-    atReturn = task;
+  void onRegained(Runnable task) {
+    onRegained = task;
   }
 
   private void keep() {
     try {
       do {
-        atReturn.run();
+        onRegained.run();
         Leadership now = held();
         while (!now.awaitEnd(WATCH)) {
-          LOG.debug("the lease goes on");
+          LOG.debug("the lease is still held");
         }
       } while (reacquire());
     } catch (InterruptedException e) {
-      LOG.debug("the lease is watched no more", e);
+      LOG.debug("stopped monitoring the lease", e);
     } finally {
       lost.complete(null);
     }
   }
 
-  /** False if it is lost, or was given back. */
+  /** Returns false if the lease is lost or was released. */
   private boolean reacquire() {
-    Duration patience = pauseDetector.patience(mostPatience, System.nanoTime());
-    if (patience.isZero() || isGivenBack()) {
+    Duration patience = pauseDetector.patience(maxGracePeriod, System.nanoTime());
+    if (patience.isZero() || isReleased()) {
       return false;
     }
     try {
       Optional<Leadership> won = campaign.win(patience);
       LOG.info(
-          "the lease has run out on this busy machine, and was {} within {} ms",
-          won.isPresent() ? "won again" : "not won again",
+          "the lease expired on this busy machine, and was {} within {} ms",
+          won.isPresent() ? "regained" : "not regained",
           patience.toMillis());
       return won.isPresent() && keep(won.get());
     } catch (StorageException e) {
-      LOG.debug("the lease cannot be won again", e);
+      LOG.debug("cannot regain the lease", e);
       return false;
     }
   }
@@ -95,13 +95,13 @@ final class ElectionLease {
     return held;
   }
 
-  private synchronized boolean isGivenBack() {
-    return givenBack;
+  private synchronized boolean isReleased() {
+    return released;
   }
 
   private boolean keep(Leadership won) {
     synchronized (this) {
-      if (!givenBack) {
+      if (!released) {
         held = won;
         return true;
       }
@@ -110,10 +110,10 @@ final class ElectionLease {
     return false;
   }
 
-  /** Gives it back, so that another leads at once. */
+  /** Releases the lease, so that another master can lead immediately. */
   void resign() {
     synchronized (this) {
-      givenBack = true;
+      released = true;
     }
     held().resign();
   }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
-  private static final long STOPS_WITHIN_SECONDS = 10;
+  private static final long STOP_TIMEOUT_SECONDS = 10;
 
   private final LeaderOptions options;
   private final LeaderListener listener;
@@ -47,7 +47,7 @@ final class ElectorLoop {
   private RegistrarOptions registrarOptions;
   private Optional<Records> justMoved = Optional.empty();
   private boolean standsBy;
-  private boolean hasRehearsed;
+  private boolean warmedUp;
 
   ElectorLoop(
       StorageSource source, LeaderOptions options, LeaderListener listener, StandbyState standby) {
@@ -115,13 +115,13 @@ final class ElectorLoop {
    * wait is bounded, because opening or recovering a storage may hang.
    */
   void standDown() {
-    stepDownSignal.say();
+    stepDownSignal.set();
     term.ifPresent(now -> now.end(TermEnd.CLOSED));
     boolean over = isCalledFromWithin();
     boolean interrupted = false;
     while (!over) {
       try {
-        over = stopped.await(STOPS_WITHIN_SECONDS, TimeUnit.SECONDS) || term.isEmpty();
+        over = stopped.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS) || term.isEmpty();
       } catch (InterruptedException e) {
         interrupted = true;
       }
@@ -139,21 +139,21 @@ final class ElectorLoop {
   private void run() {
     TermEnd end = TermEnd.CLOSED;
     try {
-      end = live();
+      end = loop();
     } catch (InterruptedException e) {
-      LOG.debug("told to stand down", e);
+      LOG.debug("standing down", e);
     } catch (RuntimeException | Error e) {
-      LOG.error("a fault in the elector", e);
+      LOG.error("unexpected failure in the elector", e);
       end = TermEnd.fault("in the elector", e);
     }
-    stopped.countDown(); // first: whoever is told may end the process, which waits for this
+    stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
     ended.complete(end.end(AfterLostLead.EXIT));
   }
 
-  private TermEnd live() throws InterruptedException {
+  private TermEnd loop() throws InterruptedException {
     while (true) {
       TermEnd why = tryToLead();
-      if (stepDownSignal.isSaid()) {
+      if (stepDownSignal.isSet()) {
         return TermEnd.CLOSED;
       }
       if (!why.standsByAgain(options.afterLostLead())) {
@@ -163,7 +163,7 @@ final class ElectorLoop {
         standBy();
         continue;
       }
-      warning.say("this master does not lead, and stands by", why.explanation());
+      warning.warn("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
         standby.closeStorage();
       }
@@ -186,7 +186,7 @@ final class ElectorLoop {
       return TermEnd.notOpened(e);
     }
     try {
-      return lead(storage, awaitTurn(storage));
+      return lead(storage, awaitLease(storage));
     } catch (RecoveryException e) {
       return TermEnd.notRecovered(e);
     } catch (StorageException e) {
@@ -200,20 +200,21 @@ final class ElectorLoop {
     if (open.isPresent()) {
       return open.get();
     }
-    OpenStorage opened = stepDownSignal.cutShort(() -> OpenStorage.open(source, registrarOptions));
+    OpenStorage opened =
+        stepDownSignal.interruptibly(() -> OpenStorage.open(source, registrarOptions));
     standby.opened(opened);
     return opened;
   }
 
   /** Waits for the lease; empty if the storage has no election. */
-  private Optional<ElectionLease> awaitTurn(OpenStorage storage)
+  private Optional<ElectionLease> awaitLease(OpenStorage storage)
       throws StorageException, RecoveryException, InterruptedException {
     if (storage.election().isEmpty()) {
       return Optional.empty();
     }
     Election election = storage.election().get();
     election.announce(standby.self());
-    warning.isTriedAgain();
+    warning.retrying();
     Leadership won = win(storage, election);
     ElectionLease lease =
         new ElectionLease(
@@ -246,11 +247,11 @@ final class ElectorLoop {
     Registrar registrar = recover(storage, lease);
     Term now = new Term(registrar, lease, listener, options.afterLostLead());
     term = Optional.of(now);
-    if (stepDownSignal.isSaid()) { // standDown may have missed this term
+    if (stepDownSignal.isSet()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
     }
     LOG.info("{} leads", candidacy.name());
-    warning.isOver();
+    warning.reset();
     standsBy = false;
     long begun = System.nanoTime();
     try {
@@ -277,7 +278,7 @@ final class ElectorLoop {
   private Registrar recover(OpenStorage storage, Optional<ElectionLease> lease)
       throws RecoveryException {
     long begun = System.nanoTime();
-    known = storage.followed(); // should this fail, the next try does not read it again
+    known = storage.followed(); // reused by the next attempt if recovery fails
     boolean recovered = false;
     try {
       Registrar registrar = storage.recover(justMoved);
@@ -304,8 +305,8 @@ final class ElectorLoop {
   }
 
   private void warmUp() {
-    if (!hasRehearsed) {
-      hasRehearsed = true;
+    if (!warmedUp) {
+      warmedUp = true;
       RegistrarWarmUp.begin(options.registrar(), listener);
     }
   }

@@ -33,11 +33,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class LeaderElector implements AutoCloseable {
   private final StandbyState standby;
-  private final ElectorLoop life;
+  private final ElectorLoop loop;
 
-  private LeaderElector(StandbyState standby, ElectorLoop life) {
+  private LeaderElector(StandbyState standby, ElectorLoop loop) {
     this.standby = standby;
-    this.life = life;
+    this.loop = loop;
   }
 
   /** Starts the elector on daemon threads. Does not block. */
@@ -46,7 +46,7 @@ public final class LeaderElector implements AutoCloseable {
     StandbyState standby = new StandbyState(options);
     LeaderElector elector =
         new LeaderElector(standby, new ElectorLoop(storage, options, listener, standby));
-    elector.life.begin();
+    elector.loop.begin();
     return elector;
   }
 
@@ -55,29 +55,29 @@ public final class LeaderElector implements AutoCloseable {
    * must stop leading. Does not block.
    */
   public Optional<Registrar> registrar() {
-    return life.registrar();
+    return loop.registrar();
   }
 
   /** This master's current state. Does not block. */
   public LeaderHealth health() {
-    return life.health();
+    return loop.health();
   }
 
   /**
    * The current leader, which may be this master; empty if there is none or the storage has no
    * election. Blocks for a few seconds at most. Concurrent callers share one query.
    *
-   * @throws UnavailableException if that cannot be found out now
+   * @throws UnavailableException if the leader cannot be determined now
    */
   public Optional<Candidate> leader() throws UnavailableException {
-    return life.registrar().isPresent() ? Optional.of(standby.self()) : standby.leader();
+    return loop.registrar().isPresent() ? Optional.of(standby.self()) : standby.leader();
   }
 
   /**
    * The records, on the leader or a standby. A standby refreshes a copy that is too old, and
    * returns the stale copy with its age if the storage is unreachable.
    *
-   * @throws UnavailableException if they cannot be read now, and never were
+   * @throws UnavailableException if the read fails and there is no earlier copy
    */
   public RegistryCopy copy() throws UnavailableException {
     Optional<RegistryCopy> own = own();
@@ -98,7 +98,7 @@ public final class LeaderElector implements AutoCloseable {
    * are committed and answered first; then {@link AfterLostLead} applies. Does not block.
    */
   public void resign() {
-    life.resign();
+    loop.resign();
   }
 
   /**
@@ -106,7 +106,7 @@ public final class LeaderElector implements AutoCloseable {
    * masters have ten seconds to take over.
    */
   public void handOver() {
-    life.handOver();
+    loop.handOver();
   }
 
   /**
@@ -125,7 +125,7 @@ public final class LeaderElector implements AutoCloseable {
    */
   public RegistryMove.Moved move(StorageSource target, RegistryMove.Place place, Progress progress)
       throws StorageException, RegistrarException, InterruptedException {
-    return life.move(target, place, progress);
+    return loop.move(target, place, progress);
   }
 
   /**
@@ -134,7 +134,7 @@ public final class LeaderElector implements AutoCloseable {
    * completes after the callback returns. Idempotent.
    */
   public void standDown() {
-    life.standDown();
+    loop.standDown();
   }
 
   /**
@@ -142,15 +142,15 @@ public final class LeaderElector implements AutoCloseable {
    * Never completes exceptionally.
    */
   public CompletableFuture<LeaderEnd> ended() {
-    return life.ended().copy();
+    return loop.ended().copy();
   }
 
-  /** As {@link #standDown}, and closes the storage. To be called after it has ended, too. */
+  /** As {@link #standDown}, and closes the storage. Required even after the elector has ended. */
   @Override
   public void close() {
-    life.standDown();
-    if (life.isCalledFromWithin()) {
-      life.ended().thenRun(standby::close);
+    loop.standDown();
+    if (loop.isCalledFromWithin()) {
+      loop.ended().thenRun(standby::close);
     } else {
       standby.close();
     }

@@ -4,41 +4,43 @@ import io.registrar.RegistryMovedException;
 import java.util.Optional;
 
 /**
- * Why a master leads no longer, or why its elector has ended.
+ * Why a master stopped leading, or why its elector has ended.
  *
- * @param reason what sort of end it is
- * @param explanation a sentence for people, without a full stop
- * @param next what is to be done now
- * @param cause what was thrown, if that was the reason
+ * @param reason the category
+ * @param explanation a human-readable sentence, without a full stop
+ * @param next the action required
+ * @param cause the exception that caused the end, if any
  */
 public record LeaderEnd(Reason reason, String explanation, Next next, Optional<Throwable> cause) {
   /** The cause of the end. */
   public enum Reason {
     /** The elector was told to stand down, or closed. */
     CLOSED,
-    /** It was told to hand over, or to {@linkplain LeaderElector#move move} the registry. */
+    /**
+     * The elector was asked to hand over, or to {@linkplain LeaderElector#move move} the registry.
+     */
     RESIGNED,
     /** Another master has taken over, or the lease was lost. */
     LOST_LEAD,
     /** It cannot be known whether the last commit took effect; the next recovery finds out. */
     OUTCOME_UNKNOWN,
-    /** The storage refuses to go on: damaged, incompatible, or closed underneath. */
+    /** The storage is damaged, incompatible, or was closed while in use. */
     STORAGE_FAILED,
-    /** The storage could not be opened: refused, or not reached. */
+    /** The storage could not be opened: refused or unreachable. */
     CANNOT_OPEN,
-    /** It could not begin to lead: the election or the registry was refused or not reached. */
+    /** The takeover failed: the election or the registry was refused or unreachable. */
     CANNOT_LEAD,
     /** A fault in the master or in the registrar, which should be reported. */
     FAULT
   }
 
-  /** What is to be done, by a supervisor or a person. */
+  /** The action required of a supervisor or operator. */
   public enum Next {
-    /** Nothing: it was asked for. */
+    /** None: the end was requested. */
     NOTHING,
-    /** Nothing: this process stands by again. */
+    /** None: this process returns to standby. */
     STANDS_BY,
-    /** Start the process again; that is enough. */
+    /** Restarting the process is sufficient. */
     START_AGAIN,
     /** Fix the problem given in the explanation first; a restart alone will not help. */
     REPAIR

@@ -4,7 +4,7 @@ package io.registrar.leader;
  * A master's state, for supervisors, load balancers and status pages.
  *
  * @param state whether it leads
- * @param explanation what keeps it from that, or why it has ended; empty if all is as it should be
+ * @param explanation what prevents it from leading, or why it has ended; empty if healthy
  */
 public record LeaderHealth(State state, String explanation) {
   /** Whether a master leads. */
@@ -13,7 +13,7 @@ public record LeaderHealth(State state, String explanation) {
     LEADING,
     /** Waiting for the election or the storage: live, but not ready. */
     STANDING_BY,
-    /** It will not lead any more: its process should end. */
+    /** The elector has ended; the process should exit. */
     ENDED
   }
 }

@@ -16,9 +16,9 @@ public interface LeaderListener {
    * returning does not release leadership; use {@link LeaderElector#resign}. Runs on a dedicated
    * thread, never concurrently with itself.
    *
-   * @param registrar to lead with, until {@link #stopLeading}; the elector closes it
-   * @throws Exception if it cannot lead: the lead is given back, and the elector ends. One that
-   *     leads on here may throw whatever it likes when it is interrupted
+   * @param registrar valid until {@link #stopLeading}; the elector closes it
+   * @throws Exception if the master cannot lead: leadership is released, and the elector ends. An
+   *     implementation that blocks here may throw any exception when interrupted
    */
   void startLeading(Registrar registrar) throws Exception;
 
@@ -43,7 +43,7 @@ public interface LeaderListener {
    * is loaded and compiled before a real takeover. Runs on its own thread, possibly concurrently
    * with {@link #startLeading}.
    *
-   * @throws Exception is logged, and does no harm
+   * @throws Exception if the warm-up fails, which is only logged
    */
   default void rehearse(Registrar registrar) throws Exception {}
 }

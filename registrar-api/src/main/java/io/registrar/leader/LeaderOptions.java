@@ -22,19 +22,19 @@ public final class LeaderOptions {
   }
 
   /**
-   * The defaults: it stands by again after it has lost the lead, shows copies of at most 5 seconds,
-   * and has at most 5 seconds of patience.
+   * The defaults: return to standby after losing leadership, a maximum copy age of 5 seconds, and a
+   * grace period of at most 5 seconds.
    *
-   * @param registrar what it leads with. The master's id is its own in each process, its address is
-   *     where the others send whoever looks for the leader; with a witness, a storage that is empty
-   *     or was set back is refused
+   * @param registrar the options to lead with. The master's id must be unique to the process, and
+   *     its address is where clients are redirected to. With a witness, an empty or rolled-back
+   *     storage is refused
    */
   public static LeaderOptions of(RegistrarOptions registrar) {
     Duration five = Duration.ofSeconds(5);
     return new LeaderOptions(registrar, AfterLostLead.STANDBY, five, five);
   }
 
-  /** What becomes of this master when it has lost the lead. */
+  /** What this master does after losing leadership. */
   public LeaderOptions afterLostLead(AfterLostLead choice) {
     return new LeaderOptions(registrar, choice, copyAge, patience);
   }
@@ -56,7 +56,7 @@ public final class LeaderOptions {
 
   private static Duration notNegative(Duration length, String name) {
     if (length.isNegative()) {
-      throw new IllegalArgumentException("a " + name + " is zero or more; got " + length);
+      throw new IllegalArgumentException("a " + name + " must be zero or more; got " + length);
     }
     return length;
   }

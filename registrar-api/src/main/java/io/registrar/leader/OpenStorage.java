@@ -49,7 +49,7 @@ final class OpenStorage implements AutoCloseable {
     boolean mayHaveMoved = other.isPresent() && source.mayHoldRegistry();
     if (mayHaveMoved) {
       LOG.warn(
-          "this machine has seen the registry in '{}', and looks now whether it has moved to '{}'",
+          "this machine has seen the registry in '{}'; checking whether it has moved to '{}'",
           other.get(),
           witness.map(Witness::backend).orElse(""));
     } else if (witness.isPresent()) {
@@ -103,7 +103,7 @@ final class OpenStorage implements AutoCloseable {
   /**
    * Starts a warm copy, if the storage supports it, so that a takeover reads no records.
    *
-   * @param known the registry as this process knew it last
+   * @param known the last registry known to this process
    */
   void keepWarm(Optional<Registry> known) {
     if (warm.isEmpty() && storage.capabilities().contains(Capability.CHANGES)) {
@@ -123,7 +123,7 @@ final class OpenStorage implements AutoCloseable {
   /**
    * Checks that the registry has not moved away.
    *
-   * @throws RecoveryException if it is known to have moved; says where to
+   * @throws RecoveryException if it is known to have moved; the message names the target
    */
   void requireStillHere() throws RecoveryException {
     if (warm.isPresent()) {
@@ -131,7 +131,7 @@ final class OpenStorage implements AutoCloseable {
     }
   }
 
-  /** Waits for the copy that is followed; false if there is none by then. */
+  /** Waits for the warm copy; returns false on timeout. */
   boolean awaitCopy(Duration timeout) throws InterruptedException {
     return warm.isEmpty() || warm.get().awaitCopy(timeout);
   }

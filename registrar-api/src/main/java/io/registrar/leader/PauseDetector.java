@@ -5,21 +5,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How late the threads of this process are woken, which is what costs a master its lease on a busy
- * machine. It says for how long a master that has lost it may try to win it again. One thread
- * measures, any may ask.
+ * Measures scheduling delays, which can cost a master its lease on a busy machine, and derives the
+ * grace period for regaining it. One thread measures; any thread may read.
  */
 final class PauseDetector {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** A sign of life goes through so many threads and back, in several processes. */
+  /** Thread wake-ups in a heartbeat's round trip, across all processes. */
   private static final int STEPS = 10;
 
-  /** By then others have elected another: this process was stopped, and not only slow. */
+  /** A longer pause means the process was suspended, and another leader has been elected. */
   private static final long STOPPED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Of the longest delay a half is left after some ten seconds. */
-  private static final double FADES = 0.993;
+  /** Decay per period, for a half-life of about ten seconds. */
+  private static final double DECAY = 0.993;
 
   private long last;
   private double longest;
@@ -47,16 +46,16 @@ final class PauseDetector {
     thread.start();
   }
 
-  /** A thread that was to be woken a period after the last time is awake now. */
+  /** Records a wake-up that was due one period after the previous one. */
   synchronized void woken(long now) {
-    longest = Math.max(longest * FADES, now - last - PERIOD_NANOS);
+    longest = Math.max(longest * DECAY, now - last - PERIOD_NANOS);
     last = now;
   }
 
   /**
-   * Nothing to speak of on a quiet machine; {@code most} at the most.
+   * The grace period: negligible on an idle machine, and capped at {@code most}.
    *
-   * @param now by which the thread that measures may be late itself
+   * @param now the current time, which reveals whether the measuring thread is itself overdue
    */
   synchronized Duration patience(Duration most, long now) {
     double worst = Math.max(longest, now - last - PERIOD_NANOS);

@@ -18,7 +18,7 @@ final class RegistrarWarmUp {
 
   private RegistrarWarmUp() {}
 
-  /** Plays it, on a thread of its own. */
+  /** Runs the warm-up on its own thread. */
   static void begin(RegistrarOptions options, LeaderListener listener) {
     Thread thread = new Thread(() -> tryWarmUp(options, listener), "rehearsal");
     thread.setDaemon(true);
@@ -29,7 +29,7 @@ final class RegistrarWarmUp {
     try {
       play(options, listener);
     } catch (Exception | LinkageError e) {
-      LOG.warn("it could not be played how to lead; to take over takes longer then", e);
+      LOG.warn("the warm-up failed; a takeover will be slower", e);
     }
   }
 

@@ -34,7 +34,7 @@ final class StandbyState {
   StandbyState(LeaderOptions options) {
     RegistrarOptions registrar = options.registrar();
     this.self = new Candidate(registrar.master().id(), registrar.master().address());
-    this.leader = new CachedValue<>(last -> askWhoLeads(), LEADER_AGE);
+    this.leader = new CachedValue<>(last -> queryLeader(), LEADER_AGE);
     this.copy = new CachedValue<>(this::read, options.copyAge());
   }
 
@@ -69,7 +69,7 @@ final class StandbyState {
     return Optional.ofNullable(storage);
   }
 
-  /** Closes the storage, until it is opened anew. */
+  /** Closes the storage, which may be reopened later. */
   void closeStorage() {
     OpenStorage last;
     synchronized (this) {
@@ -77,7 +77,7 @@ final class StandbyState {
       storage = null;
     }
     if (last != null) {
-      last.close(); // takes seconds if its engine hangs, and nobody waits for this lock so long
+      last.close(); // outside the lock: this takes seconds if the engine hangs
     }
   }
 
@@ -105,23 +105,23 @@ final class StandbyState {
   /** The records, refreshed if too old; the stale copy if the refresh fails. */
   RegistryCopy copy() throws UnavailableException {
     try {
-      return shown(copy.get());
+      return toCopy(copy.get());
     } catch (UnavailableException e) {
-      LOG.debug("the copy cannot be read anew", e); // its age tells whoever asks
+      LOG.debug("cannot refresh the copy", e); // callers see its age
       return lastCopy().orElseThrow(() -> e);
     }
   }
 
-  /** The copy as it is, if there is one; nothing is read. */
+  /** The cached copy, if any, without refreshing it. */
   Optional<RegistryCopy> lastCopy() {
-    return copy.latest().map(StandbyState::shown);
+    return copy.latest().map(StandbyState::toCopy);
   }
 
-  private static RegistryCopy shown(CachedValue.Reading<Registry> reading) {
+  private static RegistryCopy toCopy(CachedValue.Reading<Registry> reading) {
     return new RegistryCopy(reading.value(), reading.age());
   }
 
-  private Optional<Candidate> askWhoLeads() throws StorageException {
+  private Optional<Candidate> queryLeader() throws StorageException {
     Optional<Election> election = requireOpen().election();
     return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * abandon. Thread-safe.
  */
 final class StepDownSignal {
-  private final CountDownLatch said = new CountDownLatch(1);
+  private final CountDownLatch signal = new CountDownLatch(1);
   private @Nullable Thread waiting;
 
   /** A call that is safe to interrupt. */
@@ -19,15 +19,15 @@ final class StepDownSignal {
     T make() throws E, StorageException, InterruptedException;
   }
 
-  synchronized void say() {
-    said.countDown();
+  synchronized void set() {
+    signal.countDown();
     if (waiting != null) {
       waiting.interrupt();
     }
   }
 
-  boolean isSaid() {
-    return said.getCount() == 0;
+  boolean isSet() {
+    return signal.getCount() == 0;
   }
 
   /**
@@ -36,17 +36,17 @@ final class StepDownSignal {
    * @throws InterruptedException if the signal is or becomes set
    */
   void pause(long millis) throws InterruptedException {
-    if (said.await(millis, TimeUnit.MILLISECONDS)) {
-      throw new InterruptedException("told to stand down");
+    if (signal.await(millis, TimeUnit.MILLISECONDS)) {
+      throw new InterruptedException("standing down");
     }
   }
 
   /** Makes a call that the signal interrupts. If it still returns, the caller owns the result. */
-  <T, E extends Exception> T cutShort(Call<T, E> call)
+  <T, E extends Exception> T interruptibly(Call<T, E> call)
       throws E, StorageException, InterruptedException {
     synchronized (this) {
-      if (isSaid()) {
-        throw new InterruptedException("told to stand down");
+      if (isSet()) {
+        throw new InterruptedException("standing down");
       }
       waiting = Thread.currentThread();
     }
@@ -55,7 +55,7 @@ final class StepDownSignal {
     } finally {
       synchronized (this) {
         waiting = null;
-        Thread.interrupted(); // it has done its work, and is nobody else's
+        Thread.interrupted(); // clear the signal's interrupt so that it cannot affect later calls
       }
     }
   }

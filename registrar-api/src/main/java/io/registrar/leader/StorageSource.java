@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Opens the storage that the masters share: {@link #named}, or {@code () -> provider.open(settings,
- * timeout)}. Called again whenever it has to be opened anew; whatever was opened is closed before.
+ * timeout)}. Called again for each reopen, after the previous storage has been closed.
  */
 @FunctionalInterface
 public interface StorageSource {
@@ -28,22 +28,21 @@ public interface StorageSource {
    * Whether a registry may be there already; see {@link StorageProvider#mayHoldRegistry}. Only then
    * is it opened by a master whose registry was last seen in another storage.
    *
-   * @return false, unless the source knows better
+   * @return false by default
    */
   default boolean mayHoldRegistry() {
     return false;
   }
 
   /**
-   * The storage of this name among those on the class path; it has a minute to open.
+   * The storage of this name among those on the class path; opening times out after a minute.
    *
    * @param name such as {@code replicated_log}
    * @param workDirectory an existing directory, in which a storage on this machine's disk keeps its
    *     files
-   * @param options texts by option name, such as {@code log_replica_id}; from wherever a program
-   *     has its configuration
-   * @throws IllegalArgumentException if there is no such storage, or no such option, or a text is
-   *     malformed; the message names what there is
+   * @param options unparsed values by option name, such as {@code log_replica_id}
+   * @throws IllegalArgumentException if there is no such storage, or no such option, or a value is
+   *     malformed; the message lists the valid choices
    */
   static StorageSource named(String name, Path workDirectory, Map<String, String> options) {
     StorageProvider provider = StorageCatalog.discover().named(name);

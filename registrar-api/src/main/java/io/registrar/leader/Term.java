@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
-  private static final Duration CONFIRMS_WITHIN = Duration.ofSeconds(10);
-  private static final long STOPS_WITHIN_SECONDS = 10;
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
+  private static final long STOP_TIMEOUT_SECONDS = 10;
 
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
@@ -50,17 +50,17 @@ final class Term {
     return over.isDone();
   }
 
-  /** Whether another could be elected. */
+  /** Whether the storage has an election to choose a successor. */
   boolean canBeHandedOver() {
     return lease.isPresent();
   }
 
-  /** Whether this is called by the master itself, while the term waits for it. */
+  /** Whether the caller is the listener's thread, which the term waits for. */
   boolean isCalledByMaster() {
     return Thread.currentThread() == master;
   }
 
-  /** Ends it; the first reason counts. Does not block. */
+  /** Ends the term; the first reason wins. Does not block. */
   void end(TermEnd why) {
     over.complete(lease.isPresent() ? why : why.withoutElection());
   }
@@ -93,11 +93,11 @@ final class Term {
     registrar.terminated().thenAccept(this::registrarEnded);
     lease.ifPresent(
         held -> {
-          held.atReturn(this::confirm);
+          held.onRegained(this::confirm);
           held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
         });
     try {
-      if (isOver()) { // it was told to stand down while it recovered: its master need not know
+      if (isOver()) { // stood down during recovery, so the listener is never started
         return over.join();
       }
       master.start();
@@ -107,9 +107,9 @@ final class Term {
           TermEnd.fault(
               "in the master",
               new IllegalStateException(
-                  "it has not stopped leading within " + STOPS_WITHIN_SECONDS + " seconds"));
+                  "it has not stopped leading within " + STOP_TIMEOUT_SECONDS + " seconds"));
       return stopped
-          .completeOnTimeout(Optional.of(stuck), STOPS_WITHIN_SECONDS, TimeUnit.SECONDS)
+          .completeOnTimeout(Optional.of(stuck), STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .join()
           .orElse(why);
     } finally {
@@ -121,11 +121,11 @@ final class Term {
   /** Detects fencing after a lapse of the lease, without waiting for the next write. */
   private void confirm() {
     try {
-      registrar.confirmLeadership(CONFIRMS_WITHIN);
+      registrar.confirmLeadership(CONFIRM_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RegistrarException e) {
-      LOG.debug("whether nobody has led meanwhile is found out by the next commit", e);
+      LOG.debug("cannot confirm leadership; the next commit will detect any fencing", e);
     }
   }
 
@@ -135,7 +135,7 @@ final class Term {
       listener.startLeading(registrar);
     } catch (Exception | Error e) {
       boolean isReason = over.complete(TermEnd.fault("in the master, as it began to lead", e));
-      if (!isReason) { // one that leads until it is interrupted ends like this
+      if (!isReason) { // expected of a listener that blocks until interrupted
         LOG.debug("the master was interrupted", e);
       }
     }

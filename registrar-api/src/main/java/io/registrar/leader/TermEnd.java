@@ -38,7 +38,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   }
 
   static final TermEnd CLOSED =
-      new TermEnd(Reason.CLOSED, "it was told to stand down", Remedy.NONE, Optional.empty());
+      new TermEnd(Reason.CLOSED, "it was asked to stand down", Remedy.NONE, Optional.empty());
 
   static final TermEnd RESIGNED =
       new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.TRY_AGAIN, Optional.empty());
@@ -74,11 +74,11 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
 
   /** The storage could not be opened. */
   static TermEnd notOpened(Exception e) {
-    boolean mayPass = e instanceof UnavailableException || e instanceof InUseException;
+    boolean retryable = e instanceof UnavailableException || e instanceof InUseException;
     return new TermEnd(
         Reason.CANNOT_OPEN,
         "the storage cannot be opened: " + e.getMessage(),
-        mayPass ? Remedy.TRY_AGAIN : Remedy.REPAIR,
+        retryable ? Remedy.TRY_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }
 
@@ -100,7 +100,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     } else if (cause instanceof CommitUnknownException || cause instanceof ClosedException) {
       remedy = Remedy.OPEN_AGAIN;
     }
-    String overtaken = cause instanceof FencedException ? "another master was faster: " : "";
+    String overtaken = cause instanceof FencedException ? "another master took over first: " : "";
     return new TermEnd(Reason.CANNOT_LEAD, overtaken + e.getMessage(), remedy, Optional.of(e));
   }
 
@@ -119,7 +119,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return reason == Reason.LOST_LEAD
         ? new TermEnd(
             reason,
-            explanation + "; this storage elects nobody, so one master at a time may use it",
+            explanation + "; this storage has no election, so only one master at a time may use it",
             Remedy.REPAIR,
             cause)
         : this;
@@ -130,7 +130,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return new TermEnd(Reason.RESIGNED, explanation, Remedy.FOLLOW_MOVE, cause);
   }
 
-  /** Whether this process stands by again: another try can help, and is wanted. */
+  /** Whether to return to standby: a retry can help, and the options allow it. */
   boolean standsByAgain(AfterLostLead choice) {
     return remedy == Remedy.STAND_BY
         || remedy == Remedy.FOLLOW_MOVE

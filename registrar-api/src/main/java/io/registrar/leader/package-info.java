@@ -1,6 +1,6 @@
 /**
- * Any master becomes highly available: {@link io.registrar.leader.LeaderElector} stands by, leads,
- * hands over and recovers; the master is a {@link io.registrar.leader.LeaderListener} that is given
- * a registrar when it is its turn.
+ * High availability for masters. {@link io.registrar.leader.LeaderElector} handles standby,
+ * election, recovery and handover. The master implements {@link
+ * io.registrar.leader.LeaderListener}, which receives a registrar when elected.
  */
 package io.registrar.leader;

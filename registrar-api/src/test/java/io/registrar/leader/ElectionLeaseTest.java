@@ -42,7 +42,7 @@ class ElectionLeaseTest {
   void onABusyMachineItIsWonAgainBeforeAnybodyElseLeads() throws Exception {
     CountDownLatch returned = new CountDownLatch(2); // once at the beginning
     ElectionLease lease = hold(after(90));
-    lease.atReturn(returned::countDown);
+    lease.onRegained(returned::countDown);
     lease.watch();
     memory.letLeaseRunOut();
     assertThat(returned.await(30, TimeUnit.SECONDS)).isTrue();
