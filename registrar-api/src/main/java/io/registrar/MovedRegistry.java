@@ -58,12 +58,18 @@ public final class MovedRegistry {
           new RegistryOrigin(
               source.registry(), before.epoch(), before.version(), RegistryOrigin.Role.MOVED);
     }
+    try (Snapshot before = target.read(timeout)) { // a master may be leading there
+      RegistryHeader there = readHeaderToFinish(before, source);
+      if (there.state() == RegistryState.ACTIVE) {
+        return RegistryHead.of(there);
+      }
+    }
     try (StorageSession session = target.acquire(OWNER, Floor.NONE, timeout)) {
       RegistryHeader there;
       Header carried;
       Records records;
       try (Snapshot atFence = session.snapshot()) {
-        there = readTargetHeader(atFence, source);
+        there = readHeaderToFinish(atFence, source);
         carried = RegistryHeader.carried(atFence.header());
         if (there.state() == RegistryState.ACTIVE) {
           return RegistryHead.of(there);
@@ -156,6 +162,25 @@ public final class MovedRegistry {
     return header;
   }
 
+  /** Activating a target that has moved on would leave two active registries. */
+  private static RegistryHeader readHeaderToFinish(Snapshot found, RegistryHeader source)
+      throws IncompatibleException {
+    RegistryHeader there = readTargetHeader(found, source);
+    if (hasMovedOn(there, source)) {
+      throw new IncompatibleException(
+          "this move is complete, and the registry has since moved "
+              + there.note()
+              + "; start the masters with those flags");
+    }
+    return there;
+  }
+
+  private static boolean hasMovedOn(RegistryHeader there, RegistryHeader source) {
+    RegistrySuccessor further = there.successor();
+    return there.state() == RegistryState.MOVED
+        && (further == null || !further.registry().equals(source.registry()));
+  }
+
   private static RegistryHeader readTargetHeader(Snapshot found, RegistryHeader source)
       throws IncompatibleException {
     RegistryHead head = RegistryHead.of(found);
@@ -180,12 +205,11 @@ public final class MovedRegistry {
    */
   private static void requireNotLed(RegistryHeader there, RegistryHeader source)
       throws IncompatibleException {
-    RegistrySuccessor further = there.successor();
     boolean led =
         switch (there.state()) {
           case IMPORTING -> false;
           case ACTIVE -> !there.digest().equals(source.digest());
-          case MOVED -> further == null || !further.registry().equals(source.registry());
+          case MOVED -> hasMovedOn(there, source);
         };
     if (led) {
       throw new IncompatibleException(

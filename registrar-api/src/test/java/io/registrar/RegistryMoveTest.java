@@ -245,4 +245,28 @@ class RegistryMoveTest {
     }
     assertThat(target.read(TIMEOUT).epoch()).isEqualTo(epoch);
   }
+
+  @Test
+  void finishingAgainOrAtTheWrongTargetFencesNoLeader() throws Exception {
+    move(target).run(Registrar.recover(old, plain()));
+    ScriptedStorage foreign = small();
+    try (Registrar next = Registrar.recover(target, plain());
+        Registrar unrelated = Registrar.recover(foreign, plain())) {
+      new MovedRegistry(old, target, TIMEOUT).finish();
+      assertThatThrownBy(() -> new MovedRegistry(old, foreign, TIMEOUT).finish())
+          .isInstanceOf(IncompatibleException.class);
+      assertThat(target.read(TIMEOUT).epoch()).isEqualTo(next.registry().epoch());
+      assertThat(foreign.read(TIMEOUT).epoch()).isEqualTo(unrelated.registry().epoch());
+    }
+  }
+
+  /** The same master leads throughout, so all three storages hold the same records. */
+  @Test
+  void finishingDoesNotReactivateATargetThatHasMovedOn() throws Exception {
+    move(target).run(Registrar.recover(old, plain()));
+    move(small()).run(Registrar.recover(target, plain()));
+    assertThatThrownBy(() -> new MovedRegistry(old, target, TIMEOUT).finish())
+        .hasMessageContaining("has since moved to --registry=new");
+    assertThat(state(target)).isEqualTo(RegistryState.MOVED);
+  }
 }
