@@ -59,7 +59,13 @@ public final class Login {
                 + origin
                 + " must be a name and a secret separated by a space");
       }
-      headers.put(decoded(words[0]), header(decoded(words[0]), words[1]));
+      try {
+        String name = decoded(words[0]);
+        headers.put(name, header(name, words[1]));
+      } catch (IllegalArgumentException e) {
+        throw new IOException(
+            "line " + number + " of " + origin + " has a malformed name; write a % as %25", e);
+      }
     }
     if (headers.isEmpty()) {
       throw new IOException(origin + " holds no name and secret");

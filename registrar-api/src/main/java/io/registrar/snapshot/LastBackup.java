@@ -4,6 +4,7 @@ import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import java.time.Instant;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * The latest backup, stored as a record so that it survives a failover.
@@ -19,8 +20,14 @@ public record LastBackup(Instant at, long version, String file) {
   public static final RecordType<LastBackup> TYPE =
       RecordType.json("registrar-backup", LastBackup.class, backup -> ID);
 
-  /** The latest recorded backup, if any. */
+  /** The latest recorded backup; empty if there is none or its record cannot be decoded. */
   public static Optional<LastBackup> of(Registry registry) {
-    return registry.get(TYPE, ID);
+    try {
+      return registry.get(TYPE, ID);
+    } catch (IllegalArgumentException e) {
+      LoggerFactory.getLogger(LastBackup.class)
+          .warn("{}; the next backup replaces it", e.getMessage());
+      return Optional.empty();
+    }
   }
 }

@@ -108,9 +108,13 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   private void recordBackup(LastBackup made) throws RegistrarException, InterruptedException {
+    boolean readable = LastBackup.of(registrar.registry()).isPresent();
     Outcome<LastBackup> outcome =
         registrar.applyAndWait(
             edit -> {
+              if (!readable) { // a put decodes the record that it replaces
+                edit.remove(LastBackup.TYPE, LastBackup.TYPE.keyOf(made).id());
+              }
               edit.put(LastBackup.TYPE, made);
               return made;
             },

@@ -11,6 +11,7 @@ import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -117,5 +118,26 @@ class ScheduledBackupsTest {
       Files.delete(backups());
       await().until(() -> LastBackup.of(registrar.registry()).isPresent());
     }
+  }
+
+  record Unreadable(String at) {}
+
+  @Test
+  void anUnreadableRecordOfTheLastBackupIsReplaced() throws Exception {
+    RecordType<Unreadable> type =
+        RecordType.json(LastBackup.TYPE.kind(), Unreadable.class, value -> "last");
+    try (Registrar first = lead()) {
+      first.applyAndWait(
+          edit -> {
+            edit.put(type, new Unreadable("yesterday"));
+            return true;
+          },
+          Principal.MASTER);
+    }
+    try (Registrar second = lead();
+        ScheduledBackups hourly = started(second, Duration.ofHours(1), NOW)) {
+      await().until(() -> LastBackup.of(second.registry()).isPresent());
+    }
+    assertThat(files()).hasSize(1);
   }
 }
