@@ -116,7 +116,8 @@ final class WitnessUpdater {
                 last.version(),
                 storage.toRemember(),
                 Witness.FORMAT);
-    if (!seen.equals(written)) {
+    // The first call of a record's equals is slow, and the first write delays a failover.
+    if (written == null || !seen.equals(written)) {
       file.write(seen);
       written = seen;
     }

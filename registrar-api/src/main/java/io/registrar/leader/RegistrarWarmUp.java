@@ -1,10 +1,13 @@
 package io.registrar.leader;
 
 import io.registrar.Principal;
+import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
-import io.registrar.memory.InMemoryStorage;
+import io.registrar.WarmRegistry;
+import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Storage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +39,8 @@ final class RegistrarWarmUp {
   private static void play(RegistrarOptions options, LeaderListener listener) throws Exception {
     RegistrarOptions inPlay =
         RegistrarOptions.leading(options.master()).types(options.types()).build();
-    try (InMemoryStorage storage = new InMemoryStorage();
-        Registrar registrar = Registrar.recover(storage, inPlay)) {
+    try (Storage storage = new SharedMemory().open();
+        Registrar registrar = takeOver(storage, inPlay)) {
       registrar.applyAndWait(
           edit -> {
             edit.audit("rehearsal", MasterInfo.TYPE, MasterInfo.LEADING, "");
@@ -45,6 +48,16 @@ final class RegistrarWarmUp {
           },
           Principal.MASTER);
       listener.rehearse(registrar);
+    }
+  }
+
+  /** Recovers as a standby does: from a warm copy that has followed another leader. */
+  private static Registrar takeOver(Storage storage, RegistrarOptions options)
+      throws RecoveryException, InterruptedException {
+    try (WarmRegistry warm = WarmRegistry.follow(storage, options)) {
+      warm.awaitCopy(options.fetchTimeout());
+      Registrar.recover(storage, options).close();
+      return Registrar.recover(storage, options, warm);
     }
   }
 }

@@ -96,6 +96,9 @@ public final class RunningMember implements LogMember {
 
   @Override
   public OptionalLong campaign(long nanos) throws InterruptedException, ReplicaEndedException {
+    if (!node.known().isEmpty()) {
+      ElectionWarmUp.startOnce();
+    }
     return loop.campaign(nanos).stream().mapToLong(RequestId::number).findFirst();
   }
 

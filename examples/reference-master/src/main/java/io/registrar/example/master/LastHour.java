@@ -66,7 +66,8 @@ public final class LastHour {
               return thread;
             });
     clock.scheduleAtFixedRate(this::sample, 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
-    leads.thenRunAsync(this::sample, clock);
+    // Counting the agents must not compete with the new leader's first writes.
+    leads.thenRun(() -> clock.schedule(this::sample, 250, TimeUnit.MILLISECONDS));
     return clock::shutdownNow;
   }
 
