@@ -178,7 +178,9 @@ final class LogScan {
    * first sequence reveals any missing records.
    */
   private boolean isEnd(SegmentReader reader, long offset) throws IOException {
-    return !isLast(reader.header().number()) || reader.syncedAfter(offset) < expected;
+    return !isLast(reader.header().number())
+        || reader.isBlankFrom(offset)
+        || reader.syncedAfter(offset) < expected;
   }
 
   private long skipDamage(SegmentReader reader, long offset) throws IOException {

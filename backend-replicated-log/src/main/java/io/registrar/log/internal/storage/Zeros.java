@@ -2,17 +2,21 @@ package io.registrar.log.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Writes and detects the zeros that fill the unused part of a file. */
 final class Zeros {
   /** Linux caches a larger write in larger units, and a sync then writes a whole unit. */
   private static final int STEP = 4096;
 
+  private static final byte[] PAGE = new byte[STEP];
+
   private Zeros() {}
 
   static boolean only(byte[] bytes, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (bytes[i] != 0) {
+    for (int at = from; at < to; at += STEP) {
+      int length = Math.min(STEP, to - at);
+      if (!Arrays.equals(bytes, at, at + length, PAGE, 0, length)) {
         return false;
       }
     }
