@@ -7,6 +7,7 @@ import io.registrar.record.SetAside;
 import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
@@ -57,21 +58,6 @@ final class Recovery {
     }
   }
 
-  /**
-   * Skips validation before the fence: this master has just written the header, and on ZooKeeper
-   * that read fetches all records.
-   */
-  static Recovered afterMove(Storage storage, RegistrarOptions options, Records moved)
-      throws RecoveryException {
-    Recovery recovery = new Recovery(storage, options, version -> Optional.of(moved));
-    try {
-      long start = System.nanoTime();
-      return recovery.takeOver(recovery.acquire(), start);
-    } catch (StorageException e) {
-      throw notRecovered(e);
-    }
-  }
-
   private static RecoveryException notRecovered(StorageException e) {
     return new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
   }
@@ -82,6 +68,10 @@ final class Recovery {
 
   /** A master that may not lead must not fence the current leader. */
   private void validateBeforeFencing() throws StorageException, RecoveryException {
+    if (storage instanceof HeadLookup lookup) {
+      registryValidation.check(lookup.readHead(options.fetchTimeout()));
+      return;
+    }
     try (Snapshot current = storage.read(options.fetchTimeout())) {
       registryValidation.check(current);
     }

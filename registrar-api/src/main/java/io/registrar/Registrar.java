@@ -133,11 +133,11 @@ public final class Registrar implements AutoCloseable {
 
   /**
    * Recovers on the target of this master's own move, without reading the records if {@code known}
-   * matches the digest. It fences before it validates, so win the target's election first.
+   * matches the digest. Win the target's election first.
    */
   public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return lead(storage, options, Recovery.afterMove(storage, options, known));
+    return lead(storage, options, Recovery.run(storage, options, version -> Optional.of(known)));
   }
 
   private static Registrar lead(

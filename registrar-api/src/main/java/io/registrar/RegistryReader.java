@@ -1,6 +1,7 @@
 package io.registrar;
 
 import io.registrar.record.Registry;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -41,6 +42,17 @@ public final class RegistryReader {
 
   /** As {@link #read()}, but reads only the header if the given copy is still current. */
   public Registry readAfter(Registry known) throws StorageException, RecoveryException {
+    if (storage instanceof HeadLookup lookup) {
+      RegistryValidation validation = RegistryValidation.of(storage, options);
+      HeadLookup.Head head = lookup.readHead(options.fetchTimeout());
+      if (head.version() == known.version()
+          && validation
+              .check(head)
+              .filter(header -> header.describes(known.records()))
+              .isPresent()) {
+        return known;
+      }
+    }
     return read(
         options.fetchTimeout(),
         version -> Optional.of(known).filter(copy -> copy.version() == version));

@@ -2,6 +2,7 @@ package io.registrar;
 
 import io.registrar.record.Records;
 import io.registrar.spi.Capability;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
@@ -44,6 +45,10 @@ final class RegistryValidation {
    */
   Optional<RegistryHeader> check(Snapshot snapshot) throws RecoveryException {
     return check(snapshot.header(), snapshot.epoch(), snapshot.version());
+  }
+
+  Optional<RegistryHeader> check(HeadLookup.Head head) throws RecoveryException {
+    return check(head.header(), head.epoch(), head.version());
   }
 
   /** Validates a header that was obtained without a snapshot. */

@@ -5,6 +5,7 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Limits;
 import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.Snapshot;
@@ -21,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One registry in an ensemble. */
-final class ZooKeeperStorage implements Storage {
+final class ZooKeeperStorage implements Storage, HeadLookup {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperStorage.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -97,6 +98,17 @@ final class ZooKeeperStorage implements Storage {
           at.head().header(),
           image.records().iterator(),
           calls::isClosed);
+    } catch (NoAnswerException e) {
+      throw failures.unanswered("reading " + layout.root(), deadline, e);
+    }
+  }
+
+  @Override
+  public Head readHead(Duration timeout) throws StorageException {
+    Deadline deadline = Deadline.after(timeout);
+    try (OpenCalls.Call call = calls.begin()) {
+      FenceAndHead at = nodes.latest(deadline);
+      return new Head(at.version(), at.epoch(), at.head().header());
     } catch (NoAnswerException e) {
       throw failures.unanswered("reading " + layout.root(), deadline, e);
     }

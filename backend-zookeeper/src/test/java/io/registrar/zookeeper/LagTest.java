@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.FencedException;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
@@ -75,7 +76,11 @@ class LagTest {
           .contains("version=1");
       assertThatThrownBy(() -> lagging.read(Duration.ofSeconds(1)))
           .isInstanceOf(UnavailableException.class);
+      HeadLookup head = (HeadLookup) lagging;
+      assertThatThrownBy(() -> head.readHead(Duration.ofMillis(300)))
+          .isInstanceOf(UnavailableException.class);
       link.release(Direction.TO_CLIENT);
+      assertThat(head.readHead(Registries.TIMEOUT).version()).isEqualTo(2);
 
       assertThat(Registries.read(lagging)).isEqualTo(Map.of("a", "2"));
     }

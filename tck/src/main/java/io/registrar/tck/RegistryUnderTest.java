@@ -96,6 +96,11 @@ final class RegistryUnderTest {
     return keep(target().openPatiently());
   }
 
+  /** Opens the provider's own storage, with its optional interfaces and without retries. */
+  Storage openUnwrapped() throws StorageException {
+    return keep(target().open());
+  }
+
   private Storage keep(Storage storage) {
     synchronized (opened) {
       opened.push(storage);

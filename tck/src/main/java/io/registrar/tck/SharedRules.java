@@ -2,10 +2,14 @@ package io.registrar.tck;
 
 import io.registrar.spi.Capability;
 import io.registrar.spi.FencedException;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.ChildJvm;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -105,13 +109,17 @@ interface SharedRules extends RuleGroup {
       lookAt = "reads from a cache, or from a replica that lags behind")
   default void rule_4_2_readSeesTheCommitsOfOtherProcesses() throws Exception {
     underTest().requires(Capability.SHARED, "one process alone has the registry");
-    Storage storage = underTest().open();
+    Storage unwrapped = underTest().openUnwrapped();
+    Storage storage = new SteadyStorage(unwrapped);
     try (ChildJvm writer = underTest().child()) {
       TargetProcess.tell(writer, "open", "opened");
       TargetProcess.tell(writer, "acquire", "acquired");
       for (int n = 1; n <= 50; n++) {
         writer.send("commit " + n);
         writer.await("committed " + n);
+        if (n % 5 == 0 && unwrapped instanceof HeadLookup lookup) {
+          headMustBeCurrent(lookup, storage);
+        }
         RegistryContents state = RegistryUnderTest.read(storage);
         Assertions.assertTrue(Markers.has(state, n), "commit " + n + " was acknowledged before");
       }
@@ -185,6 +193,19 @@ interface SharedRules extends RuleGroup {
     holder.send("hold " + from);
     for (int n = from; n < from + 10; n++) {
       holder.await("committed " + n);
+    }
+  }
+
+  /** The head is read first, because a full read might refresh a cache. */
+  private static void headMustBeCurrent(HeadLookup lookup, Storage storage)
+      throws StorageException {
+    Duration timeout = RegistryUnderTest.timeout();
+    HeadLookup.Head head = RetryBudget.with("read", timeout, () -> lookup.readHead(timeout));
+    try (Snapshot current = storage.read(timeout)) {
+      Assertions.assertEquals(
+          new HeadLookup.Head(current.version(), current.epoch(), current.header()),
+          head,
+          "readHead() after another process's commit");
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
@@ -261,6 +262,26 @@ final class BrokenRecords {
           return snapshot();
         }
       };
+    }
+  }
+
+  /** Full reads are current, but the head comes from what this process read last. */
+  public static class CachesTheHead extends SharedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      class Caching extends SharedPlainStorage implements HeadLookup {
+        Caching() throws StorageException {
+          super(file);
+        }
+
+        @Override
+        public synchronized Head readHead(Duration timeout) throws StorageException {
+          try (Snapshot cached = snapshot()) {
+            return new Head(cached.version(), cached.epoch(), cached.header());
+          }
+        }
+      }
+      return new Caching();
     }
   }
 }

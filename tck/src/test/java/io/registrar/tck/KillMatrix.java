@@ -78,6 +78,7 @@ final class KillMatrix {
     add("3.5", BrokenFences.ConfirmsFromItsLastCommit.class, "trusts its last commit for 250 ms");
     add("4.1", BrokenOutcomes.AcquiresOneCommitBehind.class, "the snapshot lacks the last commit");
     add("4.2", BrokenRecords.ReadsFromItsOwnMemory.class, "a cache, stale after another process");
+    add("4.2", BrokenRecords.CachesTheHead.class, "readHead is stale after another process");
     add("4.2", BrokenSessions.ReadFences.class, "read raises the epoch");
     add("4.2", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("4.2", BrokenRecords.ListsOnePage.class, "listings end at 10,000 records");
