@@ -3,6 +3,7 @@ package io.registrar.leveldb;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,7 @@ final class NativeLibrary {
   /** The system property that sets where the library's loader unpacks it. */
   private static final String PATH_PROPERTY = "library.leveldbjni.path";
 
-  private static final String STALE_COPIES = "libleveldbjni-*";
+  private static final String STALE_COPIES = "{lib,}leveldbjni-{32,64}-*";
   private static final String DIRECTORY_PREFIX = "registrar-leveldb-";
 
   /** Another process may be about to load what it has just unpacked. */
@@ -59,10 +60,12 @@ final class NativeLibrary {
 
   /** Deletes older copies. This does not affect a process that has already loaded one. */
   static void deleteStaleCopies(Path temporary, Instant before) {
-    for (String name : new String[] {STALE_COPIES, DIRECTORY_PREFIX + "*"}) {
+    for (String name : new String[] {STALE_COPIES, DIRECTORY_PREFIX + "[0-9]*"}) {
       try (DirectoryStream<Path> copies = Files.newDirectoryStream(temporary, name)) {
         for (Path copy : copies) {
-          if (Files.getLastModifiedTime(copy).toInstant().isBefore(before)) {
+          if (Files.getLastModifiedTime(copy, LinkOption.NOFOLLOW_LINKS)
+              .toInstant()
+              .isBefore(before)) {
             delete(copy);
           }
         }
@@ -72,18 +75,22 @@ final class NativeLibrary {
     }
   }
 
+  /** Anyone can create names here, so this deletes only the library's files and follows no link. */
   private static void delete(Path copy) {
     try {
-      if (Files.isDirectory(copy)) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(copy)) {
+      if (Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(copy, STALE_COPIES)) {
           for (Path file : files) {
             Files.delete(file);
           }
         }
+        Files.delete(copy);
+      } else if (!copy.getFileName().toString().startsWith(DIRECTORY_PREFIX)) {
+        Files.delete(copy);
       }
-      Files.delete(copy);
     } catch (IOException e) {
-      LOG.debug("cannot delete {}: it belongs to another user, or is in use", copy, e);
+      LOG.debug(
+          "cannot delete {}: it belongs to another user, is in use, or holds other files", copy, e);
     }
   }
 }

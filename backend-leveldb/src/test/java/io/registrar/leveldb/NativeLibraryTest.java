@@ -58,6 +58,21 @@ class NativeLibraryTest {
     assertThat(files()).containsExactlyInAnyOrder(fresh, foreign);
   }
 
+  @Test
+  void aStoreOrALinkWithASimilarNameLosesNothing() throws IOException {
+    Path store = Files.createDirectory(directory.resolve("registrar-leveldb-1"));
+    Path format = Files.createFile(store.resolve("FORMAT"));
+    Path unused = Files.createDirectory(directory.resolve("registrar-leveldb-demo"));
+    Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+    Path linked = Files.createFile(elsewhere.resolve("libleveldbjni-64-1-456.8"));
+    Path link = Files.createSymbolicLink(directory.resolve("registrar-leveldb-2"), elsewhere);
+    Files.createSymbolicLink(directory.resolve("libleveldbjni-64-link"), elsewhere);
+
+    NativeLibrary.deleteStaleCopies(directory, Instant.MAX);
+
+    assertThat(List.of(format, unused, linked, link)).allMatch(Files::exists);
+  }
+
   private List<Path> files() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.toList();
