@@ -38,8 +38,11 @@ record MultiResponse(List<OpResult> results, long session) {
 
   /** What a {@code getData} at an index read; empty if there is no such node. */
   Optional<OpResult.GetDataResult> data(int index) {
-    return results.get(index) instanceof OpResult.GetDataResult read
-        ? Optional.of(read)
-        : Optional.empty();
+    if (!(results.get(index) instanceof OpResult.GetDataResult read)) {
+      return Optional.empty();
+    }
+    // Other clients can store null.
+    return Optional.of(
+        read.getData() == null ? new OpResult.GetDataResult(new byte[0], read.getStat()) : read);
   }
 }

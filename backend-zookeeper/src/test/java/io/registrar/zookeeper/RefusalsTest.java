@@ -76,6 +76,21 @@ class RefusalsTest {
         .hasMessageContaining("kafka");
   }
 
+  /** {@code create} in zkCli.sh stores null, not an empty array. */
+  @Test
+  void nodesWithoutDataAreNamed() throws Exception {
+    client.create().creatingParentsIfNeeded().forPath("/bare/registry", null);
+    Registries.open(at("/emptied")).close();
+    client.setData().forPath("/emptied/registry/head", null);
+
+    assertThatThrownBy(() -> Registries.open(at("/bare")))
+        .isInstanceOf(IncompatibleException.class)
+        .hasMessageContaining("/bare/registry is not a registry");
+    assertThatThrownBy(() -> Registries.open(at("/emptied")))
+        .isInstanceOf(DamagedException.class)
+        .hasMessageContaining("/emptied/registry/head");
+  }
+
   @Test
   void aNewerFormat() throws Exception {
     Registries.open(at("/newer")).close();
