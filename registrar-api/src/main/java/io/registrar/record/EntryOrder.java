@@ -3,42 +3,84 @@ package io.registrar.record;
 import io.registrar.spi.RecordKey;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts entries by id. Reaching an id takes several cache misses, so most comparisons use a number
- * made of the characters that follow the prefix common to all ids.
+ * Sorts entries by id. Reaching an id takes several cache misses, so it sorts numbers instead. Each
+ * holds the characters that follow the prefix common to all ids, and then the entry's index.
  */
 final class EntryOrder {
   private static final int CHARACTER_BITS = 7;
-  private static final int CHARACTERS = 9;
   private static final int NOT_ASCII = 0x7f;
 
   private EntryOrder() {}
 
-  private record Ranked(long rank, RecordEntry entry) implements Comparable<Ranked> {
-    @Override
-    public int compareTo(Ranked other) {
-      return rank != other.rank ? Long.compare(rank, other.rank) : compare(entry, other.entry);
+  /**
+   * Sorts in place; in linear time if the entries are in order.
+   *
+   * @throws IllegalArgumentException if an id occurs twice
+   */
+  static void sort(List<RecordEntry> entries) {
+    if (firstOutOfOrder(entries) == null) {
+      return;
+    }
+    long[] ranks = sortByRank(entries);
+    if (ranks[0] == ranks[ranks.length - 1]) {
+      sortByComparing(entries);
+      return;
+    }
+    int from = 0;
+    for (int to = 1; to <= ranks.length; to++) {
+      if (to == ranks.length || ranks[to] != ranks[from]) {
+        if (to - from > 1) {
+          sort(entries.subList(from, to));
+        }
+        from = to;
+      }
     }
   }
 
-  static int compare(RecordEntry left, RecordEntry right) {
+  /** Returns the ranks in the entries' new order. */
+  private static long[] sortByRank(List<RecordEntry> entries) {
+    RecordEntry[] unsorted = entries.toArray(new RecordEntry[0]);
+    int indexBits = Integer.SIZE - Integer.numberOfLeadingZeros(unsorted.length);
+    int from = commonPrefix(unsorted);
+    int to = from + (Long.SIZE - 1 - indexBits) / CHARACTER_BITS;
+    long[] numbers = new long[unsorted.length];
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = rank(unsorted[i].key().id(), from, to) << indexBits | i;
+    }
+    Arrays.sort(numbers);
+    for (int i = 0; i < numbers.length; i++) {
+      entries.set(i, unsorted[(int) (numbers[i] & ((1L << indexBits) - 1))]);
+      numbers[i] >>= indexBits;
+    }
+    return numbers;
+  }
+
+  private static void sortByComparing(List<RecordEntry> entries) {
+    entries.sort(EntryOrder::compare);
+    RecordEntry repeated = firstOutOfOrder(entries);
+    if (repeated != null) {
+      throw new IllegalArgumentException("the record " + repeated.key() + " occurs twice");
+    }
+  }
+
+  private static @Nullable RecordEntry firstOutOfOrder(List<RecordEntry> entries) {
+    for (int i = 1; i < entries.size(); i++) {
+      if (compare(entries.get(i - 1), entries.get(i)) >= 0) {
+        return entries.get(i);
+      }
+    }
+    return null;
+  }
+
+  private static int compare(RecordEntry left, RecordEntry right) {
     return RecordKey.compareIds(left.key().id(), right.key().id());
   }
 
-  /** Sorts a list that is not empty, in place. */
-  static void sort(List<RecordEntry> entries) {
-    int common = commonPrefix(entries);
-    Ranked[] ranked = new Ranked[entries.size()];
-    Arrays.setAll(ranked, i -> new Ranked(rank(entries.get(i).key().id(), common), entries.get(i)));
-    Arrays.sort(ranked);
-    for (int i = 0; i < ranked.length; i++) {
-      entries.set(i, ranked[i].entry);
-    }
-  }
-
-  private static int commonPrefix(List<RecordEntry> entries) {
-    String prefix = entries.get(0).key().id();
+  private static int commonPrefix(RecordEntry[] entries) {
+    String prefix = entries[0].key().id();
     for (RecordEntry entry : entries) {
       while (!entry.key().id().startsWith(prefix)) {
         prefix = prefix.substring(0, prefix.length() - 1);
@@ -48,10 +90,10 @@ final class EntryOrder {
   }
 
   /** A smaller rank means a smaller id; equal ranks mean nothing. */
-  private static long rank(String id, int from) {
+  private static long rank(String id, int from, int to) {
     long rank = 0;
     int digit = 0;
-    for (int i = from; i < from + CHARACTERS; i++) {
+    for (int i = from; i < to; i++) {
       if (digit != NOT_ASCII) {
         digit = i < id.length() ? Math.min(id.charAt(i), NOT_ASCII) : 0;
       }

@@ -35,13 +35,7 @@ final class EntryTree implements Iterable<RecordEntry> {
    * @throws IllegalArgumentException if an id comes twice
    */
   static EntryTree of(List<RecordEntry> entries) {
-    if (firstOutOfOrder(entries) != null) {
-      EntryOrder.sort(entries);
-      RecordEntry repeated = firstOutOfOrder(entries);
-      if (repeated != null) {
-        throw new IllegalArgumentException("the record " + repeated.key() + " occurs twice");
-      }
-    }
+    EntryOrder.sort(entries);
     List<?> level = entries;
     while (level.size() > MAX_WIDTH) {
       List<EntryNode> above = new ArrayList<>();
@@ -119,15 +113,6 @@ final class EntryTree implements Iterable<RecordEntry> {
       }
     }
     return node.remove(index);
-  }
-
-  private static @Nullable RecordEntry firstOutOfOrder(List<RecordEntry> entries) {
-    for (int i = 1; i < entries.size(); i++) {
-      if (EntryOrder.compare(entries.get(i - 1), entries.get(i)) >= 0) {
-        return entries.get(i);
-      }
-    }
-    return null;
   }
 
   private static final class Insertion {
