@@ -43,7 +43,7 @@ public final class BenchmarkOptions {
   @Option(
       names = "--timeout_seconds",
       description = "Limit for one scenario, on top of --disk_seconds.")
-  public int timeoutSeconds = 150;
+  public int timeoutSeconds = 240;
 
   @Option(names = "--directory", description = "A directory on the disk to measure.")
   public Path directory = Path.of(System.getProperty("java.io.tmpdir"));

@@ -51,7 +51,7 @@ public final class ProcFiles {
         .findFirst();
   }
 
-  private static List<String> lines(String file) throws IOException {
+  static List<String> lines(String file) throws IOException {
     return Files.readAllLines(Path.of("/proc", file));
   }
 }

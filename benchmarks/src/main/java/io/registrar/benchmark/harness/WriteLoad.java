@@ -42,7 +42,9 @@ public final class WriteLoad {
   public void reportRates(Trial trial, int... callers) throws Exception {
     for (int count : callers) {
       rate(count, trial.options().seconds / 4);
+      ProcessorUse use = ProcessorUse.now();
       trial.report("rate" + count, rate(count, trial.options().seconds));
+      trial.report("busy" + count, use.shareSince());
     }
   }
 

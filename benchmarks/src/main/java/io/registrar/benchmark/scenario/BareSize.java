@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,9 +114,14 @@ final class BareSize {
   private Map<String, byte[]> change(int count) {
     Map<String, byte[]> changes = new HashMap<>();
     for (long end = next + count; next < end; next++) {
-      changes.put(agents.id(next), agents.value(next));
+      String id = agents.id(next);
+      byte[] value = agents.value(next);
+      // An operation reads the record that it replaces.
+      if (!Arrays.equals(records.put(id, value), value)) {
+        changes.put(id, value);
+      }
     }
-    records.putAll(changes);
+
     return changes;
   }
 

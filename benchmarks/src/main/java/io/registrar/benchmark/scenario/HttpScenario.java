@@ -4,6 +4,7 @@ import io.registrar.benchmark.harness.HttpLoad;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
@@ -66,9 +67,11 @@ final class HttpScenario {
       try (HttpLoad load = new HttpLoad(port, connections, agents, next)) {
         load.sendFor(connections == 64 ? warmUpSeconds : seconds / 4);
         double before = processorMicros(server);
+        ProcessorUse use = ProcessorUse.now();
         long start = System.nanoTime();
         long requests = load.sendFor(seconds);
         trial.report("rate" + connections, requests / Measurements.secondsSince(start));
+        trial.report("busy" + connections, use.shareSince());
         trial.report("cpu" + connections, (processorMicros(server) - before) / requests);
       }
     }
@@ -88,12 +91,14 @@ final class HttpScenario {
   private void failOver(Process leader, Set<Integer> standbys) throws Exception {
     // Each agent repeats its last registration, as after a real failover.
     next.addAndGet(-agents.count());
+    ProcessorUse use = ProcessorUse.now();
     long start = System.nanoTime();
     leader.destroyForcibly();
     int port = awaitLeader(standbys);
     trial.report("elected", Measurements.secondsSince(start));
     registerAll(port);
     trial.report("back", Measurements.secondsSince(start));
+    trial.report("busy", use.shareSince());
   }
 
   private static int awaitLeader(Set<Integer> ports) throws Exception {

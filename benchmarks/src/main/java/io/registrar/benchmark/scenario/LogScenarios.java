@@ -45,6 +45,7 @@ final class LogScenarios {
     WriteLoad load = new LogScenarios(trial, size, options.records).load;
     load.warmUp(options.warmUpSeconds * (size == 1 ? 1 : 2));
     SyncBaseline.compare(trial, load);
+    load.reportRates(trial, 1);
     for (int callers : List.of(64, 1000)) {
       load.reportRates(trial, callers);
       trial.report("chained" + callers, load.chainedRate(callers, options.seconds));

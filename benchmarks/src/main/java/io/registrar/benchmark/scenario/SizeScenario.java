@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.Measurements;
+import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
@@ -21,7 +22,10 @@ import java.util.function.Function;
  * does not pay for the other's heap, and they take turns.
  */
 final class SizeScenario {
-  private static final int TURNS = 4;
+  /** With 64 callers, enough to replace about every record, so that a compaction is included. */
+  private static final int TURNS = 48;
+
+  private static final int TURNS_OF_ONE_CALLER = 16;
   private static final String HEAP = "heap";
   private static final SampleAgents FEW = new SampleAgents(1000);
 
@@ -34,10 +38,12 @@ final class SizeScenario {
     RegistrarTarget.create(largeStore, many);
     RegistrarTarget.create(smallStore, FEW);
 
+    ProcessorUse use = ProcessorUse.now();
     long start = System.nanoTime();
     Subprocess large = Subprocess.java(SizeScenario.class, largeStore.arguments());
     large.readLine();
     double recovery = Measurements.secondsSince(start);
+    trial.report("busy", use.shareSince());
     StartScenario.requireCount(large, many.count());
     trial.report("start", recovery);
     Subprocess small = Subprocess.java(SizeScenario.class, smallStore.arguments());
@@ -52,15 +58,16 @@ final class SizeScenario {
   /** Reports the rates of two processes that answer "CALLERS SECONDS" with one. */
   static void takeTurns(Trial trial, Subprocess large, Subprocess small) throws IOException {
     for (int callers : List.of(64, 1)) {
-      String warmUp = callers + " " + trial.options().warmUpSeconds / 2;
+      String warmUp = callers + " " + trial.options().warmUpSeconds;
       ask(large, warmUp);
       ask(small, warmUp);
-      String turn = callers + " " + trial.options().seconds / TURNS;
+      String turn = callers + " " + trial.options().seconds / 8;
+      int turns = callers == 1 ? TURNS_OF_ONE_CALLER : TURNS;
       double largeRate = 0;
       double smallRate = 0;
-      for (int i = 0; i < TURNS; i++) {
-        largeRate += ask(large, turn) / TURNS;
-        smallRate += ask(small, turn) / TURNS;
+      for (int i = 0; i < turns; i++) {
+        largeRate += ask(large, turn) / turns;
+        smallRate += ask(small, turn) / turns;
       }
       trial.report("large" + callers, largeRate);
       trial.report("small" + callers, smallRate);

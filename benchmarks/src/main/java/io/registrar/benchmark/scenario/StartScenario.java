@@ -2,6 +2,7 @@ package io.registrar.benchmark.scenario;
 
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.Measurements;
+import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
@@ -39,7 +40,9 @@ final class StartScenario {
     int records = trial.options().records;
     int starts = trial.options().starts;
     Path archive = trial.directory().resolve("classes.jsa");
+    ProcessorUse use = ProcessorUse.now();
     trial.report("start", median(starts, records, () -> Subprocess.java(reader, arguments)));
+    trial.report("busy", use.shareSince());
     median(
         1,
         records,
