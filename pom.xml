@@ -100,7 +100,7 @@
     <test.historyCalls>4000</test.historyCalls>
 
     <!-- Natives (LevelDB) are loaded without a warning on newer JDKs; JDK 17 accepts the flag too. -->
-    <test.jvm.args>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED ${test.jvm.compiler} ${test.jvm.language}</test.jvm.args>
+    <test.jvm.args>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED ${test.jvm.compiler} ${test.jvm.collector} ${test.jvm.language}</test.jvm.args>
 
     <!-- The storages' tests and the kit's run in a language that has digits of its own, the others' in the machine's;
          under -Pfull it is the other way round. -->
@@ -111,6 +111,8 @@
     <!-- Most modules' tests last a minute, and wait for others most of it: what the second compiler costs is never
          earned back. A module whose tests compute has -XX:+TieredCompilation here, as all have under -Pfull. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1</test.jvm.compiler>
+    <!-- It takes the least processor time. -Pfull measures, so it uses the collector that users have. -->
+    <test.jvm.collector>-XX:+UseSerialGC</test.jvm.collector>
   </properties>
 
   <dependencyManagement>
@@ -630,6 +632,7 @@
         <test.secondGoes>0</test.secondGoes>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
+        <test.jvm.collector>-XX:+UseG1GC</test.jvm.collector>
         <test.language.ofStorages/>
         <test.language.ofOthers>-Duser.language=ar -Duser.country=EG</test.language.ofOthers>
         <test.historyCalls>1000000</test.historyCalls>
