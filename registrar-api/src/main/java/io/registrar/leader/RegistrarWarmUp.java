@@ -30,17 +30,17 @@ final class RegistrarWarmUp {
 
   private static void tryWarmUp(RegistrarOptions options, LeaderListener listener) {
     try {
-      play(options, listener);
+      warmUp(options, listener);
     } catch (Exception | LinkageError e) {
       LOG.warn("the warm-up failed; a takeover will be slower", e);
     }
   }
 
-  private static void play(RegistrarOptions options, LeaderListener listener) throws Exception {
-    RegistrarOptions inPlay =
+  private static void warmUp(RegistrarOptions options, LeaderListener listener) throws Exception {
+    RegistrarOptions throwaway =
         RegistrarOptions.leading(options.master()).types(options.types()).build();
     try (Storage storage = new SharedMemory().open();
-        Registrar registrar = takeOver(storage, inPlay)) {
+        Registrar registrar = takeOver(storage, throwaway)) {
       registrar.applyAndWait(
           edit -> {
             edit.audit("rehearsal", MasterInfo.TYPE, MasterInfo.LEADING, "");
