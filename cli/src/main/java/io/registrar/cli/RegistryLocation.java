@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
-import io.registrar.disk.SavedText;
+import io.registrar.disk.FlagLine;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -75,15 +75,16 @@ public final class RegistryLocation {
     RegistryLocation place = neededBy(spec, catalog);
     try {
       String[] flags =
-          SavedText.lines(flagsFile).stream()
-              .map(line -> line.strip().replaceFirst("^(--)?", "--"))
-              .map(Main::underscored)
-              .filter(flag -> spec.findOption(flag.replaceFirst("=.*", "")) != null)
+          FlagLine.in(flagsFile).stream()
+              .filter(line -> spec.optionsMap().containsKey("--" + line.name()))
+              .map(line -> "--" + line.name() + "=" + line.value())
               .toArray(String[]::new);
       new CommandLine(spec).setExpandAtFiles(false).parseArgs(flags);
       return place;
     } catch (IOException e) {
       throw new CannotRunException(flagsFile + " cannot be read (" + e + ")", e);
+    } catch (IllegalArgumentException e) {
+      throw new CannotRunException(String.valueOf(e.getMessage()), e);
     } catch (ParameterException e) {
       throw new CannotRunException(flagsFile + ": " + e.getMessage(), e);
     }
