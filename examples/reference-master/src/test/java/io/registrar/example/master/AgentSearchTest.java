@@ -77,5 +77,6 @@ class AgentSearchTest {
     assertThat(master.get("/agents?skip=0&after=db-2").json().get("matching").asInt()).isEqualTo(2);
     assertThat(master.get("/agents").json().has("matching")).isFalse();
     assertThat(master.get("/agents?skip=-1").status()).isEqualTo(400);
+    assertThat(master.get("/agents?skip=-1").error()).contains("from 0 to");
   }
 }

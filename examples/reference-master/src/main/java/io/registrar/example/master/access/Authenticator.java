@@ -91,7 +91,8 @@ public final class Authenticator {
     }
     List<Credentials.Entry> passwordEntries =
         entries.stream().filter(entry -> entry.proof() instanceof CredentialHash.Password).toList();
-    // An unknown name must be indistinguishable from one that has a password.
+    // An unknown name is answered like a wrong password. All unknown names of an address share one
+    // limit, or inventing names would buy unlimited password checks.
     return !passwordEntries.isEmpty() || entries.isEmpty() && credentials.hasPasswords()
         ? byPassword(
             passwordEntries, secret, passwordEntries.isEmpty() ? address : address + " " + name)

@@ -57,7 +57,7 @@ final class Query {
     String text = values.get(name);
     return text == null
         ? OptionalInt.empty()
-        : OptionalInt.of(text.equals("0") ? 0 : count(name, Integer.MAX_VALUE, 0));
+        : OptionalInt.of(number("the parameter '" + name + "'", text, 0, Integer.MAX_VALUE));
   }
 
   /** A whole number from 1 to {@code max}. */
@@ -75,13 +75,17 @@ final class Query {
    * @param what describes the value in the error message
    */
   static int count(String what, String text, int max) {
+    return number(what, text, 1, max);
+  }
+
+  private static int number(String what, String text, int min, int max) {
     if (DIGITS.matcher(text).matches()) {
       long number = Long.parseLong(text);
-      if (number >= 1 && number <= max) {
+      if (number >= min && number <= max) {
         return (int) number;
       }
     }
     throw RequestException.malformed(
-        what + " must be a whole number from 1 to " + max + "; got '" + text + "'");
+        what + " must be a whole number from " + min + " to " + max + "; got '" + text + "'");
   }
 }
