@@ -53,11 +53,11 @@ final class CommitLoop implements Runnable {
 
   private final StorageSession session;
   private final Limits limits;
-  private final BatchSize usual;
+  private final BatchSize preferredSize;
   private final RegistrarOptions options;
   private final SubmissionQueue queue;
   private final Patience patience;
-  private final Header carried;
+  private final Header unknownHeaderFields;
   private final OutcomeNotifier outcomeNotifier;
   private final Owner owner;
 
@@ -87,7 +87,7 @@ final class CommitLoop implements Runnable {
   CommitLoop(
       Recovery.Recovered recovered,
       Limits limits,
-      BatchSize usual,
+      BatchSize preferredSize,
       RegistrarOptions options,
       Ages ages,
       SubmissionQueue queue,
@@ -97,11 +97,11 @@ final class CommitLoop implements Runnable {
     this.session = recovered.session();
     this.registry = recovered.registry();
     this.header = recovered.header();
-    this.carried = recovered.carried();
+    this.unknownHeaderFields = recovered.carried();
     this.ring =
         AuditRing.of(registry.records(), options.auditLimits(), options.decisionsKept(), ages);
     this.limits = limits;
-    this.usual = usual;
+    this.preferredSize = preferredSize;
     this.options = options;
     this.queue = queue;
     this.patience = patience;
@@ -153,7 +153,7 @@ final class CommitLoop implements Runnable {
 
   /** The header that describes the given state. */
   Header headerFor(Registry now) {
-    return header.over(now.records()).write(carried);
+    return header.describing(now.records()).write(unknownHeaderFields);
   }
 
   /** The registry's feature level. */
@@ -304,12 +304,12 @@ final class CommitLoop implements Runnable {
       // A steady stream of no-op operations must not starve leadership confirmations.
       return pendingOperations.hasConfirmations() ? confirm() : Optional.empty();
     }
-    RegistryHeader next = header.raisedTo(pending.level()).over(pending.records());
+    RegistryHeader next = header.raisedTo(pending.level()).describing(pending.records());
     MoveCommit moveCommit = pending.moveCommit();
     if (moveCommit != null) {
       next = next.movedTo(moveCommit.successor(), moveCommit.note());
     }
-    Batch batch = pending.build(next.write(carried));
+    Batch batch = pending.build(next.write(unknownHeaderFields));
     InFlightCall call = InFlightCall.toCommit(taken);
     inFlightCall = call;
     sent = true;
@@ -357,7 +357,7 @@ final class CommitLoop implements Runnable {
   }
 
   private PendingBatch buildBatch() {
-    PendingBatch pending = new PendingBatch(registry, ring, limits, usual);
+    PendingBatch pending = new PendingBatch(registry, ring, limits, preferredSize);
     currentBatch = pending.taken();
     pendingOperations.fill(pending, options.clock());
     return pending;

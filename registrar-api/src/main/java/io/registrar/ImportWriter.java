@@ -77,7 +77,7 @@ final class ImportWriter {
     for (StoredRecord record : batch) {
       written = written.with(record);
     }
-    Batch.Builder builder = Batch.of(startHeader.over(written).write(carried));
+    Batch.Builder builder = Batch.of(startHeader.describing(written).write(carried));
     batch.forEach(record -> builder.put(record.key(), record.value()));
     session.commit(builder.build(), timeout);
     batch = new ArrayList<>();

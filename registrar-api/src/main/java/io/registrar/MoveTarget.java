@@ -125,7 +125,7 @@ final class MoveTarget implements AutoCloseable {
     Header header =
         header(new RegistryOrigin(source.registry(), 0, 0, RegistryOrigin.Role.MOVED))
             .as(RegistryState.IMPORTING, NOTE)
-            .over(records)
+            .describing(records)
             .write(carried);
     BatchSize usual = storage.usualBatch();
     long changed = 0;
@@ -191,7 +191,7 @@ final class MoveTarget implements AutoCloseable {
   void activate(long epoch, long version) throws StorageException {
     RegistryOrigin origin =
         new RegistryOrigin(source.registry(), epoch, version, RegistryOrigin.Role.MOVED);
-    Header header = header(origin).as(RegistryState.ACTIVE, "").over(copied).write(carried);
+    Header header = header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(carried);
     session.commit(Batch.of(header).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 

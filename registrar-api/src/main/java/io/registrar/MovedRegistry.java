@@ -88,7 +88,7 @@ public final class MovedRegistry {
                 + source.digest()
                 + ": take the move back and retry with an empty target");
       }
-      RegistryHeader active = there.from(origin).as(RegistryState.ACTIVE, "").over(records);
+      RegistryHeader active = there.from(origin).as(RegistryState.ACTIVE, "").describing(records);
       write(session, active, carried);
       return RegistryHead.of(active);
     }

@@ -125,7 +125,7 @@ final class Recovery {
   private Recovered lead(StorageSession session, FetchedRegistry fetched) throws StorageException {
     Records led = setUnreadAside(session, fetched).with(MasterInfo.TYPE, options.master());
     RecordKey key = MasterInfo.TYPE.keyOf(options.master());
-    Header header = fetched.header().over(led).write(fetched.carried());
+    Header header = fetched.header().describing(led).write(fetched.carried());
     Batch batch = Batch.of(header).put(key, led.bytes(key).orElseThrow()).build();
     long version = session.commit(batch, options.storeTimeout());
     return new Recovered(
@@ -140,7 +140,7 @@ final class Recovery {
       byte[] value = records.bytes(key).orElseThrow();
       RecordKey aside = SetAside.keyOf(key, value);
       records = records.withMoved(key, aside);
-      Header header = fetched.header().over(records).write(fetched.carried());
+      Header header = fetched.header().describing(records).write(fetched.carried());
       session.commit(
           Batch.of(header).delete(key).put(aside, value).build(), options.storeTimeout());
       LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);

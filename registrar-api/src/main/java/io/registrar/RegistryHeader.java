@@ -98,7 +98,7 @@ record RegistryHeader(
   }
 
   /** A copy that describes these records. */
-  RegistryHeader over(Records now) {
+  RegistryHeader describing(Records now) {
     return new RegistryHeader(
         registry,
         format,
@@ -125,7 +125,7 @@ record RegistryHeader(
   }
 
   /** A copy with the given count and digest. */
-  RegistryHeader over(CountAndDigest countAndDigest) {
+  RegistryHeader describing(CountAndDigest countAndDigest) {
     return new RegistryHeader(
         registry,
         format,

@@ -103,7 +103,7 @@ public final class RegistryImport {
       }
       requireSame(summary.countAndDigest());
       RegistryHeader active =
-          startHeader.as(RegistryState.ACTIVE, "").over(summary.countAndDigest());
+          startHeader.as(RegistryState.ACTIVE, "").describing(summary.countAndDigest());
       return new Imported(RegistryHead.of(active), session.epoch(), writer.finish(active));
     }
   }

@@ -106,24 +106,24 @@ public record Agent(
 
   /** A deactivated copy with the given drain. */
   public Agent draining(Drain how) {
-    return offered(true, Optional.of(how));
+    return withDeactivated(true, Optional.of(how));
   }
 
   /** A deactivated copy, which is offered no new work. */
   public Agent inactive() {
-    return offered(true, drain);
+    return withDeactivated(true, drain);
   }
 
   /** A reactivated copy without a drain. */
   public Agent active() {
-    return offered(false, Optional.empty());
+    return withDeactivated(false, Optional.empty());
   }
 
   private Agent in(AgentState next, Optional<Instant> from) {
     return new Agent(id, hostname, port, attributes, resources, next, from, deactivated, drain);
   }
 
-  private Agent offered(boolean without, Optional<Drain> how) {
-    return new Agent(id, hostname, port, attributes, resources, state, since, without, how);
+  private Agent withDeactivated(boolean isDeactivated, Optional<Drain> how) {
+    return new Agent(id, hostname, port, attributes, resources, state, since, isDeactivated, how);
   }
 }

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Truncates the log once its tail is larger than the state. It writes the state as chunks, one
- * entry at a time so that commits can interleave, and then the cut. Runs at the member that holds
- * the session, on its own thread, from an immutable view of the state.
+ * entry at a time so that commits can interleave, and then the entry that truncates. Runs at the
+ * member that holds the session, on its own thread, from an immutable view of the state.
  */
 final class LogCompactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
@@ -28,7 +28,7 @@ final class LogCompactor implements AutoCloseable {
   private static final long POLL_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** The state and its log base, captured atomically. */
+  /** The state and the log metadata at its position, captured atomically. */
   private record Capture(LogBase base, AppliedState state) {}
 
   private final LogMember log;

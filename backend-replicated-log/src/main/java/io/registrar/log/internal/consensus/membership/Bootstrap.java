@@ -205,7 +205,7 @@ public final class Bootstrap {
   }
 
   /** Begins the held record, after meeting a current or former voter of its ensemble. */
-  void beginHeld() {
+  void activateBootstrapRecord() {
     held().ifPresent(this::begin);
   }
 

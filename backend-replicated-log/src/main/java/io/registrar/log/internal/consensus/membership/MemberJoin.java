@@ -58,8 +58,9 @@ public final class MemberJoin {
   public void onStatus(Message.Status m, Envelope e) {
     Optional<EnsembleId> theirs = e.ensemble();
     if (context.ensemble().isEmpty() && m.phase() == Phase.LEARNING && holds(theirs)) {
-      // The sender lost a log of this record, so it has begun. Its founder may be gone.
-      bootstrap.beginHeld();
+      // The sender is recovering a log that began with our bootstrap record, so the bootstrap
+      // completed. Its founder may be gone, and unable to say so.
+      bootstrap.activateBootstrapRecord();
     }
     if (m.phase() == Phase.VOTING && theirs.isPresent() && m.membership().isPresent()) {
       Membership membership = m.membership().get();
@@ -80,7 +81,7 @@ public final class MemberJoin {
   private void onFirstVoter(EnsembleId ensemble, Membership membership, Member voter) {
     boolean sameRecord = holds(Optional.of(ensemble));
     if (sameRecord && membership.names(context.self)) {
-      bootstrap.beginHeld();
+      bootstrap.activateBootstrapRecord();
     } else if (sameRecord) {
       context.stop(
           membership.at(context.self.id()).isPresent() ? StopReason.REPLACED : StopReason.REMOVED);
@@ -201,7 +202,7 @@ public final class MemberJoin {
     return context
         .log
         .rules()
-        .before()
+        .previousMembership()
         .filter(is -> is.at(context.self.id()).isEmpty())
         .isPresent();
   }

@@ -136,7 +136,7 @@ public final class EntryRules {
   }
 
   /** The membership before that; empty if the log that is kept begins after it. */
-  public Optional<Membership> before() {
+  public Optional<Membership> previousMembership() {
     return before;
   }
 }

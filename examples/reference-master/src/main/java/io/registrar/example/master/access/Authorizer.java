@@ -52,9 +52,14 @@ public final class Authorizer {
    * @param from supplies the request's origin
    */
   public Decision decide(
-      Permission permission, Authentication shown, Supplier<String> agent, Supplier<From> from) {
+      Permission permission,
+      Authentication authentication,
+      Supplier<String> agent,
+      Supplier<From> from) {
     Optional<Identity> who =
-        shown instanceof Authentication.Known known ? Optional.of(known.who()) : Optional.empty();
+        authentication instanceof Authentication.Known known
+            ? Optional.of(known.who())
+            : Optional.empty();
     if (permission == Permission.NONE
         || who.filter(one -> permission.isGrantedTo(one, agent)).isPresent()) {
       return new Decision.LetIn(who);
@@ -69,7 +74,7 @@ public final class Authorizer {
       return new Decision.LetIn(who);
     }
     refused.increment();
-    return refusal(permission, shown);
+    return refusal(permission, authentication);
   }
 
   /** Whether the caller would be allowed from any machine; used to show the available actions. */
@@ -78,11 +83,11 @@ public final class Authorizer {
         || who.filter(one -> permission.isGrantedTo(one, () -> "")).isPresent();
   }
 
-  private Decision refusal(Permission permission, Authentication shown) {
-    if (shown instanceof Authentication.TooManyTries many) {
+  private Decision refusal(Permission permission, Authentication authentication) {
+    if (authentication instanceof Authentication.TooManyTries many) {
       return new Decision.Later(many.seconds());
     }
-    if (shown instanceof Authentication.Known known) {
+    if (authentication instanceof Authentication.Known known) {
       return new Decision.Forbidden(
           "'" + known.who().name() + "' may not do this: it requires " + permission.requiredRole());
     }
@@ -92,7 +97,7 @@ public final class Authorizer {
               + " (--local_administration=true); ask on the leader's own machine");
     }
     return new Decision.Unknown(
-        shown instanceof Authentication.Wrong wrong
+        authentication instanceof Authentication.Wrong wrong
             ? wrong.why()
             : "log in; this requires " + permission.requiredRole());
   }
