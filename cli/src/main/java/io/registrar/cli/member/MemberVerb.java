@@ -55,13 +55,16 @@ public final class MemberVerb extends MasterVerb {
 
   /** Ignores learners, which are in no quorum. A voter in an unknown state counts as unhealthy. */
   private static boolean areHealthy(JsonNode members) {
-    boolean healthy = !members.isEmpty();
+    // A master that has no log yet lists only itself, as a learner.
+    boolean hasVoter = false;
+    boolean healthy = true;
     for (JsonNode member : members) {
-      healthy &=
-          member.path("role").asText().equals("learner")
-              || member.path("state").asText().equals("healthy");
+      if (!member.path("role").asText().equals("learner")) {
+        hasVoter = true;
+        healthy &= member.path("state").asText().equals("healthy");
+      }
     }
-    return healthy;
+    return hasVoter && healthy;
   }
 
   @Command(

@@ -126,6 +126,12 @@ class MemberVerbTest {
   }
 
   @Test
+  void aMasterWithAnEmptyDiskThatKnowsNoVoterFailsTheCheck() {
+    members = "{\"id\":1,\"role\":\"learner\",\"address\":\"h1:1\"}";
+    assertThat(run(leader, "list", "--check")).isEqualTo(ExitStatus.NOT_KEPT.status());
+  }
+
+  @Test
   void oneThatMovesIsToldToAll() {
     assertThat(run(standby, "move", "4@h9:4")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("PUT /members/4/address{\"address\":\"h9:4\"}");
