@@ -126,7 +126,12 @@ class ReturningPrimaryTest {
     List<Member> members = cluster.members();
     members.forEach(member -> member.process().kill());
     assertThat(members)
-        .noneMatch(member -> member.process().errorText().matches("(?s).*(damaged|set back).*"));
+        .noneMatch(
+            member ->
+                member
+                    .process()
+                    .errorText()
+                    .matches("(?s).*(damaged|set back|has been rolled back).*"));
     long began = System.nanoTime();
     cluster.restart(members.get(0));
     cluster.awaitLeader();
