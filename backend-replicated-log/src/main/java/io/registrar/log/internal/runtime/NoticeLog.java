@@ -36,9 +36,7 @@ final class NoticeLog {
       case IMPOSTOR ->
           "was named as the sender of a message on another member's connection; the message"
               + " was ignored";
-      case ROLLED_BACK ->
-          "reports less progress than before: its directory was restored from an older copy"
-              + " or is used twice; it does not count until it has recovered";
+
       case DUPLICATE_ID ->
           "is claimed by a second process with another directory, while the first is still"
               + " running; the second is refused";

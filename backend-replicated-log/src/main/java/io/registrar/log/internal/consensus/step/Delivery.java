@@ -79,8 +79,7 @@ public sealed interface Delivery {
     FOREIGN,
     /** A message whose sender id differs from the connection's member id. */
     IMPOSTOR,
-    /** A member reports less progress than was observed of it. */
-    ROLLED_BACK,
+
     /** A joining replica claims the member id of a live incarnation. */
     DUPLICATE_ID
   }
