@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.record.SetAside;
@@ -64,6 +65,11 @@ public final class RegistryEdit {
   /** The records of a type whose ids come after this text, in the order of their ids' bytes. */
   public <V> Stream<V> after(RecordType<V> type, String id) {
     return records.after(type, id);
+  }
+
+  /** The records that have this key in an index, as edited so far. */
+  public <V> List<V> lookUp(RecordIndex<V> index, String key) {
+    return records.lookUp(index, key);
   }
 
   /** How many records of a type there are. */

@@ -254,10 +254,10 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void prune() {
-    Registry now = registrar.registry();
-    Optional<PruneAgents> choice = PruneChoice.of(now, options, registrar.ages());
+    PruneChoice agents = new PruneChoice(registrar.registry(), options);
+    Optional<PruneAgents> choice = agents.by(registrar.ages());
     choice.ifPresent(agentPruner::begin);
-    int unconfirmed = count(PruneChoice.of(now, options, Ages.by(clock))) - count(choice);
+    int unconfirmed = count(agents.by(Ages.by(clock))) - count(choice);
     if (unconfirmed > 0 && !clockWarningLogged) {
       LOG.warn(
           "{} agent records have expired only by this machine's clock; they are kept"

@@ -14,25 +14,31 @@ import java.util.Set;
 
 /** Selects agents to prune: the oldest beyond the maximum count, and all beyond the maximum age. */
 final class PruneChoice {
-  private PruneChoice() {}
+  private final List<Agent> candidates;
+  private final FailoverOptions options;
 
-  /** The pruning operation, if any agent qualifies. */
-  static Optional<PruneAgents> of(Registry registry, FailoverOptions options, Ages ages) {
-    Set<String> unreachable = choose(registry, AgentState.UNREACHABLE, options, ages);
-    Set<String> gone = choose(registry, AgentState.GONE, options, ages);
+  /** Reads the agents once, since each read decodes them. */
+  PruneChoice(Registry registry, FailoverOptions options) {
+    this.candidates =
+        registry
+            .all(Agent.TYPE)
+            .filter(agent -> agent.state() != AgentState.REGISTERED)
+            .sorted(Comparator.comparing(agent -> agent.since().orElse(Instant.EPOCH)))
+            .toList();
+    this.options = options;
+  }
+
+  /** The pruning operation, if any agent qualifies by these ages. */
+  Optional<PruneAgents> by(Ages ages) {
+    Set<String> unreachable = choose(AgentState.UNREACHABLE, ages);
+    Set<String> gone = choose(AgentState.GONE, ages);
     return unreachable.isEmpty() && gone.isEmpty()
         ? Optional.empty()
         : Optional.of(new PruneAgents(unreachable, gone));
   }
 
-  private static Set<String> choose(
-      Registry registry, AgentState state, FailoverOptions options, Ages ages) {
-    List<Agent> oldestFirst =
-        registry
-            .all(Agent.TYPE)
-            .filter(agent -> agent.state() == state)
-            .sorted(Comparator.comparing(agent -> agent.since().orElse(Instant.EPOCH)))
-            .toList();
+  private Set<String> choose(AgentState state, Ages ages) {
+    List<Agent> oldestFirst = candidates.stream().filter(agent -> agent.state() == state).toList();
     Instant cutoff = ages.oldBefore(options.maxAge());
     Set<String> chosen = new HashSet<>();
     for (int i = 0; i < oldestFirst.size(); i++) {

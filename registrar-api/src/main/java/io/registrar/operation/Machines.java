@@ -4,13 +4,19 @@ import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
+import io.registrar.record.RecordIndex;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Looks up machines by host name, address or both. */
 final class Machines {
+  private static final RecordIndex<Machine> DOWN_BY_NAME =
+      RecordIndex.of(
+          Machine.TYPE,
+          machine -> machine.mode() == Machine.Mode.DOWN ? machine.id().names() : Set.of());
+
   private Machines() {}
 
   /**
@@ -43,20 +49,9 @@ final class Machines {
     return matches.get(0);
   }
 
-  /** The scheduled machines that match an agent's host name or address. */
-  static Stream<Machine> ofHost(RegistryEdit edit, String hostname) throws Refusal {
-    if (MachineId.isAddress(hostname)) {
-      String address = MachineId.nameOf(hostname);
-      return edit.all(Machine.TYPE).filter(machine -> machine.id().names().contains(address));
-    }
-    String name = MachineId.named(hostname).text();
-    Optional<Machine> exact = edit.get(Machine.TYPE, name);
-    if (edit.count(Machine.TYPE) == 0) {
-      return Stream.empty(); // fast path for registrations: usually no machine is scheduled
-    }
-    return Stream.concat(
-        exact.stream(),
-        edit.after(Machine.TYPE, name + "@")
-            .takeWhile(machine -> machine.id().text().startsWith(name + "@")));
+  /** The machine with this host name or address that is down for maintenance, if there is one. */
+  static Optional<Machine> down(RegistryEdit edit, String host) {
+    List<Machine> found = edit.lookUp(DOWN_BY_NAME, MachineId.nameOf(host));
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
   }
 }

@@ -75,10 +75,7 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
   }
 
   private void requireMachineUp(RegistryEdit edit) throws Refusal {
-    Optional<Machine> machine =
-        Machines.ofHost(edit, info.hostname())
-            .filter(known -> known.mode() == Machine.Mode.DOWN)
-            .findFirst();
+    Optional<Machine> machine = Machines.down(edit, info.hostname());
     if (machine.isPresent()) {
       throw new Refusal(
           Refusal.Cause.FORBIDDEN,

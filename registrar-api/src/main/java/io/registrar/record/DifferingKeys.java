@@ -1,52 +1,36 @@
 package io.registrar.record;
 
 import io.registrar.spi.RecordKey;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys on which two sets of records differ: both are read once, side by side, in their order.
+ * The keys on which two sets of records differ, in order. Walks both side by side, and skips the
+ * nodes that they share.
  */
 final class DifferingKeys implements Iterator<RecordKey> {
-  private final Iterator<RecordEntry> left;
-  private final Iterator<RecordEntry> right;
-  private @Nullable RecordEntry nextLeft;
-  private @Nullable RecordEntry nextRight;
+  // The nodes and entries that are still to be compared, in order.
+  private final Deque<Object> left = new ArrayDeque<>();
+  private final Deque<Object> right = new ArrayDeque<>();
   private @Nullable RecordKey found;
 
-  DifferingKeys(Iterator<RecordEntry> left, Iterator<RecordEntry> right) {
-    this.left = left;
-    this.right = right;
-    nextLeft = nextOf(left);
-    nextRight = nextOf(right);
-  }
-
-  private static @Nullable RecordEntry nextOf(Iterator<RecordEntry> entries) {
-    return entries.hasNext() ? entries.next() : null;
+  /** Takes the trees of each side in the order of their kinds. None may be empty. */
+  DifferingKeys(Collection<EntryTree> leftKinds, Collection<EntryTree> rightKinds) {
+    leftKinds.forEach(tree -> left.add(tree.root()));
+    rightKinds.forEach(tree -> right.add(tree.root()));
   }
 
   @Override
   public boolean hasNext() {
-    while (found == null && (nextLeft != null || nextRight != null)) {
-      found = step(nextLeft, nextRight);
+    while (found == null && !(left.isEmpty() && right.isEmpty())) {
+      found = step(left.peek(), right.peek());
     }
     return found != null;
-  }
-
-  /** Advances past the smaller key, and returns it if the two sides differ there. */
-  private @Nullable RecordKey step(@Nullable RecordEntry one, @Nullable RecordEntry other) {
-    int order =
-        one == null ? 1 : other == null ? -1 : one == other ? 0 : one.key().compareTo(other.key());
-    if (order <= 0) {
-      nextLeft = nextOf(left);
-    }
-    if (order >= 0) {
-      nextRight = nextOf(right);
-    }
-    RecordEntry smaller = order <= 0 ? one : other;
-    return smaller == null || (order == 0 && smaller.isSame(other)) ? null : smaller.key();
   }
 
   @Override
@@ -57,5 +41,45 @@ final class DifferingKeys implements Iterator<RecordKey> {
     RecordKey key = found;
     found = null;
     return Objects.requireNonNull(key);
+  }
+
+  /** Advances one side or both, and returns a key if they differ there. */
+  private @Nullable RecordKey step(@Nullable Object one, @Nullable Object other) {
+    if (one == null || other == null) {
+      return advance(one == null ? right : left);
+    }
+    if (one != other) {
+      int order = first(one).key().compareTo(first(other).key());
+      if (order != 0) {
+        return advance(order < 0 ? left : right);
+      }
+      if (one instanceof EntryNode || other instanceof EntryNode) {
+        // The taller may contain the other.
+        return advance(height(one) > height(other) ? left : right);
+      }
+    }
+    left.pop();
+    right.pop();
+    return one == other || first(one).isSame(first(other)) ? null : first(one).key();
+  }
+
+  /** Replaces a node with its slots, or removes an entry and returns its key. */
+  private static @Nullable RecordKey advance(Deque<Object> side) {
+    Object next = side.pop();
+    if (next instanceof EntryNode node) {
+      for (int i = node.width() - 1; i >= 0; i--) {
+        side.push(node.slot(i));
+      }
+      return null;
+    }
+    return ((RecordEntry) next).key();
+  }
+
+  private static RecordEntry first(Object slot) {
+    return slot instanceof EntryNode node ? first(node.slot(0)) : (RecordEntry) slot;
+  }
+
+  private static int height(Object slot) {
+    return slot instanceof EntryNode node ? 1 + height(node.slot(0)) : 0;
   }
 }

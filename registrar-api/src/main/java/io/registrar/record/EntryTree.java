@@ -51,6 +51,10 @@ final class EntryTree implements Iterable<RecordEntry> {
     return size;
   }
 
+  EntryNode root() {
+    return root;
+  }
+
   @Nullable RecordEntry get(String id) {
     if (size == 0) {
       return null;

@@ -83,11 +83,13 @@ public record MachineId(Optional<String> hostname, Optional<String> ip) {
   /** Normalizes a host name to lower case, or an address to its canonical form. */
   public static String nameOf(String host) {
     String name = host.toLowerCase(Locale.ROOT);
-    if (!isAddress(name) || !name.contains(":")) {
+    if (!name.contains(":")) {
       return name;
     }
     try {
-      return InetAddress.getByName(name).getHostAddress(); // a literal: no DNS lookup
+      // Without brackets, a text such as "host:5051" would be looked up in DNS, and block the
+      // writer.
+      return InetAddress.getByName(name.startsWith("[") ? name : "[" + name + "]").getHostAddress();
     } catch (UnknownHostException e) {
       return name;
     }

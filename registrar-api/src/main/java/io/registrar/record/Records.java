@@ -141,6 +141,11 @@ public final class Records {
     return ofKind(type.kind()).after(id).map(entry -> valueOf(entry, type));
   }
 
+  /** The values that have this key in an index, in the order of their ids' bytes. */
+  public <V> List<V> lookUp(RecordIndex<V> index, String key) {
+    return index.lookUp(ofKind(index.kind()), key);
+  }
+
   /** How many records of this kind there are. */
   public int count(String kind) {
     return ofKind(kind).size();
@@ -158,11 +163,11 @@ public final class Records {
 
   /**
    * The keys to put or delete to turn {@code others} into these records, in order; computed lazily.
+   * If one set was derived from the other, the cost depends on the number of changes, not of
+   * records.
    */
   public Iterator<RecordKey> differences(Records others) {
-    return new DifferingKeys(
-        new EntriesInOrder(kinds.values().iterator()),
-        new EntriesInOrder(others.kinds.values().iterator()));
+    return new DifferingKeys(kinds.values(), others.kinds.values());
   }
 
   private Stream<RecordEntry> entries() {

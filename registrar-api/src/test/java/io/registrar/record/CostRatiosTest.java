@@ -7,9 +7,11 @@ import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.StoredRecord;
 import io.registrar.testing.TestRegistrar;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +35,23 @@ class CostRatiosTest {
     try (TestRegistrar small = withAgents(FEW);
         TestRegistrar large = withAgents(MANY)) {
       Cost ratio = ratio(round -> update(large, round), round -> update(small, round));
+      assertThat(ratio.bytes).isLessThan(1.5);
+      assertThat(ratio.time).isLessThan(2);
+    }
+  }
+
+  @Test
+  void findingOneDifferenceCostsAboutTheSameAmongManyRecords() {
+    assertThat(ratio(findOneDifference(MANY), findOneDifference(FEW)).time)
+        .isLessThan(6); // about 2.5
+  }
+
+  @Test
+  void registeringByAddressCostsTheSameAmongManyMachinesInMaintenance() {
+    try (TestRegistrar few = withMachinesDown(1);
+        TestRegistrar many = withMachinesDown(250)) {
+      Cost ratio = ratio(round -> registerByAddress(many), round -> registerByAddress(few));
+
       assertThat(ratio.bytes).isLessThan(1.5);
       assertThat(ratio.time).isLessThan(2);
     }
@@ -106,6 +125,33 @@ class CostRatiosTest {
     for (int i = 0; i < FEW; i++) {
       registrar.apply(new RegisterAgent("agent-" + i * stride, info(MANY + round)));
     }
+  }
+
+  private static IntConsumer findOneDifference(int count) {
+    Records before = Records.load(agents(count).map(CostRatiosTest::stored).toList(), List.of());
+    Records after = before.without(Agent.TYPE.key("agent-99"));
+    return round -> assertThat(after.differences(before).next().id()).isEqualTo("agent-99");
+  }
+
+  private static void registerByAddress(TestRegistrar registrar) {
+    for (int i = 0; i < 10; i++) {
+      registrar.apply(
+          new RegisterAgent("a", new AgentInfo("10.1.0." + i, 5051, Map.of(), Map.of())));
+    }
+  }
+
+  private static TestRegistrar withMachinesDown(int count) {
+    TestRegistrar registrar = TestRegistrar.of();
+    Unavailability always = new Unavailability(Instant.EPOCH, Optional.empty());
+    registrar.apply(
+        edit -> {
+          for (int i = 0; i < count; i++) {
+            MachineId id = new MachineId(Optional.of("host-" + i), Optional.of("10.0.0." + i));
+            edit.put(Machine.TYPE, new Machine(id, Machine.Mode.DOWN, "default", 0, always));
+          }
+          return count;
+        });
+    return registrar;
   }
 
   private static TestRegistrar withAgents(int count) {

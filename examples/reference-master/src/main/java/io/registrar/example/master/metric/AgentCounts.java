@@ -6,6 +6,7 @@ import io.registrar.record.Registry;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * How many agents there are, at one version.
@@ -17,16 +18,30 @@ import java.util.Map;
 public record AgentCounts(Map<AgentState, Integer> byState, int deactivated, int draining) {
   /** Counts in a single pass, because the registry may be large. */
   public static AgentCounts of(Registry registry) {
-    Map<AgentState, Integer> byState = new EnumMap<>(AgentState.class);
-    int deactivated = 0;
-    int draining = 0;
-    for (Iterator<Agent> agents = registry.all(Agent.TYPE).iterator(); agents.hasNext(); ) {
-      Agent agent = agents.next();
-      byState.merge(agent.state(), 1, Integer::sum);
-      deactivated += agent.deactivated() ? 1 : 0;
-      draining += agent.drain().isPresent() ? 1 : 0;
+    return new AgentCounts(Map.of(), 0, 0).plus(registry.all(Agent.TYPE));
+  }
+
+  AgentCounts plus(Stream<Agent> agents) {
+    return add(agents, 1);
+  }
+
+  AgentCounts minus(Stream<Agent> agents) {
+    return add(agents, -1);
+  }
+
+  private AgentCounts add(Stream<Agent> agents, int sign) {
+    Map<AgentState, Integer> states = new EnumMap<>(AgentState.class);
+    states.putAll(byState);
+    int nowDeactivated = deactivated;
+    int nowDraining = draining;
+    for (Iterator<Agent> each = agents.iterator(); each.hasNext(); ) {
+      Agent agent = each.next();
+      states.merge(agent.state(), sign, Integer::sum);
+      nowDeactivated += agent.deactivated() ? sign : 0;
+      nowDraining += agent.drain().isPresent() ? sign : 0;
     }
-    return new AgentCounts(byState, deactivated, draining);
+    states.values().removeIf(count -> count == 0);
+    return new AgentCounts(states, nowDeactivated, nowDraining);
   }
 
   /** How many are in this state. */
