@@ -88,7 +88,6 @@ class LogRecoveryTest {
         masters.awaitWork(fleet, 200);
         Member first = masters.cluster().suspend(LogMasters.name(1));
         loss.happen(masters);
-        masters.cluster().awaitLeader();
         masters.awaitWork(fleet, 200);
         Member again = masters.cluster().restart(first);
         if (recovers == Recovers.YES) {
