@@ -27,6 +27,7 @@ final class SegmentWriter implements Closeable {
   private ByteBuffer batch = ByteBuffer.allocateDirect(16 << 10);
   private long written;
   private long size;
+  private int largestRecentBatch;
 
   private SegmentWriter(
       SegmentFile file, SegmentHeader header, SegmentSizes sizes, long written, long size) {
@@ -92,11 +93,13 @@ final class SegmentWriter implements Closeable {
 
   /** Writes the current batch in one call. */
   void flush() throws IOException {
+    largestRecentBatch = Math.max(largestRecentBatch, batch.position());
     long next = Frame.nextOffset(end());
     if (next + MARGIN > size) {
       long wanted = Math.min(next + sizes.aheadBytes(), sizes.segmentBytes());
       long larger = (Math.max(wanted, next + 2 * MARGIN) + PAGE - 1) / PAGE * PAGE;
-      Zeros.write(file, size, larger);
+      Zeros.write(file, size, larger, largestRecentBatch);
+      largestRecentBatch = 0;
       file.sync();
       size = larger;
     }
@@ -126,7 +129,7 @@ final class SegmentWriter implements Closeable {
 
   /** Zeroes everything after the last frame, and syncs. */
   void clearBeyond() throws IOException {
-    Zeros.write(file, written, size);
+    Zeros.write(file, written, size, 0);
     file.sync();
   }
 
