@@ -52,8 +52,7 @@ final class CommitLoop implements Runnable {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final StorageSession session;
-  private final Limits limits;
-  private final BatchSize preferredSize;
+
   private final RegistrarOptions options;
   private final SubmissionQueue queue;
   private final Patience patience;
@@ -65,6 +64,7 @@ final class CommitLoop implements Runnable {
   private final ReentrantLock writerLock = new ReentrantLock();
 
   private final PendingOperations pendingOperations = new PendingOperations();
+  private final Batcher batcher;
 
   // The batch in progress, and whether it was sent to the storage. Needed to fail its callers after
   // an unexpected exception.
@@ -100,8 +100,7 @@ final class CommitLoop implements Runnable {
     this.unknownHeaderFields = recovered.carried();
     this.ring =
         AuditRing.of(registry.records(), options.auditLimits(), options.decisionsKept(), ages);
-    this.limits = limits;
-    this.preferredSize = preferredSize;
+    this.batcher = new Batcher(queue, pendingOperations, limits, preferredSize, options);
     this.options = options;
     this.queue = queue;
     this.patience = patience;
@@ -171,9 +170,7 @@ final class CommitLoop implements Runnable {
     writerLock.lock();
     try {
       while (!isTerminated()) { // checked first: every dequeued submission must be answered
-        awaitMoreOperations();
-        pendingOperations.add(
-            queue.drain(options.queueCapacity() - pendingOperations.operations()));
+        batcher.dequeue(patience.moment());
         if (pendingOperations.isEmpty()) {
           return true;
         }
@@ -185,20 +182,11 @@ final class CommitLoop implements Runnable {
     }
   }
 
-  /**
-   * The callers of one batch submit again almost simultaneously. Committing the first alone would
-   * make the others wait for it, so every round would cost two commits.
-   */
-  private void awaitMoreOperations() {
-    if (pendingOperations.lastBatchSize() > 1 && pendingOperations.operations() == 0) {
-      queue.awaitAtLeast(pendingOperations.lastBatchSize(), patience.moment());
-    }
-  }
-
   private void closed() {
     writerLock.lock();
     try {
       finish(Termination.CLOSED, List.of());
+      batcher.close();
     } finally {
       writerLock.unlock();
     }
@@ -304,6 +292,7 @@ final class CommitLoop implements Runnable {
       // A steady stream of no-op operations must not starve leadership confirmations.
       return pendingOperations.hasConfirmations() ? confirm() : Optional.empty();
     }
+    batcher.decideSuccessorOf(pending);
     RegistryHeader next = header.raisedTo(pending.level()).describing(pending.records());
     MoveCommit moveCommit = pending.moveCommit();
     if (moveCommit != null) {
@@ -338,6 +327,7 @@ final class CommitLoop implements Runnable {
   private Optional<Termination> committed(PendingBatch pending, long version, InFlightCall call) {
     Duration took = call.age();
     patience.took(took.toNanos());
+    batcher.commitTook(took);
     registry = new Registry(version, session.epoch(), pending.records());
     ring = pending.ring();
     header = header.raisedTo(pending.level());
@@ -357,9 +347,9 @@ final class CommitLoop implements Runnable {
   }
 
   private PendingBatch buildBatch() {
-    PendingBatch pending = new PendingBatch(registry, ring, limits, preferredSize);
+    PendingBatch pending = batcher.begin(registry.records(), ring);
     currentBatch = pending.taken();
-    pendingOperations.fill(pending, options.clock());
+    batcher.fill(pending);
     return pending;
   }
 

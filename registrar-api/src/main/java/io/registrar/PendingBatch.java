@@ -1,7 +1,6 @@
 package io.registrar;
 
 import io.registrar.record.Records;
-import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Header;
@@ -25,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * if it has one; 3. the batch that {@link #build} gives is within the limits.
  */
 final class PendingBatch {
+  private final Records base;
   private final Limits limits;
   private final BatchSize usual;
   private AuditRing ring;
@@ -37,11 +37,12 @@ final class PendingBatch {
   private int level;
   private @Nullable MoveCommit moveCommit;
 
-  PendingBatch(Registry base, AuditRing ring, Limits limits, BatchSize usual) {
+  PendingBatch(Records base, AuditRing ring, Limits limits, BatchSize usual) {
     this.limits = limits;
     this.usual = usual;
     this.ring = ring;
-    this.records = base.records();
+    this.base = base;
+    this.records = base;
   }
 
   /** Whether an operation was added to this batch. */
@@ -148,6 +149,11 @@ final class PendingBatch {
   /** The operations of this batch, in their order. */
   List<Submission.OfOperation<?>> taken() {
     return taken;
+  }
+
+  /** Whether its first operation was decided on this very state. */
+  boolean isBasedOn(Records state) {
+    return base == state;
   }
 
   /** The state after the batch. */

@@ -348,7 +348,7 @@ public final class Registrar implements AutoCloseable {
     submission.fail(new RegistrarEndedException(reason));
   }
 
-  private static Thread daemon(Runnable task, String name) {
+  static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;

@@ -40,6 +40,10 @@ sealed interface Submission {
       return principal;
     }
 
+    boolean isBarrier() {
+      return operation instanceof LookAhead.Barrier;
+    }
+
     /** Runs the operation on an edit and keeps what it decided. */
     Decision decide(RegistryEdit edit) {
       try {

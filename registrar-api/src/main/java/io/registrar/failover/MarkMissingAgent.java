@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param id the agent's id
  * @param since when it was declared unreachable
- * @param stillMissing whether it has no completed or pending registration; called on the writer
- *     thread
+ * @param stillMissing whether it has no completed or pending registration; called on a thread of
+ *     the registrar
  */
 record MarkMissingAgent(String id, Instant since, BooleanSupplier stillMissing)
     implements Operation<Agent> {
