@@ -71,6 +71,17 @@ public record Subprocess(Process process) {
     process.outputWriter(UTF_8).append(line).append('\n').flush();
   }
 
+  /** Sends a signal such as {@code STOP} or {@code CONT}. */
+  public void signal(String name) throws IOException {
+    if (server(List.of("sh", "-c", "kill -" + name + " " + process.pid()))
+            .onExit()
+            .join()
+            .exitValue()
+        != 0) {
+      throw new IOException("cannot send SIG" + name + " to a child process");
+    }
+  }
+
   private static void awaitExit(List<ProcessHandle> processes) {
     CompletableFuture.allOf(
             processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))

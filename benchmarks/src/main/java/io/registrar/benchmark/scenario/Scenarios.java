@@ -21,9 +21,18 @@ public final class Scenarios {
           Map.entry("bare-postgres", BarePostgres::run),
           Map.entry("bare-zookeeper", BareZooKeeper::run),
           Map.entry("bare-quorum", BareQuorum::run),
+          Map.entry("bare-append", BareAppend::run),
           Map.entry("bare-http", BareHttp::run),
           Map.entry("large-leveldb", trial -> SizeScenario.run(trial, StoreLocation::levelDb)),
           Map.entry("large-log", trial -> SizeScenario.run(trial, StoreLocation::log)),
+          Map.entry(
+              "large-log-tuned",
+              trial ->
+                  SizeScenario.run(
+                      trial,
+                      StoreLocation::log,
+                      "-XX:+UseParallelGC",
+                      "-XX:+UseTransparentHugePages")),
           Map.entry("large-bare-leveldb", trial -> BareSize.run(trial, BareSize.Engine.LEVELDB)),
           Map.entry("large-bare-file", trial -> BareSize.run(trial, BareSize.Engine.FILE)),
           Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),

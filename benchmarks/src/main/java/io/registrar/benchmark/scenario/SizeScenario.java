@@ -19,7 +19,8 @@ import java.util.function.Function;
 
 /**
  * A large registry against one of 1,000 records. Each has a process of its own, so the small one
- * does not pay for the other's heap, and they take turns.
+ * does not pay for the other's heap, and they take turns. The other is suspended meanwhile, so that
+ * each pays for its own compactions and garbage collection.
  */
 final class SizeScenario {
   /** With 64 callers, enough to replace about every record, so that a compaction is included. */
@@ -31,7 +32,8 @@ final class SizeScenario {
 
   private SizeScenario() {}
 
-  static void run(Trial trial, Function<Path, StoreLocation> storage) throws Exception {
+  static void run(Trial trial, Function<Path, StoreLocation> storage, String... jvmOptions)
+      throws Exception {
     SampleAgents many = new SampleAgents(10 * trial.options().records);
     StoreLocation largeStore = storage.apply(trial.directory().resolve("large"));
     StoreLocation smallStore = storage.apply(trial.directory().resolve("small"));
@@ -40,13 +42,15 @@ final class SizeScenario {
 
     ProcessorUse use = ProcessorUse.now();
     long start = System.nanoTime();
-    Subprocess large = Subprocess.java(SizeScenario.class, largeStore.arguments());
+    Subprocess large =
+        Subprocess.java(List.of(jvmOptions), SizeScenario.class, largeStore.arguments());
     large.readLine();
     double recovery = Measurements.secondsSince(start);
     trial.report("busy", use.shareSince());
     StartScenario.requireCount(large, many.count());
     trial.report("start", recovery);
-    Subprocess small = Subprocess.java(SizeScenario.class, smallStore.arguments());
+    Subprocess small =
+        Subprocess.java(List.of(jvmOptions), SizeScenario.class, smallStore.arguments());
     small.readLine();
     StartScenario.requireCount(small, FEW.count());
 
@@ -76,8 +80,11 @@ final class SizeScenario {
   }
 
   private static double ask(Subprocess registry, String request) throws IOException {
+    registry.signal("CONT");
     registry.writeLine(request);
-    return registry.readNumber();
+    double answer = registry.readNumber();
+    registry.signal("STOP");
+    return answer;
   }
 
   /** Answers "CALLERS SECONDS" with a rate, and "heap" with the bytes in use. */

@@ -26,20 +26,27 @@ import java.util.concurrent.CompletableFuture;
 
 /** Three electing masters, and one caller in another process that sends records over a socket. */
 final class SocketScenario {
+  /** Beyond the writes of the leader's own warm-up, so that each changes its record. */
+  private static final long FIRST_WRITE = 100_000_000;
+
   private SocketScenario() {}
 
   static void run(Trial trial) throws Exception {
     int records = trial.options().records;
     List<Integer> ports = Loopback.freePorts(4);
-    List<String> properties = List.of("-Dport=" + ports.get(3), "-Drecords=" + records);
+    List<String> properties =
+        List.of(
+            "-Dport=" + ports.get(3),
+            "-Drecords=" + records,
+            "-DwarmUp=" + 2 * trial.options().warmUpSeconds);
     for (StoreLocation member : StoreLocation.members(trial, ports.subList(0, 3))) {
       Subprocess.java(properties, SocketScenario.class, member.arguments());
     }
     SampleAgents agents = new SampleAgents(records);
     try (Socket socket = new Socket(Loopback.HOST, Loopback.awaitListening(ports.subList(3, 4)))) {
       socket.setTcpNoDelay(true);
-      WriteLoad load = new WriteLoad(number -> call(socket, agents.value(number)), records);
-      load.rate(1, 2 * trial.options().warmUpSeconds);
+      WriteLoad load = new WriteLoad(number -> call(socket, agents.value(number)), FIRST_WRITE);
+      load.rate(1, trial.options().warmUpSeconds);
       load.reportRates(trial, 1);
     }
   }
@@ -62,7 +69,9 @@ final class SocketScenario {
         LeaderOptions.of(RegistrarTarget.options()),
         elected::complete);
     Registrar registrar = elected.get();
-    new RegistrarTarget(registrar, new SampleAgents(Integer.getInteger("records"))).filled();
+    new RegistrarTarget(registrar, new SampleAgents(Integer.getInteger("records")))
+        .filled()
+        .warmUp(Double.parseDouble(System.getProperty("warmUp", "0")));
     try (ServerSocket server =
         new ServerSocket(Integer.getInteger("port"), 2, InetAddress.getByName(Loopback.HOST))) {
       while (!registrar.terminated().isDone()) {
