@@ -55,7 +55,10 @@ class PromisedClassesTest {
         Arguments.of("third", "backend-replicated-log", List.of(ReplicatedLog.class)),
         Arguments.of("fourth", "registrar-api", List.of(Registrar.class)),
         Arguments.of("fourth", "tck", List.of(StorageTck.class, ChildJvm.class)),
-        Arguments.of("fourth", "backend-replicated-log", List.of(ReplicatedLog.class)));
+        Arguments.of("fourth", "backend-replicated-log", List.of(ReplicatedLog.class)),
+        Arguments.of("fifth", "registrar-api", List.of(Registrar.class)),
+        Arguments.of("fifth", "tck", List.of(StorageTck.class, ChildJvm.class)),
+        Arguments.of("fifth", "backend-replicated-log", List.of(ReplicatedLog.class)));
   }
 
   @ParameterizedTest(name = "{1} of the {0} release")
