@@ -83,8 +83,8 @@
     <!-- How often a test that has failed is run again before it counts as failed. -->
     <test.secondGoes>1</test.secondGoes>
 
-    <!-- The release that the API must still fit (-Prelease). There is none yet: from the first one on,
-         its version stands here, and the check is no longer skipped. -->
+    <!-- The published version that -Prelease compares the API with, once there is one. The module "releases"
+         compares it with the released commits in every build. -->
     <api.lastRelease>none</api.lastRelease>
     <api.check.skip>true</api.check.skip>
 
@@ -484,27 +484,14 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
-          <fork>true</fork>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-try,-options</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- Linking a dynamic concatenation takes milliseconds, and a start or a failover meets dozens. -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- A compiler that ends after some seconds gains nothing from code that is compiled well. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
+          <!-- The compiler runs in Maven's JVM, so it warms up once. .mvn/jvm.config opens it to Error Prone. -->
           <annotationProcessorPaths>
             <path>
               <groupId>com.google.errorprone</groupId>
