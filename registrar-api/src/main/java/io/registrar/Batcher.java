@@ -33,6 +33,7 @@ final class Batcher implements AutoCloseable {
   private int maxBatchSize = UNLIMITED;
   private int lastBatchSize;
   private long commitNanos;
+  private long lastCommitNanos = Long.MAX_VALUE;
 
   Batcher(
       SubmissionQueue queue,
@@ -98,9 +99,18 @@ final class Batcher implements AutoCloseable {
     }
   }
 
-  /** The estimate rises slowly, so that a single slow commit does not stop the pipeline. */
+  /**
+   * Counts the faster of the last two commits, so that a single slow one does not stop the
+   * pipeline.
+   */
   void commitTook(Duration time) {
-    commitNanos = Math.min(time.toNanos(), 2 * commitNanos + DECISION_NANOS);
+    commitNanos = Math.min(time.toNanos(), lastCommitNanos);
+    lastCommitNanos = time.toNanos();
+  }
+
+  /** Stops splitting until a commit succeeds, since each attempt may take a whole timeout. */
+  void commitFailed() {
+    commitNanos = Long.MAX_VALUE;
   }
 
   @Override

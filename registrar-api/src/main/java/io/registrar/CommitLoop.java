@@ -342,6 +342,7 @@ final class CommitLoop implements Runnable {
 
   private Optional<Termination> failAsUnreachable(
       List<Submission.OfOperation<?>> taken, UnavailableException e) {
+    batcher.commitFailed();
     outcomeNotifier.failed(taken, unreachable(e), Failure.UNREACHABLE);
     return Optional.empty();
   }

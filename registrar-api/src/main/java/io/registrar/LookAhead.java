@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Guarded by the writer lock.
  */
 final class LookAhead implements AutoCloseable {
-  /** Marks an operation with effects beyond its edit, which must not run during a commit. */
-  interface Barrier {}
 
   private final Clock clock;
   private final ExecutorService executor =
@@ -60,7 +58,7 @@ final class LookAhead implements AutoCloseable {
   private PendingBatch fill(PendingBatch batch, List<Submission.OfOperation<?>> operations) {
     for (Submission.OfOperation<?> operation : operations) {
       if (executor.isShutdown()
-          || operation.isBarrier()
+          || operation.isImpure()
           || batch.offer(operation, clock.instant()) == PendingBatch.Fit.FULL) {
         break;
       }

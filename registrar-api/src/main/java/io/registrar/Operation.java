@@ -10,6 +10,7 @@ package io.registrar;
  * thread of the registrar, or on the caller's thread in {@link Registrar#applyAndWait}.
  *
  * @param <R> the type of the result, which is never null
+ * @see ImpureOperation
  */
 @FunctionalInterface
 public interface Operation<R> {

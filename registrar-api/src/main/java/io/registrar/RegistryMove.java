@@ -97,7 +97,7 @@ public final class RegistryMove {
     long epoch = registrar.registry().epoch();
     Outcome<Integer> outcome =
         registrar.applyAndWait(
-            (Operation<Integer> & LookAhead.Barrier)
+            (ImpureOperation<Integer>)
                 edit -> {
                   held.compareAndSet(0, System.nanoTime());
                   try {

@@ -40,8 +40,8 @@ sealed interface Submission {
       return principal;
     }
 
-    boolean isBarrier() {
-      return operation instanceof LookAhead.Barrier;
+    boolean isImpure() {
+      return operation instanceof ImpureOperation;
     }
 
     /** Runs the operation on an edit and keeps what it decided. */

@@ -77,6 +77,16 @@ class LookAheadTest {
   }
 
   @Test
+  void anUnreachableStorageFailsTheWholeBacklogInOneMoreCall() throws Exception {
+    storage
+        .thenFail(new UnavailableException("first"))
+        .thenFail(new UnavailableException("second"));
+    submitAtOnce(Map.of());
+
+    assertFailed(0, ALL, UnreachableException.class);
+  }
+
+  @Test
   void aBatchThatIsRetriedOneByOneKeepsItsPlace() throws Exception {
     failAfterLookAhead(new LimitExceededException("maxBatchBytes", 1, 2, COUNTER.key("c")));
 
@@ -107,15 +117,14 @@ class LookAheadTest {
   }
 
   @Test
-  void aBarrierRunsOnTheWriterOnly() throws Exception {
+  void anImpureOperationRunsOnTheWriterOnly() throws Exception {
     List<String> threads = new CopyOnWriteArrayList<>();
-    Operation<Integer> barrier =
-        (Operation<Integer> & LookAhead.Barrier)
-            edit -> {
-              threads.add(Thread.currentThread().getName());
-              return next(edit);
-            };
-    submitAtOnce(Map.of(THIRD + 1, barrier));
+    ImpureOperation<Integer> impure =
+        edit -> {
+          threads.add(Thread.currentThread().getName());
+          return next(edit);
+        };
+    submitAtOnce(Map.of(THIRD + 1, impure));
 
     assertThat(consecutiveNumbers()).isEqualTo(ALL);
     assertThat(threads).containsExactly("registrar-writer");

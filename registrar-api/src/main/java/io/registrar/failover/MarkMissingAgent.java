@@ -1,6 +1,6 @@
 package io.registrar.failover;
 
-import io.registrar.Operation;
+import io.registrar.ImpureOperation;
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.operation.MarkAgentUnreachable;
@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  *     the registrar
  */
 record MarkMissingAgent(String id, Instant since, BooleanSupplier stillMissing)
-    implements Operation<Agent> {
+    implements ImpureOperation<Agent> {
   @Override
   public Agent perform(RegistryEdit edit) throws Refusal {
     return stillMissing.getAsBoolean()

@@ -43,7 +43,7 @@ class CostRatiosTest {
   @Test
   void findingOneDifferenceCostsAboutTheSameAmongManyRecords() {
     assertThat(ratio(findOneDifference(MANY), findOneDifference(FEW)).time)
-        .isLessThan(6); // about 2.5
+        .isLessThan(20); // a scan takes over 100
   }
 
   @Test

@@ -63,15 +63,15 @@ final class SizeScenario {
   static void takeTurns(Trial trial, Subprocess large, Subprocess small) throws IOException {
     for (int callers : List.of(64, 1)) {
       String warmUp = callers + " " + trial.options().warmUpSeconds;
-      ask(large, warmUp);
-      ask(small, warmUp);
+      askAlone(large, small, warmUp);
+      askAlone(small, large, warmUp);
       String turn = callers + " " + trial.options().seconds / 8;
       int turns = callers == 1 ? TURNS_OF_ONE_CALLER : TURNS;
       double largeRate = 0;
       double smallRate = 0;
       for (int i = 0; i < turns; i++) {
-        largeRate += ask(large, turn) / turns;
-        smallRate += ask(small, turn) / turns;
+        largeRate += askAlone(large, small, turn) / turns;
+        smallRate += askAlone(small, large, turn) / turns;
       }
       trial.report("large" + callers, largeRate);
       trial.report("small" + callers, smallRate);
@@ -80,11 +80,18 @@ final class SizeScenario {
   }
 
   private static double ask(Subprocess registry, String request) throws IOException {
-    registry.signal("CONT");
     registry.writeLine(request);
-    double answer = registry.readNumber();
-    registry.signal("STOP");
-    return answer;
+    return registry.readNumber();
+  }
+
+  private static double askAlone(Subprocess registry, Subprocess other, String request)
+      throws IOException {
+    other.signal("STOP");
+    try {
+      return ask(registry, request);
+    } finally {
+      other.signal("CONT");
+    }
   }
 
   /** Answers "CALLERS SECONDS" with a rate, and "heap" with the bytes in use. */
