@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * An agent of the cluster, in exactly one of three states.
  *
- * @param id its id, never reused
+ * @param id its id, unique in the registry
  * @param hostname the machine it runs on
  * @param port where it listens
  * @param attributes its labels

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * Preserves unknown fields and values from a later release, such as a new enum constant, when a
- * record is rewritten.
+ * Preserves unknown fields and values from a later release, such as a new constant of an enum that
+ * has a fallback, when a record is rewritten.
  *
  * <p>A value whose known part is unchanged keeps its stored form. A field is unknown if decoding
  * and re-encoding drops it. An array element whose known part is unchanged keeps its unknown data
