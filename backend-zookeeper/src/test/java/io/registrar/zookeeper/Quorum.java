@@ -73,6 +73,9 @@ public final class Quorum implements AutoCloseable {
       int port = free.get(SERVERS + j);
       if (i != j) {
         links[i][j] = TcpProxy.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        // A follower may connect before the new leader listens. If it is dropped, that leader waits
+        // out initLimit, and the election starts again.
+        links[i][j].retryServerFor(Duration.ofSeconds(2));
         port = links[i][j].address().getPort();
       }
       members.append(

@@ -41,7 +41,8 @@ class RecordTableTest {
       keys.add(entry.key());
       assertThat(entry.value()).isEqualTo(seen.then().get(entry.key()));
     }
-    assertThat(keys).containsExactlyInAnyOrderElementsOf(seen.then().keySet());
+    assertThat(keys.stream().sorted().toList())
+        .isEqualTo(seen.then().keySet().stream().sorted().toList());
   }
 
   private static EntryPayload changes(Random random, Map<RecordKey, byte[]> model) {

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A network between a client and a server on this machine that can be cut, held back and slowed
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TcpProxy implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
+  private static final long RETRY_NANOS = 20_000_000;
 
   private final InetSocketAddress server;
   private final ServerSocket listener;
@@ -38,6 +40,7 @@ public final class TcpProxy implements AutoCloseable {
   /** Held while connecting, so that a connection visible at the server is also counted here. */
   private final Object connecting = new Object();
 
+  private volatile Duration retryFor = Duration.ZERO;
   private volatile boolean refusing;
   private volatile boolean closed;
 
@@ -55,6 +58,15 @@ public final class TcpProxy implements AutoCloseable {
   /** Starts a proxy to this server on a free port of the loopback address. */
   public static TcpProxy to(InetSocketAddress server) throws IOException {
     return new TcpProxy(server, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+  }
+
+  /**
+   * Retries a server that does not listen yet for this long before closing the client's connection.
+   * The proxy accepts every connection, so a client that would retry a refused one cannot do that
+   * itself.
+   */
+  public void retryServerFor(Duration time) {
+    retryFor = time;
   }
 
   /** Where clients connect to. */
@@ -168,9 +180,9 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private void connect(Socket client) throws IOException {
-    Socket toServer = new Socket();
+    Socket toServer;
     try {
-      toServer.connect(server, CONNECT_MILLIS);
+      toServer = connectToServer();
     } catch (IOException e) {
       client.close();
       throw e;
@@ -179,5 +191,22 @@ public final class TcpProxy implements AutoCloseable {
         new ProxiedConnection(client, toServer, this::valve, connections::remove);
     connections.add(connection);
     connection.start();
+  }
+
+  private Socket connectToServer() throws IOException {
+    long start = System.nanoTime();
+    while (true) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(server, CONNECT_MILLIS);
+        return socket;
+      } catch (IOException e) {
+        socket.close();
+        if (closed || System.nanoTime() - start >= retryFor.toNanos()) {
+          throw e;
+        }
+        LockSupport.parkNanos(RETRY_NANOS);
+      }
+    }
   }
 }
