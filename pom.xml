@@ -95,6 +95,8 @@
 
     <!-- In how many JVMs a module's test classes run: two where the build has no other module to build meanwhile. -->
     <test.jvms>1</test.jvms>
+    <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
+    <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>
 
     <!-- How many calls the compatibility test kit's random histories have; 10,000 where nobody says so. -->
     <test.historyCalls>4000</test.historyCalls>
@@ -617,6 +619,7 @@
       <properties>
         <test.excluded>none</test.excluded>
         <test.secondGoes>0</test.secondGoes>
+        <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
         <test.jvm.collector>-XX:+UseG1GC</test.jvm.collector>
