@@ -52,7 +52,6 @@ final class CommitLoop implements Runnable {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final StorageSession session;
-
   private final RegistrarOptions options;
   private final SubmissionQueue queue;
   private final Patience patience;

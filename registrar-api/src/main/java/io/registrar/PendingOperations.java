@@ -14,7 +14,6 @@ final class PendingOperations {
   private final Deque<Submission.OfOperation<?>> operations = new ArrayDeque<>();
   private final List<Submission.OfConfirmation> confirmations = new ArrayList<>();
   private boolean oneByOne;
-
   private volatile int leftOver;
 
   void add(List<Submission> waiting) {
@@ -72,7 +71,6 @@ final class PendingOperations {
       }
     }
     oneByOne = oneByOne && !operations.isEmpty();
-
     leftOver = operations.size();
   }
 

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Operations wait in a bounded queue while a commit is in flight; all of them go into the next
  * commit (group commit), which is split only where the storage's limits demand it, or to overlap
  * deciding and committing when hundreds wait. A commit carries the records that changed, so its
- * cost does not grow with the registry.
+ * size does not grow with the registry.
  *
  * <p>All methods may be called by any thread. Callbacks on the returned futures run on the
  * registrar's single notification thread and must not block, unless they are registered with an

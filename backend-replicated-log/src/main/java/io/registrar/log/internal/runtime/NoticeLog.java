@@ -36,7 +36,6 @@ final class NoticeLog {
       case IMPOSTOR ->
           "was named as the sender of a message on another member's connection; the message"
               + " was ignored";
-
       case DUPLICATE_ID ->
           "is claimed by a second process with another directory, while the first is still"
               + " running; the second is refused";

@@ -35,7 +35,6 @@ final class Zeros {
     long unit =
         Math.max(
             PAGE_BYTES, Math.min(MAX_WRITE_BYTES, Long.highestOneBit(4L * expectedWriteBytes)));
-
     for (long at = from; at < to; ) {
       int length = (int) Math.min(unit - at % unit, to - at);
       file.write(SOURCE.slice(0, length), at);

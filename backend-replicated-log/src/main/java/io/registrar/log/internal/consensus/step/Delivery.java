@@ -79,7 +79,6 @@ public sealed interface Delivery {
     FOREIGN,
     /** A message whose sender id differs from the connection's member id. */
     IMPOSTOR,
-
     /** A joining replica claims the member id of a live incarnation. */
     DUPLICATE_ID
   }
