@@ -52,6 +52,8 @@ final class CommitLoop implements Runnable {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final StorageSession session;
+  private final Limits limits;
+  private final BatchSize preferredSize;
   private final RegistrarOptions options;
   private final SubmissionQueue queue;
   private final Patience patience;
@@ -63,7 +65,6 @@ final class CommitLoop implements Runnable {
   private final ReentrantLock writerLock = new ReentrantLock();
 
   private final PendingOperations pendingOperations = new PendingOperations();
-  private final Batcher batcher;
 
   // The batch in progress, and whether it was sent to the storage. Needed to fail its callers after
   // an unexpected exception.
@@ -99,7 +100,8 @@ final class CommitLoop implements Runnable {
     this.unknownHeaderFields = recovered.carried();
     this.ring =
         AuditRing.of(registry.records(), options.auditLimits(), options.decisionsKept(), ages);
-    this.batcher = new Batcher(queue, pendingOperations, limits, preferredSize, options);
+    this.limits = limits;
+    this.preferredSize = preferredSize;
     this.options = options;
     this.queue = queue;
     this.patience = patience;
@@ -169,7 +171,9 @@ final class CommitLoop implements Runnable {
     writerLock.lock();
     try {
       while (!isTerminated()) { // checked first: every dequeued submission must be answered
-        batcher.dequeue(patience.moment());
+        awaitMoreOperations();
+        pendingOperations.add(
+            queue.drain(options.queueCapacity() - pendingOperations.operations()));
         if (pendingOperations.isEmpty()) {
           return true;
         }
@@ -181,11 +185,20 @@ final class CommitLoop implements Runnable {
     }
   }
 
+  /**
+   * The callers of one batch submit again almost simultaneously. Committing the first alone would
+   * make the others wait for it, so every round would cost two commits.
+   */
+  private void awaitMoreOperations() {
+    if (pendingOperations.lastBatchSize() > 1 && pendingOperations.operations() == 0) {
+      queue.awaitAtLeast(pendingOperations.lastBatchSize(), patience.moment());
+    }
+  }
+
   private void closed() {
     writerLock.lock();
     try {
       finish(Termination.CLOSED, List.of());
-      batcher.close();
     } finally {
       writerLock.unlock();
     }
@@ -291,7 +304,6 @@ final class CommitLoop implements Runnable {
       // A steady stream of no-op operations must not starve leadership confirmations.
       return pendingOperations.hasConfirmations() ? confirm() : Optional.empty();
     }
-    batcher.decideSuccessorOf(pending);
     RegistryHeader next = header.raisedTo(pending.level()).describing(pending.records());
     MoveCommit moveCommit = pending.moveCommit();
     if (moveCommit != null) {
@@ -326,7 +338,6 @@ final class CommitLoop implements Runnable {
   private Optional<Termination> committed(PendingBatch pending, long version, InFlightCall call) {
     Duration took = call.age();
     patience.took(took.toNanos());
-    batcher.commitTook(took);
     registry = new Registry(version, session.epoch(), pending.records());
     ring = pending.ring();
     header = header.raisedTo(pending.level());
@@ -341,15 +352,14 @@ final class CommitLoop implements Runnable {
 
   private Optional<Termination> failAsUnreachable(
       List<Submission.OfOperation<?>> taken, UnavailableException e) {
-    batcher.commitFailed();
     outcomeNotifier.failed(taken, unreachable(e), Failure.UNREACHABLE);
     return Optional.empty();
   }
 
   private PendingBatch buildBatch() {
-    PendingBatch pending = batcher.begin(registry.records(), ring);
+    PendingBatch pending = new PendingBatch(registry, ring, limits, preferredSize);
     currentBatch = pending.taken();
-    batcher.fill(pending);
+    pendingOperations.fill(pending, options.clock());
     return pending;
   }
 

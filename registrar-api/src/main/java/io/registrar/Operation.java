@@ -4,13 +4,12 @@ package io.registrar;
  * A change to the registry as a pure function: it reads the current records, then puts and removes
  * some, or refuses.
  *
- * <p>It may run more than once, on different states, if its batch is split or the one before it
- * fails; only the last run counts. It must therefore have no side effects beyond the edit, must not
- * block, and must take times and random numbers as inputs. Operations run one at a time: on a
- * thread of the registrar, or on the caller's thread in {@link Registrar#applyAndWait}.
+ * <p>It may run more than once, on different states, if its batch is split; only the last run
+ * counts. It must therefore have no side effects beyond the edit, must not block, and must take
+ * times and random numbers as inputs. It runs on the registrar's writer thread, or on the caller's
+ * thread in {@link Registrar#applyAndWait}.
  *
  * @param <R> the type of the result, which is never null
- * @see ImpureOperation
  */
 @FunctionalInterface
 public interface Operation<R> {

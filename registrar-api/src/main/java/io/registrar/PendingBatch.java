@@ -1,6 +1,7 @@
 package io.registrar;
 
 import io.registrar.record.Records;
+import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Header;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * if it has one; 3. the batch that {@link #build} gives is within the limits.
  */
 final class PendingBatch {
-  private final Records base;
   private final Limits limits;
   private final BatchSize usual;
   private AuditRing ring;
@@ -37,12 +37,11 @@ final class PendingBatch {
   private int level;
   private @Nullable MoveCommit moveCommit;
 
-  PendingBatch(Records base, AuditRing ring, Limits limits, BatchSize usual) {
+  PendingBatch(Registry base, AuditRing ring, Limits limits, BatchSize usual) {
     this.limits = limits;
     this.usual = usual;
     this.ring = ring;
-    this.base = base;
-    this.records = base;
+    this.records = base.records();
   }
 
   /** Whether an operation was added to this batch. */
@@ -149,11 +148,6 @@ final class PendingBatch {
   /** The operations of this batch, in their order. */
   List<Submission.OfOperation<?>> taken() {
     return taken;
-  }
-
-  /** Whether its first operation was decided on this very state. */
-  boolean isBasedOn(Records state) {
-    return base == state;
   }
 
   /** The state after the batch. */

@@ -14,6 +14,7 @@ final class PendingOperations {
   private final Deque<Submission.OfOperation<?>> operations = new ArrayDeque<>();
   private final List<Submission.OfConfirmation> confirmations = new ArrayList<>();
   private boolean oneByOne;
+  private int lastBatchSize;
   private volatile int leftOver;
 
   void add(List<Submission> waiting) {
@@ -39,31 +40,20 @@ final class PendingOperations {
     return operations.size();
   }
 
+  /** How many operations the latest batch had. */
+  int lastBatchSize() {
+    return lastBatchSize;
+  }
+
   /** How many operations the latest batch had no room for; 0 once the registrar has ended. */
   int leftOver() {
     return leftOver;
   }
 
-  /** A copy of up to {@code count} pending operations, in order. */
-  List<Submission.OfOperation<?>> first(int count) {
-    return operations.stream().limit(count).toList();
-  }
-
-  /** Removes these operations if they are the first, in this order; otherwise removes none. */
-  boolean removeIfFirst(List<Submission.OfOperation<?>> expected) {
-    boolean first = first(expected.size()).equals(expected);
-    if (first) {
-      expected.forEach(operation -> operations.removeFirst());
-    }
-    return first;
-  }
-
-  /**
-   * Moves operations into a batch until it is full or has {@code max}; one after {@link #putBack}.
-   */
-  void fill(PendingBatch batch, int max, Clock clock) {
+  /** Moves operations into a batch until it is full; just one after {@link #putBack}. */
+  void fill(PendingBatch batch, Clock clock) {
     boolean full = false;
-    while (!full && !operations.isEmpty() && batch.taken().size() < (oneByOne ? 1 : max)) {
+    while (!full && !operations.isEmpty() && !(oneByOne && !batch.taken().isEmpty())) {
       full = batch.offer(operations.getFirst(), clock.instant()) == PendingBatch.Fit.FULL;
       if (!full) {
         operations.removeFirst();
@@ -71,6 +61,7 @@ final class PendingOperations {
       }
     }
     oneByOne = oneByOne && !operations.isEmpty();
+    lastBatchSize = batch.taken().size();
     leftOver = operations.size();
   }
 

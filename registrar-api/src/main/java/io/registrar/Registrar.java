@@ -41,9 +41,8 @@ import org.jspecify.annotations.Nullable;
  * #terminated} completes, and the master should restart.
  *
  * <p>Operations wait in a bounded queue while a commit is in flight; all of them go into the next
- * commit (group commit), which is split only where the storage's limits demand it, or to overlap
- * deciding and committing when hundreds wait. A commit carries the records that changed, so its
- * size does not grow with the registry.
+ * commit (group commit), which is split only where the storage's limits demand it. A commit carries
+ * the records that changed, so its size does not grow with the registry.
  *
  * <p>All methods may be called by any thread. Callbacks on the returned futures run on the
  * registrar's single notification thread and must not block, unless they are registered with an
@@ -280,9 +279,7 @@ public final class Registrar implements AutoCloseable {
       throws RegistrarException, InterruptedException {
     Outcome<Integer> raised =
         applyAndWait(
-            (ImpureOperation<Integer>)
-                edit -> formats.raiseLevel(edit, loop.level(), options.newestLevel()),
-            principal);
+            edit -> formats.raiseLevel(edit, loop.level(), options.newestLevel()), principal);
     if (raised instanceof Outcome.Refused<Integer> refused) {
       return new Outcome.Refused<>(refused.cause(), refused.reason());
     }
@@ -351,7 +348,7 @@ public final class Registrar implements AutoCloseable {
     submission.fail(new RegistrarEndedException(reason));
   }
 
-  static Thread daemon(Runnable task, String name) {
+  private static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;

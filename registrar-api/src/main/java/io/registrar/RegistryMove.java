@@ -97,26 +97,25 @@ public final class RegistryMove {
     long epoch = registrar.registry().epoch();
     Outcome<Integer> outcome =
         registrar.applyAndWait(
-            (ImpureOperation<Integer>)
-                edit -> {
-                  held.compareAndSet(0, System.nanoTime());
-                  try {
-                    filled.catchUp(edit.records(), Progress.NONE);
-                  } catch (StorageException e) {
-                    throw new Refusal(
-                        Refusal.Cause.CONFLICT,
-                        "the registry was not moved because the target failed: " + e.getMessage());
-                  }
-                  edit.commitMove(
-                      new MoveCommit(
-                          "to " + place.redactedFlags(),
-                          filled.successor(place.backend()),
-                          version -> {
-                            filled.activate(epoch, version);
-                            activated.set(System.nanoTime());
-                          }));
-                  return edit.records().size();
-                },
+            edit -> {
+              held.compareAndSet(0, System.nanoTime());
+              try {
+                filled.catchUp(edit.records(), Progress.NONE);
+              } catch (StorageException e) {
+                throw new Refusal(
+                    Refusal.Cause.CONFLICT,
+                    "the registry was not moved because the target failed: " + e.getMessage());
+              }
+              edit.commitMove(
+                  new MoveCommit(
+                      "to " + place.redactedFlags(),
+                      filled.successor(place.backend()),
+                      version -> {
+                        filled.activate(epoch, version);
+                        activated.set(System.nanoTime());
+                      }));
+              return edit.records().size();
+            },
             Principal.MASTER);
     if (outcome instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());

@@ -40,10 +40,6 @@ sealed interface Submission {
       return principal;
     }
 
-    boolean isImpure() {
-      return operation instanceof ImpureOperation;
-    }
-
     /** Runs the operation on an edit and keeps what it decided. */
     Decision decide(RegistryEdit edit) {
       try {

@@ -1,6 +1,6 @@
 package io.registrar.failover;
 
-import io.registrar.ImpureOperation;
+import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
 import io.registrar.operation.MarkAgentUnreachable;
@@ -17,11 +17,11 @@ import java.util.function.BooleanSupplier;
  *
  * @param id the agent's id
  * @param since when it was declared unreachable
- * @param stillMissing whether it has no completed or pending registration; called on a thread of
- *     the registrar
+ * @param stillMissing whether it has no completed or pending registration; called on the writer
+ *     thread
  */
 record MarkMissingAgent(String id, Instant since, BooleanSupplier stillMissing)
-    implements ImpureOperation<Agent> {
+    implements Operation<Agent> {
   @Override
   public Agent perform(RegistryEdit edit) throws Refusal {
     return stillMissing.getAsBoolean()
