@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
  * The protocol core under simulated faults, for as many seeds as an ordinary build has time for.
  */
 class SimulationTest {
-  private static final long SEEDS = Long.getLong("sim.build.seeds", 1_000);
+  private static final long SEEDS = Long.getLong("sim.build.seeds", 2_000);
   private static final Set<FaultClass> ALL = FaultClass.all();
 
   @Test
