@@ -69,12 +69,6 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.23.1</version>
-      <scope>test</scope>
-    </dependency>
     <!-- The servers that the stores of two of them are on. -->
     <dependency>
       <groupId>io.registrar</groupId>

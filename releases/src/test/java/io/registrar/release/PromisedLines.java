@@ -18,7 +18,7 @@ public final class PromisedLines {
     assertThat(today).as("what %s.txt promises", list).containsAll(read(list));
   }
 
-  private static List<String> read(String list) throws IOException {
+  public static List<String> read(String list) throws IOException {
     try (InputStream file = PromisedLines.class.getResourceAsStream("/promised/" + list + ".txt")) {
       byte[] bytes = Objects.requireNonNull(file, list).readAllBytes();
       return new String(bytes, StandardCharsets.UTF_8).lines().toList();
