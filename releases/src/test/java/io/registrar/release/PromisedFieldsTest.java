@@ -1,0 +1,49 @@
+package io.registrar.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.example.master.Main;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The master's OpenAPI document has the JSON fields that it had. This covers those that appear only
+ * in states which {@link PromisedHttpTest} does not reach.
+ */
+class PromisedFieldsTest {
+  private final Set<String> today = new TreeSet<>();
+  private JsonNode document;
+
+  @Test
+  void fieldsOfEverySchema() throws IOException {
+    try (InputStream file = Main.class.getResourceAsStream("/openapi.json")) {
+      document = new ObjectMapper().readTree(file);
+    }
+    document
+        .at("/components/schemas")
+        .properties()
+        .forEach(schema -> add(schema.getKey(), schema.getValue()));
+    PromisedLines.check("fields", today);
+  }
+
+  private void add(String path, JsonNode schema) {
+    if (schema.has("$ref")) {
+      JsonNode named = document.at(schema.get("$ref").asText().substring(1));
+      today.add(path + " " + named.path("type").asText("object"));
+    } else if (schema.path("type").isTextual()) {
+      today.add(path + " " + schema.get("type").asText());
+    } else {
+      schema.path("type").forEach(type -> today.add(path + " " + type.asText()));
+    }
+    schema
+        .path("properties")
+        .properties()
+        .forEach(it -> add(path + "." + it.getKey(), it.getValue()));
+    if (schema.has("items")) {
+      add(path + "[]", schema.get("items"));
+    }
+  }
+}
