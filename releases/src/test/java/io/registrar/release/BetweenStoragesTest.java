@@ -52,7 +52,7 @@ class BetweenStoragesTest {
     zooKeeper.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
     zooKeeper.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 500));
     PostgresServer postgres = PostgresServer.shared();
-    Path first = FirstRelease.unpack("leveldb-native", home.resolve("first"));
+    Path first = Release.FIRST.unpack("leveldb-native", home.resolve("first"));
     places =
         List.of(
             new Place("leveldb", first, Map.of()),
@@ -89,7 +89,7 @@ class BetweenStoragesTest {
             .run();
         assertThat(OpenedRegistry.read(to))
             .as(places.get(i).provider())
-            .containsExactlyInAnyOrderElementsOf(FirstRelease.records());
+            .containsExactlyInAnyOrderElementsOf(Release.FIRST.records());
       }
     }
   }
@@ -109,7 +109,7 @@ class BetweenStoragesTest {
         assertThat(OpenedRegistry.read(to).stream().filter(BetweenStoragesTest::isNoMaster))
             .as(next.provider())
             .containsExactlyInAnyOrderElementsOf(
-                FirstRelease.records().stream().filter(BetweenStoragesTest::isNoMaster).toList());
+                Release.FIRST.records().stream().filter(BetweenStoragesTest::isNoMaster).toList());
       }
     }
   }

@@ -15,25 +15,30 @@ import java.util.stream.Stream;
  * @param checkout its directory
  */
 record BuiltRelease(Path checkout) {
-  private static final String FIRST = "8f58f07";
-
   /** The version that is being tested. */
   static BuiltRelease today() {
     return new BuiltRelease(Path.of("..").toAbsolutePath().normalize());
   }
 
   /**
-   * The first release, built from git's history; {@code -Dregistrar.first=DIRECTORY} names a
-   * checkout that is built already.
+   * A release, built from git's history once in each directory, unless {@code
+   * -Dregistrar.built.COMMIT} names a checkout.
    */
-  static BuiltRelease first(Path directory) throws IOException, InterruptedException {
-    String built = System.getProperty("registrar.first");
+  static BuiltRelease of(Release release, Path directory) throws IOException, InterruptedException {
+    String built = System.getProperty("registrar.built." + release.commit());
     if (built != null) {
       return new BuiltRelease(Path.of(built));
     }
-    Path copy = directory.resolve("first");
+    Path copy = directory.resolve(release.commit());
+    if (!Files.exists(copy)) {
+      build(release, copy);
+    }
+    return new BuiltRelease(copy);
+  }
+
+  private static void build(Release release, Path copy) throws IOException, InterruptedException {
     run(today().checkout, "git", "clone", "--quiet", "--no-checkout", ".", copy.toString());
-    run(copy, "git", "checkout", "--quiet", FIRST);
+    run(copy, "git", "checkout", "--quiet", release.commit());
     run(
         copy,
         "mvn",
@@ -44,7 +49,6 @@ record BuiltRelease(Path checkout) {
         "-pl",
         "examples/reference-master",
         "-am");
-    return new BuiltRelease(copy);
   }
 
   private static void run(Path where, String... command) throws IOException, InterruptedException {

@@ -190,7 +190,8 @@ class MoveAtScaleTest {
       assertThat(records.size()).isGreaterThan(AGENTS);
       assertThat(records.equals(records(expected))).as("the same bytes in %s", place).isTrue();
       assertThat(records.stream().map(stored -> stored.key().kind()).distinct())
-          .containsAll(FirstRelease.records().stream().map(stored -> stored.key().kind()).toList());
+          .containsAll(
+              Release.FIRST.records().stream().map(stored -> stored.key().kind()).toList());
     }
   }
 
@@ -216,7 +217,7 @@ class MoveAtScaleTest {
   private Place filled() throws Exception {
     Place first =
         new Place(
-            "leveldb", FirstRelease.unpack("leveldb-native", home.resolve("first")), Map.of());
+            "leveldb", Release.FIRST.unpack("leveldb-native", home.resolve("first")), Map.of());
     RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
     try (Storage storage = first.open();
         Registrar registrar = Registrar.recover(storage, options)) {

@@ -24,6 +24,7 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.StoredRecord;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +50,20 @@ final class OpenedRegistry {
 
   private static final RecordType<Job> JOB = RecordType.json("job", Job.class, Job::name);
 
-  private OpenedRegistry() {}
+  private final Release release;
+  private final long epoch;
+  private final List<StoredRecord> records;
+
+  /** A store that the release has led twice. */
+  OpenedRegistry(Release release) throws IOException {
+    this(release, 2, release.records());
+  }
+
+  OpenedRegistry(Release release, long epoch, List<StoredRecord> records) {
+    this.release = release;
+    this.epoch = epoch;
+    this.records = records;
+  }
 
   /**
    * Goes through all of it.
@@ -58,7 +72,7 @@ final class OpenedRegistry {
    * @param home the work directory, in which the earlier release left its witness
    * @param options the storage's options
    */
-  static void check(String provider, Path home, Map<String, String> options) throws Exception {
+  void check(String provider, Path home, Map<String, String> options) throws Exception {
     try (Storage storage = open(provider, home, options)) {
       check(storage, Witness.in(home, provider));
     }
@@ -73,13 +87,13 @@ final class OpenedRegistry {
         StorageSettings.read(provider, RegistryName.DEFAULT, home, options), PATIENCE);
   }
 
-  static void check(Storage storage, Witness witness) throws Exception {
-    assertThat(read(storage)).containsExactlyInAnyOrderElementsOf(FirstRelease.records());
+  void check(Storage storage, Witness witness) throws Exception {
+    assertThat(read(storage)).containsExactlyInAnyOrderElementsOf(records);
     try (Registrar registrar = lead(storage, witness)) {
       Registry registry = registrar.registry();
-      assertThat(registry.epoch()).isEqualTo(3);
+      assertThat(registry.epoch()).isEqualTo(epoch + 1);
       for (RecordType<?> type : RegistrarOptions.BUILT_IN) {
-        if (type == AuditEntry.DECISION) {
+        if (type == AuditEntry.DECISION && release == Release.FIRST) {
           continue; // the first release had none
         }
         assertThat(registry.all(type)).as(type.kind()).isNotEmpty().doesNotContainNull();
@@ -102,7 +116,7 @@ final class OpenedRegistry {
         });
   }
 
-  static void checkAgain(Storage storage, Witness witness) throws Exception {
+  void checkAgain(Storage storage, Witness witness) throws Exception {
     Map<RecordKey, StoredRecord> now = new HashMap<>();
     read(storage).forEach(stored -> now.put(stored.key(), stored));
     assertThat(text(now.get(Agent.TYPE.key("later")))).contains("GONE", UNKNOWN_FIELDS);
@@ -116,17 +130,14 @@ final class OpenedRegistry {
             JOB.key("nightly"),
             MasterInfo.TYPE.key(MasterInfo.LEADING));
     assertThat(now.values())
-        .containsAll(
-            FirstRelease.records().stream()
-                .filter(record -> !changed.contains(record.key()))
-                .toList());
+        .containsAll(records.stream().filter(record -> !changed.contains(record.key())).toList());
     try (Registrar registrar = lead(storage, witness)) {
-      assertThat(registrar.registry().epoch()).isEqualTo(4);
+      assertThat(registrar.registry().epoch()).isEqualTo(epoch + 2);
       apply(registrar, new RemoveAgent("new"));
     }
   }
 
-  private static Registrar lead(Storage storage, Witness witness) throws Exception {
+  static Registrar lead(Storage storage, Witness witness) throws Exception {
     return Registrar.recover(
         storage,
         RegistrarOptions.leading(new MasterInfo("today", "", "", ""))

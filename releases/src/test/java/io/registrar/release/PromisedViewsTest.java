@@ -12,10 +12,14 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A database that is made today has the views of the first release, with their columns. */
+/**
+ * A database that is made today has the views of each earlier release, with their columns, and its
+ * metrics.
+ */
 class PromisedViewsTest {
   private static final String COLUMNS =
       """
@@ -26,12 +30,13 @@ class PromisedViewsTest {
 
   private final PostgresServer server = PostgresServer.shared();
 
-  @Test
-  void viewsAndTheirColumns(@TempDir Path home) throws Exception {
-    String first = server.createDatabase();
-    try (Connection connection = server.connect(first);
+  @ParameterizedTest
+  @EnumSource
+  void viewsAndTheirColumns(Release release, @TempDir Path home) throws Exception {
+    String released = server.createDatabase();
+    try (Connection connection = server.connect(released);
         Statement statement = connection.createStatement()) {
-      statement.execute(FirstRelease.text("postgresql.sql"));
+      statement.execute(release.text("postgresql.sql"));
     }
     String today = server.createDatabase();
     Map<String, String> options =
@@ -40,10 +45,10 @@ class PromisedViewsTest {
             "jdbc_user", PostgresServer.USER,
             "jdbc_password_file", server.passwordFile().toString());
     try (Storage made = OpenedRegistry.open("jdbc", home, options)) {
-      assertThat(made.gauges()).isNotEmpty();
+      PromisedLines.check("jdbc-metrics", made.gauges().keySet());
     }
-    assertThat(columns(first)).hasSizeGreaterThan(50);
-    assertThat(columns(today)).containsAll(columns(first));
+    assertThat(columns(released)).hasSizeGreaterThan(50);
+    assertThat(columns(today)).containsAll(columns(released));
   }
 
   private Set<String> columns(String database) throws SQLException {

@@ -20,15 +20,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three masters, of the first release and of today's, one registry: they are upgraded one by one
+ * Three masters, of an earlier release and of today's, one registry: they are upgraded one by one
  * and rolled back one by one while agents come and go. The lead moves all the while, and nothing is
  * lost.
+ *
+ * <p>{@code -Dregistrar.release=COMMIT} runs it against one release only, and {@code
+ * -Dregistrar.built.COMMIT=DIRECTORY} names a checkout that is built already.
  */
 @Tag("full")
 class RollingUpgradeTest {
@@ -36,7 +40,6 @@ class RollingUpgradeTest {
   private static final int CHANGES = 7;
 
   @TempDir private static Path built;
-  private static BuiltRelease first;
   private static final BuiltRelease TODAY = BuiltRelease.today();
 
   @TempDir private Path work;
@@ -49,19 +52,21 @@ class RollingUpgradeTest {
     List<String> of(int place);
   }
 
-  @BeforeAll
-  static void build() throws Exception {
-    first = BuiltRelease.first(built);
+  static Stream<Release> releases() {
+    String only = System.getProperty("registrar.release");
+    return Stream.of(Release.values()).filter(it -> only == null || it.commit().equals(only));
   }
 
-  @Test
-  void theReplicatedLog() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void theReplicatedLog(Release release) throws Exception {
     String members = "";
     for (int place = 1; place <= MASTERS; place++) {
       members += (place == 1 ? "" : ",") + place + "@127.0.0.1:" + freePort();
     }
     String all = members;
     upgrade(
+        release,
         place ->
             List.of(
                 "--registry=replicated_log",
@@ -70,11 +75,13 @@ class RollingUpgradeTest {
                 "--log_election_timeout=4secs"));
   }
 
-  @Test
-  void postgreSql() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void postgreSql(Release release) throws Exception {
     PostgresServer server = PostgresServer.shared();
     String database = server.createDatabase();
     upgrade(
+        release,
         place ->
             List.of(
                 "--registry=jdbc",
@@ -83,19 +90,22 @@ class RollingUpgradeTest {
                 "--jdbc_password_file=" + server.passwordFile()));
   }
 
-  @Test
-  void zooKeeper() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releases")
+  void zooKeeper(Release release) throws Exception {
     try (Quorum ensemble = Quorum.start(40)) {
       upgrade(
+          release,
           place ->
               List.of("--registry=zookeeper", "--zk=zk://" + ensemble.addresses() + "/upgrade"));
     }
   }
 
-  private void upgrade(StorageFlags storage) throws Exception {
+  private void upgrade(Release release, StorageFlags storage) throws Exception {
+    BuiltRelease earlier = BuiltRelease.of(release, built);
     for (int place = 1; place <= MASTERS; place++) {
       ports.add(freePort());
-      versions.add(first);
+      versions.add(earlier);
       masters.add(start(place, storage));
     }
     ExecutorService agents = Executors.newSingleThreadExecutor();
@@ -107,7 +117,7 @@ class RollingUpgradeTest {
         // Whoever leads goes first, so that the lead moves between the versions.
         int place = change % 2 == 0 ? leader() : other(leader());
         masters.get(place - 1).close();
-        versions.set(place - 1, versions.get(place - 1) == first ? TODAY : first);
+        versions.set(place - 1, versions.get(place - 1) == earlier ? TODAY : earlier);
         masters.set(place - 1, start(place, storage));
         awaitLeader(storage);
       }

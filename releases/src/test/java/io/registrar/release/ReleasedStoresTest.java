@@ -16,37 +16,48 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What was stored with the first release opens whole, and is written on. */
-class FirstReleaseStoresTest {
+/** What was stored with an earlier release opens whole, and is written on. */
+class ReleasedStoresTest {
   @TempDir private Path home;
 
   @ParameterizedTest
-  @CsvSource({"native,native", "native,java", "java,java", "java,native"})
-  void levelDb(String wroteIt, String opensIt) throws Exception {
-    FirstRelease.unpack("leveldb-" + wroteIt, home);
-    OpenedRegistry.check("leveldb", home, Map.of("leveldb_engine", opensIt));
+  @CsvSource({
+    "FIRST,native,native",
+    "FIRST,native,java",
+    "FIRST,java,java",
+    "FIRST,java,native",
+    "SIXTH,native,native",
+    "SIXTH,native,java",
+    "SIXTH,java,java",
+    "SIXTH,java,native"
+  })
+  void levelDb(Release release, String wroteIt, String opensIt) throws Exception {
+    release.unpack("leveldb-" + wroteIt, home);
+    new OpenedRegistry(release).check("leveldb", home, Map.of("leveldb_engine", opensIt));
   }
 
-  @Test
-  void theLogOfOneMember() throws Exception {
-    FirstRelease.unpack("log", home);
-    OpenedRegistry.check("replicated_log", home, Map.of());
+  @ParameterizedTest
+  @EnumSource
+  void theLogOfOneMember(Release release) throws Exception {
+    release.unpack("log", home);
+    new OpenedRegistry(release).check("replicated_log", home, Map.of());
   }
 
-  @Test
-  void theLogOfThreeMembers() throws Exception {
-    FirstRelease.unpack("log-ensemble", home);
+  @ParameterizedTest
+  @EnumSource
+  void theLogOfThreeMembers(Release release) throws Exception {
+    release.unpack("log-ensemble", home);
     Witness witness = Witness.in(home.resolve("1"), "replicated_log");
     List<Storage> members = openMembers();
-    OpenedRegistry.check(members.get(0), witness);
+    new OpenedRegistry(release).check(members.get(0), witness);
     members.forEach(Storage::close);
     members = openMembers();
-    OpenedRegistry.checkAgain(members.get(0), witness);
+    new OpenedRegistry(release).checkAgain(members.get(0), witness);
     members.forEach(Storage::close);
   }
 
@@ -70,30 +81,32 @@ class FirstReleaseStoresTest {
     }
   }
 
-  @Test
-  void zooKeeper() throws Exception {
-    Path data = FirstRelease.unpack("zookeeper", home.resolve("server"));
-    Files.writeString(home.resolve(Witness.FILE_NAME), FirstRelease.text("zookeeper.witness"));
+  @ParameterizedTest
+  @EnumSource
+  void zooKeeper(Release release) throws Exception {
+    Path data = release.unpack("zookeeper", home.resolve("server"));
+    Files.writeString(home.resolve(Witness.FILE_NAME), release.text("zookeeper.witness"));
     ZooKeeperServer server = new ZooKeeperServer(data.toFile(), data.toFile(), 500);
     NIOServerCnxnFactory connections = new NIOServerCnxnFactory();
     connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
     connections.startup(server);
     try {
       String place = "zk://127.0.0.1:" + connections.getLocalPort() + "/registrar";
-      OpenedRegistry.check("zookeeper", home, Map.of("zk", place));
+      new OpenedRegistry(release).check("zookeeper", home, Map.of("zk", place));
     } finally {
       connections.shutdown();
     }
   }
 
-  @Test
-  void postgreSql() throws Exception {
-    Files.writeString(home.resolve(Witness.FILE_NAME), FirstRelease.text("postgresql.witness"));
+  @ParameterizedTest
+  @EnumSource
+  void postgreSql(Release release) throws Exception {
+    Files.writeString(home.resolve(Witness.FILE_NAME), release.text("postgresql.witness"));
     PostgresServer server = PostgresServer.shared();
     String database = server.createDatabase();
     try (Connection connection = server.connect(database);
         Statement statement = connection.createStatement()) {
-      statement.execute(FirstRelease.text("postgresql.sql"));
+      statement.execute(release.text("postgresql.sql"));
     }
     Map<String, String> options = new TreeMap<>();
     options.put("jdbc_url", server.url(database));
@@ -101,7 +114,7 @@ class FirstReleaseStoresTest {
     options.put("jdbc_password_file", server.passwordFile().toString());
     // A dump that was restored is on another server, which somebody has to accept.
     options.put("jdbc_accept_system", systemOf(server));
-    OpenedRegistry.check("jdbc", home, options);
+    new OpenedRegistry(release).check("jdbc", home, options);
   }
 
   private static String systemOf(PostgresServer server) throws Exception {

@@ -12,18 +12,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The test data that the first release has written; see the README beside it. */
-final class FirstRelease {
+/** A release whose stores are test data; see the README beside them. */
+enum Release {
+  FIRST("8f58f07"),
+  SIXTH("044760f");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private FirstRelease() {}
+  private final String commit;
+
+  Release(String commit) {
+    this.commit = commit;
+  }
+
+  String commit() {
+    return commit;
+  }
 
   /** The records that each of its stores holds. */
-  static List<StoredRecord> records() throws IOException {
+  List<StoredRecord> records() throws IOException {
     List<StoredRecord> records = new ArrayList<>();
     for (String line : text("records.jsonl").lines().toList()) {
       String[] parts = JSON.readValue(line, String[].class);
@@ -34,14 +46,21 @@ final class FirstRelease {
     return records;
   }
 
-  static String text(String name) throws IOException {
+  String text(String name) throws IOException {
     try (InputStream file = file(name)) {
       return new String(file.readAllBytes(), UTF_8);
     }
   }
 
+  Path copy(String name, Path target) throws IOException {
+    try (InputStream file = file(name)) {
+      Files.copy(file, target);
+    }
+    return target;
+  }
+
   /** Unpacks a store, and returns where it is. */
-  static Path unpack(String name, Path into) throws IOException {
+  Path unpack(String name, Path into) throws IOException {
     try (ZipInputStream archive = new ZipInputStream(file(name + ".zip"))) {
       for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
         Path path = into.resolve(entry.getName());
@@ -52,7 +71,8 @@ final class FirstRelease {
     return into;
   }
 
-  private static InputStream file(String name) {
-    return Objects.requireNonNull(FirstRelease.class.getResourceAsStream("/first/" + name), name);
+  private InputStream file(String name) {
+    String path = "/" + name().toLowerCase(Locale.ROOT) + "/" + name;
+    return Objects.requireNonNull(Release.class.getResourceAsStream(path), path);
   }
 }
