@@ -36,6 +36,15 @@ public interface StorageProvider {
   }
 
   /**
+   * Refuses settings under which a move or a restore cannot safely fill a new registry, such as
+   * those that need other masters to run meanwhile. Called before the target is opened. Must not
+   * open, create or wait for anything. Accepts all settings by default.
+   *
+   * @throws IncompatibleException with the steps to take instead
+   */
+  default void checkTarget(StorageSettings settings) throws IncompatibleException {}
+
+  /**
    * Opens a registry, creating an empty one where there is none. Fences no session.
    *
    * @param settings which registry, where, and the provider's own options
