@@ -30,11 +30,21 @@ record FetchedRegistry(
   static FetchedRegistry read(
       Snapshot snapshot, RegistryValidation registryValidation, RegistrarOptions options)
       throws StorageException, RecoveryException {
+    return read(snapshot, () -> SharedArrays.next(snapshot), registryValidation, options);
+  }
+
+  /** As above, with the call that yields the snapshot's next record. */
+  static FetchedRegistry read(
+      Snapshot snapshot,
+      Watchdog.Call<Optional<StoredRecord>, StorageException> nextRecord,
+      RegistryValidation registryValidation,
+      RegistrarOptions options)
+      throws StorageException, RecoveryException {
     Optional<RegistryHeader> found = registryValidation.check(snapshot);
     RecordsLoader loader = new RecordsLoader(options.types(), options.setAside());
-    for (Optional<StoredRecord> next = SharedArrays.next(snapshot);
+    for (Optional<StoredRecord> next = nextRecord.make();
         next.isPresent();
-        next = SharedArrays.next(snapshot)) {
+        next = nextRecord.make()) {
       loader.add(next.get());
     }
     Records records = finish(loader);

@@ -23,7 +23,8 @@ final class FormatUpgrader {
     this.storage = storage;
   }
 
-  void follow(int level, Duration timeout) {
+  /** Returns whether the storage now has the formats of this level. */
+  boolean follow(int level, Duration timeout) {
     try {
       storage.upgrade(level, timeout);
       waitsFor = Optional.empty();
@@ -31,6 +32,7 @@ final class FormatUpgrader {
       LOG.warn("the storage stays in an older format than level {} allows", level, e);
       waitsFor = Optional.of(String.valueOf(e.getMessage()));
     }
+    return waitsFor.isEmpty();
   }
 
   /** Why the storage is still in an older format; empty if it is not. */

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Sharing;
 import io.registrar.record.Records;
 import io.registrar.record.RecordsLoader;
 import io.registrar.spi.Batch;
@@ -201,7 +202,8 @@ final class MoveTarget implements AutoCloseable {
 
   /** The registry's identity in the target. */
   RegistrySuccessor successor(String backend) {
-    return new RegistrySuccessor(backend, id, session.epoch(), floor.version());
+    return new RegistrySuccessor(
+        backend, id, session.epoch(), floor.version(), Sharing.of(storage));
   }
 
   @Override

@@ -1,21 +1,23 @@
 package io.registrar;
 
 import io.registrar.record.Records;
-import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Floor;
-import io.registrar.spi.Header;
+import io.registrar.spi.HeadLookup.Head;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
-import io.registrar.spi.StorageSession;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
 
 /**
  * The source and target of a move that the source has already committed. Finishes an interrupted
  * move, or undoes one whose target is unchanged.
+ *
+ * <p>Both steps first read without fencing, so that a mistaken one deposes nobody. Before either
+ * activates a place, it fences both and reads both again: a commit of an earlier, interrupted step
+ * may still be on its way to the other place.
  */
 public final class MovedRegistry {
   private static final String OWNER = "a move of a registry";
@@ -50,46 +52,24 @@ public final class MovedRegistry {
    * @throws DamagedException if the target lacks records
    */
   public RegistryHead finish() throws StorageException {
-    RegistryHeader source;
-    RegistryOrigin origin;
-    try (Snapshot before = old.read(timeout)) {
-      source = readSourceHeader(before);
-      origin =
-          new RegistryOrigin(
-              source.registry(), before.epoch(), before.version(), RegistryOrigin.Role.MOVED);
+    Ends before = read();
+    before.requireNotMovedOn();
+    if (before.there().state() == RegistryState.ACTIVE) { // a master may be leading there
+      return RegistryHead.of(before.there());
     }
-    try (Snapshot before = target.read(timeout)) { // a master may be leading there
-      RegistryHeader there = readHeaderToFinish(before, source);
-      if (there.state() == RegistryState.ACTIVE) {
-        return RegistryHead.of(there);
+    try (FencedHead from = FencedHead.acquire(old, OWNER, Floor.NONE, timeout);
+        FencedHead to = FencedHead.acquire(target, OWNER, before.floor(), timeout)) {
+      Ends now = readFenced(from, to);
+      now.requireNotMovedOn();
+      if (now.there().state() == RegistryState.ACTIVE) {
+        return RegistryHead.of(now.there());
       }
-    }
-    try (StorageSession session = target.acquire(OWNER, Floor.NONE, timeout)) {
-      RegistryHeader there;
-      Header carried;
-      Records records;
-      try (Snapshot atFence = session.snapshot()) {
-        there = readHeaderToFinish(atFence, source);
-        carried = RegistryHeader.carried(atFence.header());
-        if (there.state() == RegistryState.ACTIVE) {
-          return RegistryHead.of(there);
-        }
-        records = MoveTarget.read(atFence);
-      }
-      if (!source.describes(records)) {
-        throw new DamagedException(
-            "the target has "
-                + records.size()
-                + " records with digest "
-                + records.digest()
-                + ", but the source had "
-                + source.records()
-                + " with digest "
-                + source.digest()
-                + ": take the move back and retry with an empty target");
-      }
-      RegistryHeader active = there.from(origin).as(RegistryState.ACTIVE, "").describing(records);
-      write(session, active, carried);
+      Records records = to.records();
+      now.requireComplete(records);
+      RegistryOrigin origin = origin(now.source(), from.head(), from.head().version());
+      RegistryHeader active =
+          now.there().from(origin).as(RegistryState.ACTIVE, "").describing(records);
+      to.replace(active);
       return RegistryHead.of(active);
     }
   }
@@ -102,125 +82,135 @@ public final class MovedRegistry {
    *     are not the source and target of one move; nothing was changed
    */
   public RegistryHead takeBack(RegistryMove.Place place) throws StorageException {
-    RegistryHeader source;
-    RegistrySuccessor back;
-    try (Snapshot before = old.read(timeout)) {
-      source = readSourceHeader(before);
-      back =
+    Ends before = read();
+    before.requireNotLed();
+    try (FencedHead from = FencedHead.acquire(old, OWNER, Floor.NONE, timeout);
+        FencedHead to = FencedHead.acquire(target, OWNER, before.floor(), timeout)) {
+      Ends now = readFenced(from, to);
+      now.requireNotLed();
+      Head source = from.head();
+      RegistrySuccessor back =
           new RegistrySuccessor(
-              place.backend(), source.registry(), before.epoch(), before.version());
+              place.backend(), now.source().registry(), source.epoch(), source.version(), null);
+      long left = to.replace(now.there().movedTo(back, "back to " + place.redactedFlags()));
+      // This origin lets machines whose witness points to the target accept the source again.
+      RegistryHeader active =
+          now.source().from(origin(now.there(), to.head(), left)).as(RegistryState.ACTIVE, "");
+      from.replace(active);
+      return RegistryHead.of(active);
     }
-    RegistryOrigin there =
-        change(
-            target,
-            found -> found.movedTo(back, "back to " + place.redactedFlags()),
-            found -> requireNotLed(readTargetHeader(found, source), source));
-    // This origin lets machines whose witness points to the target accept the source again.
-    UnaryOperator<RegistryHeader> reactivate =
-        found -> found.from(there).as(RegistryState.ACTIVE, "");
-    change(old, reactivate, MovedRegistry::readSourceHeader);
-    return RegistryHead.of(reactivate.apply(source));
   }
 
-  /** Changes a header and returns the origin that refers to that commit. */
-  private RegistryOrigin change(Storage storage, UnaryOperator<RegistryHeader> how, Check check)
-      throws StorageException {
-    try (Snapshot before = storage.read(timeout)) {
-      check.accept(before); // avoids fencing a leader needlessly
+  private static RegistryOrigin origin(RegistryHeader left, Head atFence, long version) {
+    return new RegistryOrigin(left.registry(), atFence.epoch(), version, RegistryOrigin.Role.MOVED);
+  }
+
+  private Ends read() throws StorageException {
+    RegistryHeader source;
+    try (Snapshot snapshot = old.read(timeout)) {
+      source = RegistryHeader.of(snapshot.header());
     }
-    try (StorageSession session = storage.acquire(OWNER, Floor.NONE, timeout)) {
-      RegistryHeader changed;
-      Header carried;
-      try (Snapshot atFence = session.snapshot()) {
-        check.accept(atFence);
-        changed = how.apply(RegistryHeader.read(atFence.header()));
-        carried = RegistryHeader.carried(atFence.header());
+    Ends.requireMoved(source);
+    try (Snapshot snapshot = target.read(timeout)) {
+      if (snapshot.header().isEmpty()) {
+        throw Ends.wrongTarget(source, "the target holds no registry");
       }
-      long version = write(session, changed, carried);
-      return new RegistryOrigin(
-          changed.registry(), session.epoch(), version, RegistryOrigin.Role.MOVED);
+      return Ends.of(source, RegistryHeader.of(snapshot.header()));
     }
   }
 
-  private long write(StorageSession session, RegistryHeader header, Header carried)
-      throws StorageException {
-    return session.commit(
-        Batch.of(header.write(carried)).delete(RegistryHeader.NO_RECORD).build(), timeout);
+  /**
+   * Confirming the first fence after the second shows that both held at once. Of two steps that get
+   * this far, the later has therefore fenced the earlier in both places.
+   */
+  private static Ends readFenced(FencedHead from, FencedHead to) throws StorageException {
+    from.confirm();
+    return Ends.of(from.header(), to.header());
   }
 
-  private static RegistryHeader readSourceHeader(Snapshot found) throws IncompatibleException {
-    RegistryHead head = RegistryHead.of(found);
-    RegistryHeader header = RegistryHeader.read(found.header());
-    if (header.state() != RegistryState.MOVED || header.successor() == null) {
-      throw new IncompatibleException(
-          "the registry "
-              + head.registry()
-              + " has not moved from the source: it is "
-              + head.state()
-              + " there");
+  /** The headers of a moved source and of the registry that it points to. */
+  private record Ends(RegistryHeader source, RegistryHeader there) {
+    static Ends of(RegistryHeader source, RegistryHeader there) throws IncompatibleException {
+      if (!requireMoved(source).registry().equals(there.registry())) {
+        throw wrongTarget(
+            source, "not to the registry " + there.registry() + " that is at the target");
+      }
+      return new Ends(source, there);
     }
-    return header;
-  }
 
-  /** Activating a target that has moved on would leave two active registries. */
-  private static RegistryHeader readHeaderToFinish(Snapshot found, RegistryHeader source)
-      throws IncompatibleException {
-    RegistryHeader there = readTargetHeader(found, source);
-    if (hasMovedOn(there, source)) {
-      throw new IncompatibleException(
-          "this move is complete, and the registry has since moved "
-              + there.note()
-              + "; start the masters with those flags");
+    static RegistrySuccessor requireMoved(RegistryHeader source) throws IncompatibleException {
+      RegistrySuccessor successor = source.successor();
+      if (source.state() != RegistryState.MOVED || successor == null) {
+        throw new IncompatibleException(
+            "the registry "
+                + source.registry()
+                + " has not moved from the source: it is "
+                + source.state()
+                + " there");
+      }
+      return successor;
     }
-    return there;
-  }
 
-  private static boolean hasMovedOn(RegistryHeader there, RegistryHeader source) {
-    RegistrySuccessor further = there.successor();
-    return there.state() == RegistryState.MOVED
-        && (further == null || !further.registry().equals(source.registry()));
-  }
-
-  private static RegistryHeader readTargetHeader(Snapshot found, RegistryHeader source)
-      throws IncompatibleException {
-    RegistryHead head = RegistryHead.of(found);
-    RegistrySuccessor successor = source.successor();
-    if (successor == null || !successor.registry().equals(head.registry())) {
-      throw new IncompatibleException(
+    static IncompatibleException wrongTarget(RegistryHeader source, String found) {
+      return new IncompatibleException(
           "the registry "
               + source.registry()
               + " has moved "
               + source.note()
-              + ", and not to the registry "
-              + head.registry()
-              + " that is at the target");
+              + ", and "
+              + found
+              + "; check the target's flags and mounts, or, if it is lost for good, save the source"
+              + " with 'registrar snapshot save' and restore that file");
     }
-    return RegistryHeader.read(found.header());
-  }
 
-  /**
-   * A new leader's first commit records its identity and so changes the digest. A leader that
-   * continued after its own move changes it with its first write. A target marked as moved was led,
-   * unless this undo marked it.
-   */
-  private static void requireNotLed(RegistryHeader there, RegistryHeader source)
-      throws IncompatibleException {
-    boolean led =
-        switch (there.state()) {
-          case IMPORTING -> false;
-          case ACTIVE -> !there.digest().equals(source.digest());
-          case MOVED -> hasMovedOn(there, source);
-        };
-    if (led) {
-      throw new IncompatibleException(
-          "a master has led the registry in the target, so acknowledged changes would be"
-              + " lost; run a normal move in the opposite direction instead");
+    Floor floor() {
+      return Objects.requireNonNull(source.successor()).floor();
     }
-  }
 
-  /** Validates a registry before it is changed. */
-  @FunctionalInterface
-  private interface Check {
-    void accept(Snapshot found) throws StorageException;
+    /** Activating a target that has moved on would leave two active registries. */
+    void requireNotMovedOn() throws IncompatibleException {
+      if (hasMovedOn()) {
+        throw new IncompatibleException(
+            "this move is complete, and the registry has since moved "
+                + there.note()
+                + "; start the masters with those flags");
+      }
+    }
+
+    /**
+     * A new leader's first commit records its identity and so changes the digest. A leader that
+     * continued after its own move changes it with its first write. A target marked as moved was
+     * led, unless this undo marked it.
+     */
+    void requireNotLed() throws IncompatibleException {
+      boolean changed =
+          there.state() == RegistryState.ACTIVE && !there.digest().equals(source.digest());
+      if (changed || hasMovedOn()) {
+        throw new IncompatibleException(
+            "a master has led the registry in the target, so acknowledged changes would be"
+                + " lost; run a normal move in the opposite direction instead");
+      }
+    }
+
+    private boolean hasMovedOn() {
+      RegistrySuccessor further = there.successor();
+      return there.state() == RegistryState.MOVED
+          && (further == null || !further.registry().equals(source.registry()));
+    }
+
+    void requireComplete(Records records) throws DamagedException {
+      if (!source.describes(records)) {
+        throw new DamagedException(
+            "the target has "
+                + records.size()
+                + " records with digest "
+                + records.digest()
+                + ", but the source had "
+                + source.records()
+                + " with digest "
+                + source.digest()
+                + ": take the move back and retry with an empty target");
+      }
+    }
   }
 }

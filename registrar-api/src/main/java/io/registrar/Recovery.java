@@ -6,16 +6,18 @@ import io.registrar.record.Registry;
 import io.registrar.record.SetAside;
 import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.DurationText;
 import io.registrar.spi.Floor;
-import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * Takes over a registry: validates the header before fencing, acquires a session, reads and
  * verifies every record, and commits the new leader's identity. Each error states what was found
  * and what to do.
+ *
+ * <p>The caller may hold a lease, so every call to the storage or the witness is watched: if one
+ * hangs, recovery fails and another master can lead.
  */
 final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -31,83 +36,98 @@ final class Recovery {
   private final Storage storage;
   private final RegistrarOptions options;
   private final LongFunction<Optional<Records>> warm;
-  private final RegistryValidation registryValidation;
+  private final Watchdog<RecoveryException> watchdog = new Watchdog<>();
 
-  private Recovery(Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
-      throws RecoveryException {
+  private Recovery(
+      Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm) {
     this.storage = storage;
     this.options = options;
     this.warm = warm;
-    this.registryValidation = RegistryValidation.of(storage, options);
   }
 
   /**
    * @param warm the records at a version, if this process has them in memory
    * @throws RecoveryException if the registry may not or cannot be led; no session is left open
    */
-  static Recovered run(
+  static Registrar run(
       Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
       throws RecoveryException {
     Recovery recovery = new Recovery(storage, options, warm);
+    return recovery.watchdog.run("registrar-recovery", recovery::recover, Registrar::close);
+  }
+
+  private Registrar recover() throws RecoveryException {
+    long start = System.nanoTime();
+    RegistryValidation validation = onWitness(() -> RegistryValidation.of(storage, options));
     try {
-      long start = System.nanoTime();
-      recovery.validateBeforeFencing();
-      return recovery.takeOver(recovery.acquire(), start);
-    } catch (StorageException e) {
-      throw notRecovered(e);
-    }
-  }
-
-  private static RecoveryException notRecovered(StorageException e) {
-    return new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
-  }
-
-  private StorageSession acquire() throws StorageException {
-    return storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout());
-  }
-
-  /** A master that may not lead must not fence the current leader. */
-  private void validateBeforeFencing() throws StorageException, RecoveryException {
-    if (storage instanceof HeadLookup lookup) {
-      registryValidation.check(lookup.readHead(options.fetchTimeout()));
-      return;
-    }
-    try (Snapshot current = storage.read(options.fetchTimeout())) {
-      registryValidation.check(current);
-    }
-  }
-
-  private Recovered takeOver(StorageSession session, long start) throws RecoveryException {
-    try {
-      FetchedRegistry fetched;
-      try (Snapshot snapshot = session.snapshot()) {
-        fetched = fetch(snapshot);
-      }
-      long fetchNanos = System.nanoTime() - start;
-      options
-          .observer()
-          .recovered(
-              Duration.ofNanos(fetchNanos),
-              fetched.records().size(),
-              fetched.records().sizeBytes());
-      return lead(session, fetched);
+      // A master that may not lead must not fence the current leader.
+      validation.check(reading(() -> RegistryReader.readHead(storage, options.fetchTimeout())));
+      StorageSession session =
+          reading(() -> storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout()));
+      return takeOver(session, validation, start);
     } catch (CommitUnknownException e) {
-      session.close();
       throw new RecoveryException(
           "it is not known whether the first commit took effect; restart to find out: "
               + e.getMessage(),
           e);
     } catch (StorageException e) {
-      session.close();
-      throw notRecovered(e);
-    } catch (RecoveryException | RuntimeException | Error e) {
-      session.close();
+      throw new RecoveryException("the registry cannot be recovered: " + e.getMessage(), e);
+    }
+  }
+
+  private Registrar takeOver(StorageSession session, RegistryValidation validation, long start)
+      throws StorageException, RecoveryException {
+    try {
+      FetchedRegistry fetched;
+      try (Snapshot snapshot = session.snapshot()) {
+        fetched = fetch(snapshot, validation);
+      }
+      Records records = fetched.records();
+      Duration took = Duration.ofNanos(System.nanoTime() - start);
+      options.observer().recovered(took, records.size(), records.sizeBytes());
+      Recovered recovered = lead(session, fetched);
+      FormatUpgrader formats = new FormatUpgrader(storage);
+      writing(() -> formats.follow(recovered.header().level(), options.storeTimeout()));
+      WitnessUpdater witness = onWitness(() -> WitnessUpdater.start(recovered, storage, options));
+      return new Registrar(recovered, storage, options, formats, witness);
+    } catch (StorageException | RecoveryException | RuntimeException | Error e) {
+      watchdog.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);
       throw e;
     }
   }
 
+  private <T> T reading(Watchdog.Call<T, StorageException> call) throws StorageException {
+    return watchdog.watch(options.fetchTimeout(), Recovery::storageHangs, call);
+  }
+
+  private <T> T writing(Watchdog.Call<T, StorageException> call) throws StorageException {
+    return watchdog.watch(options.storeTimeout(), Recovery::storageHangs, call);
+  }
+
+  private <T> T onWitness(Watchdog.Call<T, RecoveryException> call) throws RecoveryException {
+    return watchdog.watch(options.storeTimeout(), this::witnessHangs, call);
+  }
+
+  private static RecoveryException storageHangs(Duration waited) {
+    String why = "the storage has not answered within " + DurationText.format(waited);
+    return new RecoveryException(
+        "the registry cannot be recovered: " + why + ", long after its timeout; check its disk",
+        new TimeoutException(why));
+  }
+
+  private RecoveryException witnessHangs(Duration waited) {
+    return new RecoveryException(
+        "the witness "
+            + options.witness().map(Witness::file).map(String::valueOf).orElse("")
+            + " was not read or written within "
+            + DurationText.format(waited)
+            + ": check whether its disk is hung",
+        null);
+  }
+
   /** Cached records are verified against the header, just like fetched ones. */
-  private FetchedRegistry fetch(Snapshot snapshot) throws StorageException, RecoveryException {
+  private FetchedRegistry fetch(Snapshot snapshot, RegistryValidation registryValidation)
+      throws StorageException, RecoveryException {
     Optional<Records> known = warm.apply(snapshot.version());
     Optional<FetchedRegistry> fetched =
         known.isPresent()
@@ -119,7 +139,11 @@ final class Recovery {
     }
     return fetched.isPresent()
         ? fetched.get()
-        : FetchedRegistry.read(snapshot, registryValidation, options);
+        : FetchedRegistry.read(
+            snapshot,
+            () -> reading(() -> SharedArrays.next(snapshot)),
+            registryValidation,
+            options);
   }
 
   private Recovered lead(StorageSession session, FetchedRegistry fetched) throws StorageException {
@@ -127,7 +151,7 @@ final class Recovery {
     RecordKey key = MasterInfo.TYPE.keyOf(options.master());
     Header header = fetched.header().describing(led).write(fetched.carried());
     Batch batch = Batch.of(header).put(key, led.bytes(key).orElseThrow()).build();
-    long version = session.commit(batch, options.storeTimeout());
+    long version = writing(() -> session.commit(batch, options.storeTimeout()));
     return new Recovered(
         session, new Registry(version, session.epoch(), led), fetched.header(), fetched.carried());
   }
@@ -141,8 +165,8 @@ final class Recovery {
       RecordKey aside = SetAside.keyOf(key, value);
       records = records.withMoved(key, aside);
       Header header = fetched.header().describing(records).write(fetched.carried());
-      session.commit(
-          Batch.of(header).delete(key).put(aside, value).build(), options.storeTimeout());
+      Batch batch = Batch.of(header).delete(key).put(aside, value).build();
+      writing(() -> session.commit(batch, options.storeTimeout()));
       LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);
     }
     return records;

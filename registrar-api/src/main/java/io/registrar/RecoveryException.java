@@ -3,14 +3,30 @@ package io.registrar;
 import io.registrar.record.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The registrar could not be recovered. The message says what was found, where, and what to do. */
 public final class RecoveryException extends RegistrarException {
   private static final long serialVersionUID = 1L;
 
+  private final transient @Nullable RegistryLoss loss;
+
   RecoveryException(String message, @Nullable Throwable cause) {
+    this(message, cause, null);
+  }
+
+  RecoveryException(String message, @Nullable Throwable cause, @Nullable RegistryLoss loss) {
     super(message, cause);
+    this.loss = loss;
+  }
+
+  /**
+   * What this machine has seen and the storage lacks, if that is the reason: {@link
+   * RegistryLoss#acceptIn} lets all masters lead without it.
+   */
+  public Optional<RegistryLoss> loss() {
+    return Optional.ofNullable(loss);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.registrar.RegistrarObserver.Failure;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
 import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -71,16 +72,19 @@ public final class Registrar implements AutoCloseable {
   private volatile @Nullable Termination termination;
   private volatile boolean closing;
 
-  private Registrar(Recovery.Recovered recovered, Storage storage, RegistrarOptions options)
-      throws RecoveryException {
+  Registrar(
+      Recovery.Recovered recovered,
+      Storage storage,
+      RegistrarOptions options,
+      FormatUpgrader formats,
+      WitnessUpdater witness) {
     this.options = options;
     this.storage = storage;
-    formats = new FormatUpgrader(storage);
-    formats.follow(recovered.header().level(), options.storeTimeout());
+    this.formats = formats;
+    this.witness = witness;
     registry = recovered.registry();
     queue = new SubmissionQueue(options.queueCapacity());
     timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "registrar-timer"));
-    witness = WitnessUpdater.start(recovered, storage, options);
     outcomes = Executors.newSingleThreadExecutor(task -> daemon(task, "registrar-outcomes"));
     TwoClocks clocks = new TwoClocks(options.clock(), System::nanoTime);
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
@@ -109,7 +113,8 @@ public final class Registrar implements AutoCloseable {
    * first commit, which records the leader, is durable on return.
    *
    * <p>Blocks. The fetch timeout bounds each wait for records, and the store timeout bounds the
-   * commit. The storage stays open when the registrar ends or is closed; the caller must close it.
+   * commit and the witness; a call that hangs is abandoned five seconds later. The storage stays
+   * open when the registrar ends or is closed; the caller must close it.
    *
    * @throws RecoveryException if the registry may not be led (not the expected one, rolled back,
    *     damaged, written by a newer release, or inactive), or could not be reached; the message
@@ -117,7 +122,7 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return lead(storage, options, Recovery.run(storage, options, version -> Optional.empty()));
+    return Recovery.run(storage, options, version -> Optional.empty());
   }
 
   /**
@@ -127,7 +132,7 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      return lead(storage, options, Recovery.run(storage, options, warm::at));
+      return Recovery.run(storage, options, warm::at);
     }
   }
 
@@ -137,19 +142,7 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return lead(storage, options, Recovery.run(storage, options, version -> Optional.of(known)));
-  }
-
-  private static Registrar lead(
-      Storage storage, RegistrarOptions options, Recovery.Recovered recovered)
-      throws RecoveryException {
-
-    try {
-      return new Registrar(recovered, storage, options);
-    } catch (RecoveryException | RuntimeException | Error e) {
-      recovered.session().close();
-      throw e;
-    }
+    return Recovery.run(storage, options, version -> Optional.of(known));
   }
 
   /**
@@ -321,6 +314,10 @@ public final class Registrar implements AutoCloseable {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  boolean isDurable() {
+    return storage.capabilities().contains(Capability.DURABLE);
   }
 
   private void submit(Submission submission) {

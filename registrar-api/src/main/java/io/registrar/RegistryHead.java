@@ -30,30 +30,7 @@ public record RegistryHead(
    * @throws IncompatibleException if the storage is empty or was written by another program
    */
   public static RegistryHead of(Snapshot snapshot) throws IncompatibleException {
-    if (snapshot.header().isEmpty()) {
-      throw new IncompatibleException(
-          "there is no registry: nothing was ever written there; check --registry, its"
-              + " options, --registry_name and --work_dir");
-    }
-    RegistryHeader header;
-    try {
-      header = RegistryHeader.read(snapshot.header());
-    } catch (IllegalArgumentException e) {
-      throw new IncompatibleException(
-          "the stored data is not a registry of this program: its header cannot be read ("
-              + e.getMessage()
-              + ")",
-          e);
-    }
-    if (header.format() != RegistryHeader.FORMAT) {
-      throw new IncompatibleException(
-          "the registry is of format "
-              + header.format()
-              + ", and this program reads format "
-              + RegistryHeader.FORMAT
-              + "; use the program that wrote it");
-    }
-    return of(header);
+    return of(RegistryHeader.of(snapshot.header()));
   }
 
   static RegistryHead of(RegistryHeader header) {

@@ -4,7 +4,9 @@ import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Records;
 import io.registrar.spi.Header;
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RecordKey;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param locator a weighted digest that, with the digest, identifies an externally modified record
  * @param origin where it was copied from; absent if it was created empty
  * @param successor where it has moved to, if it has
+ * @param replaces the other registries whose loss was accepted here, if any
  */
 record RegistryHeader(
     String registry,
@@ -33,7 +36,8 @@ record RegistryHeader(
     Digest digest,
     Digest locator,
     @Nullable RegistryOrigin origin,
-    @Nullable RegistrySuccessor successor) {
+    @Nullable RegistrySuccessor successor,
+    @Nullable AcceptedLosses replaces) {
   /** The format that this program writes, and the only one that it reads. */
   static final int FORMAT = 1;
 
@@ -60,6 +64,7 @@ record RegistryHeader(
         Digest.EMPTY,
         Digest.EMPTY,
         null,
+        null,
         null);
   }
 
@@ -75,6 +80,88 @@ record RegistryHeader(
       throw new IllegalArgumentException("it lacks the registry's id, state, digest or locator");
     }
     return read;
+  }
+
+  /**
+   * As {@link #read}, for a storage that an operator has named.
+   *
+   * @throws IncompatibleException if the storage is empty or was written by another program
+   */
+  static RegistryHeader of(Header stored) throws IncompatibleException {
+    if (stored.isEmpty()) {
+      throw new IncompatibleException(
+          "there is no registry: nothing was ever written there; check --registry, its"
+              + " options, --registry_name and --work_dir");
+    }
+    RegistryHeader header;
+    try {
+      header = read(stored);
+    } catch (IllegalArgumentException e) {
+      throw new IncompatibleException(
+          "the stored data is not a registry of this program: its header cannot be read ("
+              + e.getMessage()
+              + ")",
+          e);
+    }
+    if (header.format() != FORMAT) {
+      throw new IncompatibleException(
+          "the registry is of format "
+              + header.format()
+              + ", and this program reads format "
+              + FORMAT
+              + "; use the program that wrote it");
+    }
+    return header;
+  }
+
+  void requireKnownLevel() throws IncompatibleException {
+    if (level > NEWEST_LEVEL) {
+      throw new IncompatibleException(
+          "the records are at feature level "
+              + level
+              + ", and this program knows levels up to "
+              + NEWEST_LEVEL
+              + "; use a newer program");
+    }
+  }
+
+  /** Describes a state other than active. */
+  String inactivity() {
+    return "the registry is not active but "
+        + state
+        + (note == null || note.isEmpty() ? "" : " (" + note + ")");
+  }
+
+  /**
+   * Whether this registry, at this position, has all that a master has seen, or an operator has
+   * accepted that it does not.
+   */
+  boolean covers(RegistryLoss seen, long epoch, long version) {
+    return seen.isWithin(registry, epoch, version)
+        || (succeeds(seen.registry())
+            && origin != null
+            && seen.isWithin(origin.registry(), origin.epoch(), origin.version()))
+        || accepted().cover(seen);
+  }
+
+  /** Whether this registry was made to take the place of that one. */
+  boolean succeeds(String id) {
+    return origin != null
+        && origin.role() != RegistryOrigin.Role.COPY
+        && origin.registry().equals(id);
+  }
+
+  /** A copy that records the loss. One of this registry itself needs only a higher version. */
+  RegistryHeader accepting(RegistryLoss loss) {
+    AcceptedLosses now = loss.registry().equals(registry) ? replaces : accepted().with(loss);
+    return new RegistryHeader(
+        registry, format, level, state, note, records, digest, locator, origin, successor, now);
+  }
+
+  private AcceptedLosses accepted() {
+    return replaces != null && registry.equals(replaces.by())
+        ? replaces
+        : new AcceptedLosses(registry, List.of());
   }
 
   /** Whether the records match this header's count and digest. */
@@ -94,7 +181,8 @@ record RegistryHeader(
         digest,
         locator,
         origin,
-        successor);
+        successor,
+        replaces);
   }
 
   /** A copy that describes these records. */
@@ -109,19 +197,30 @@ record RegistryHeader(
         now.digest(),
         now.locator(),
         origin,
-        successor);
+        successor,
+        replaces);
   }
 
   /** A copy with another state and no successor. */
   RegistryHeader as(RegistryState now, String why) {
     return new RegistryHeader(
-        registry, format, level, now, why, records, digest, locator, origin, null);
+        registry, format, level, now, why, records, digest, locator, origin, null, replaces);
   }
 
   /** A copy that marks the registry as moved. */
   RegistryHeader movedTo(RegistrySuccessor there, String why) {
     return new RegistryHeader(
-        registry, format, level, RegistryState.MOVED, why, records, digest, locator, origin, there);
+        registry,
+        format,
+        level,
+        RegistryState.MOVED,
+        why,
+        records,
+        digest,
+        locator,
+        origin,
+        there,
+        replaces);
   }
 
   /** A copy with the given count and digest. */
@@ -136,18 +235,20 @@ record RegistryHeader(
         countAndDigest.digest(),
         locator,
         origin,
-        successor);
+        successor,
+        replaces);
   }
 
   /** The header of a still empty copy of this registry. */
   RegistryHeader copiedTo(String id, RegistryOrigin from) {
-    return new RegistryHeader(id, format, level, state, note, 0, Digest.EMPTY, locator, from, null);
+    return new RegistryHeader(
+        id, format, level, state, note, 0, Digest.EMPTY, locator, from, null, null);
   }
 
   /** This header with another origin. */
   RegistryHeader from(RegistryOrigin now) {
     return new RegistryHeader(
-        registry, format, level, state, note, records, digest, locator, now, successor);
+        registry, format, level, state, note, records, digest, locator, now, successor, replaces);
   }
 
   /**

@@ -25,8 +25,8 @@ import java.util.UUID;
  * states. Until all records are written and read back, it is {@link RegistryState#IMPORTING}, and
  * no master leads it.
  *
- * <p>An interrupted import resumes when it is rerun with the same records. A partly filled storage
- * is never mistaken for an empty one.
+ * <p>An interrupted import resumes when it is rerun with the same records; a complete one that
+ * nobody has changed is left as it is. A partly filled storage is never mistaken for an empty one.
  */
 public final class RegistryImport {
   /** The number of epochs and versions that the new registry skips. */
@@ -40,6 +40,7 @@ public final class RegistryImport {
   private final RegistryOrigin.Role role;
   private final Progress progress;
   private final Duration timeout;
+  private final Optional<RegistryLoss> accepted;
 
   /**
    * @param source where the records are
@@ -54,11 +55,30 @@ public final class RegistryImport {
       RegistryOrigin.Role role,
       Progress progress,
       Duration timeout) {
+    this(source, target, role, progress, timeout, Optional.empty());
+  }
+
+  private RegistryImport(
+      Source source,
+      Storage target,
+      RegistryOrigin.Role role,
+      Progress progress,
+      Duration timeout,
+      Optional<RegistryLoss> accepted) {
+    this.accepted = accepted;
     this.source = source;
     this.target = target;
     this.role = role;
     this.progress = progress;
     this.timeout = timeout;
+  }
+
+  /**
+   * The same import, whose registry has also {@linkplain RegistryLoss#acceptIn accepted} this loss.
+   * A source that has moved is imported only if the loss is that of its target.
+   */
+  public RegistryImport accepting(RegistryLoss loss) {
+    return new RegistryImport(source, target, role, progress, timeout, Optional.of(loss));
   }
 
   /** Supplies the records. Every snapshot must yield the same ones in the same order. */
@@ -80,7 +100,8 @@ public final class RegistryImport {
    * Fills the target. Before writing, verifies the whole source, that each record is within the
    * target's limits, and that the target is empty. Blocks.
    *
-   * @throws IncompatibleException if the target is not empty, or a newer release wrote the source
+   * @throws IncompatibleException if the target is not empty, or the source is not active or was
+   *     written by a newer release
    * @throws LimitExceededException if a record is too large for the target
    * @throws DamagedException if the source is incomplete, or the target returns different records
    * @throws StorageException if either side fails; run again to resume
@@ -88,9 +109,16 @@ public final class RegistryImport {
   public Imported run() throws StorageException {
     SourceSummary summary = check();
     try (Snapshot before = target.read(timeout)) {
+      if (isComplete(before, summary)) {
+        return new Imported(RegistryHead.of(before), before.epoch(), before.version());
+      }
       begin(before, summary);
     }
-    Floor floor = new Floor(summary.epoch() + AHEAD, summary.version() + AHEAD);
+    Floor lost = accepted.map(RegistryLoss::beyond).orElse(Floor.NONE);
+    Floor floor =
+        new Floor(
+            Math.max(summary.epoch() + AHEAD, lost.epoch()),
+            Math.max(summary.version() + AHEAD, lost.version()));
     try (StorageSession session = target.acquire(OWNER, floor, timeout)) {
       RegistryHeader startHeader;
       try (Snapshot atFence = session.snapshot()) {
@@ -103,7 +131,11 @@ public final class RegistryImport {
       }
       requireSame(summary.countAndDigest());
       RegistryHeader active =
-          startHeader.as(RegistryState.ACTIVE, "").describing(summary.countAndDigest());
+          accepted
+              .map(startHeader::accepting)
+              .orElse(startHeader)
+              .as(RegistryState.ACTIVE, "")
+              .describing(summary.countAndDigest());
       return new Imported(RegistryHead.of(active), session.epoch(), writer.finish(active));
     }
   }
@@ -111,15 +143,9 @@ public final class RegistryImport {
   /** Reads all of the source once, before anything is written. */
   private SourceSummary check() throws StorageException {
     try (Snapshot all = source.open()) {
-      RegistryHead head = RegistryHead.of(all);
-      if (head.level() > RegistryHeader.NEWEST_LEVEL) {
-        throw new IncompatibleException(
-            "the records are at feature level "
-                + head.level()
-                + ", and this program knows levels up to "
-                + RegistryHeader.NEWEST_LEVEL
-                + "; use a newer program");
-      }
+      RegistryHeader head = RegistryHeader.of(all.header());
+      head.requireKnownLevel();
+      requireImportable(head);
       CountAndDigest countAndDigest = CountAndDigest.NONE;
       for (Optional<StoredRecord> next = all.next(); next.isPresent(); next = all.next()) {
         target
@@ -134,16 +160,43 @@ public final class RegistryImport {
                 + ", and there are "
                 + countAndDigest.records());
       }
-      Header stored = all.header();
       return new SourceSummary(
-          RegistryHeader.read(stored), RegistryHeader.carried(stored), all.epoch(), all.version());
+          head, RegistryHeader.carried(all.header()), all.epoch(), all.version());
     }
+  }
+
+  /** The target of a moved source may be alive, with later commits and a leader. */
+  private void requireImportable(RegistryHeader source) throws IncompatibleException {
+    RegistrySuccessor there = source.successor();
+    if (there == null && source.state() != RegistryState.ACTIVE) {
+      throw new IncompatibleException(source.inactivity() + ": its records are incomplete");
+    }
+    if (there != null
+        && accepted.filter(loss -> loss.registry().equals(there.registry())).isEmpty()) {
+      throw new IncompatibleException(
+          "these records are of a registry that has moved "
+              + source.note()
+              + "; only if it is lost for good there, and has not moved on, restore them with"
+              + " --accept_loss="
+              + there.loss());
+    }
+  }
+
+  /** Whether an earlier run got as far as its last commit, and no record has changed since. */
+  private boolean isComplete(Snapshot found, SourceSummary summary) throws IncompatibleException {
+    if (found.header().isEmpty()) {
+      return false;
+    }
+    RegistryHeader there = RegistryHeader.of(found.header());
+    return there.state() == RegistryState.ACTIVE
+        && summary.origin(role).equals(there.origin())
+        && there.digest().equals(summary.header().digest())
+        && accepted.map(loss -> there.covers(loss, found.epoch(), found.version())).orElse(true);
   }
 
   /** The header to start from: a new one, or that of an interrupted run of the same import. */
   private RegistryHeader begin(Snapshot found, SourceSummary summary) throws IncompatibleException {
-    RegistryOrigin origin =
-        new RegistryOrigin(summary.header().registry(), summary.epoch(), summary.version(), role);
+    RegistryOrigin origin = summary.origin(role);
     if (found.version() == 0 && found.header().isEmpty()) {
       return summary.header().copiedTo(UUID.randomUUID().toString(), origin).as(IMPORTING, NOTE);
     }
@@ -186,6 +239,10 @@ public final class RegistryImport {
 
   /** The metadata of the verified source. */
   private record SourceSummary(RegistryHeader header, Header carried, long epoch, long version) {
+    RegistryOrigin origin(RegistryOrigin.Role role) {
+      return new RegistryOrigin(header.registry(), epoch, version, role);
+    }
+
     CountAndDigest countAndDigest() {
       return new CountAndDigest(header.records(), header.digest());
     }

@@ -1,11 +1,17 @@
 package io.registrar;
 
+import io.registrar.record.Records;
+import io.registrar.spi.Capability;
+import io.registrar.spi.DurationText;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves a registry to another storage, of any kind, while it is led.
@@ -19,6 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * is already marked as moved.
  */
 public final class RegistryMove {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistryMove.class);
+
   /** The largest backlog at which changes are held for the final copy. */
   private static final int MAX_FINAL_BACKLOG = 500;
 
@@ -69,14 +77,22 @@ public final class RegistryMove {
   /**
    * Moves a registry that is led by this process. Blocks; the registrar has ended on return.
    *
-   * @throws StorageException if the target fails or is not empty; the registrar keeps leading
+   * @throws StorageException if the target fails, is not empty, or is not durable although the
+   *     source is; the registrar keeps leading
    * @throws RegistrarException if the last commit failed; {@link OutcomeUnknownException} if it is
    *     not known whether the registry has moved
    */
   public Moved run(Registrar registrar)
       throws StorageException, RegistrarException, InterruptedException {
-    try (Snapshot source = registrar.snapshot();
-        MoveTarget filled = MoveTarget.take(target, source, timeout)) {
+    if (registrar.isDurable() && !target.capabilities().contains(Capability.DURABLE)) {
+      throw new IncompatibleException(
+          "the storage '" + place.backend() + "' is not durable, so the registry would be lost");
+    }
+    MoveTarget filled;
+    try (Snapshot source = registrar.snapshot()) {
+      filled = MoveTarget.take(target, source, timeout);
+    }
+    try {
       int rounds = 0;
       while (filled.catchUp(registrar.registry().records(), progress) > MAX_FINAL_BACKLOG) {
         if (++rounds == MAX_ROUNDS) {
@@ -87,7 +103,35 @@ public final class RegistryMove {
       }
       filled.verify();
       return commitMove(registrar, filled);
+    } finally {
+      release(filled);
     }
+  }
+
+  private void release(MoveTarget filled) {
+    try {
+      bounded(filled::close);
+    } catch (StorageException e) {
+      LOG.warn("the session on the move's target stays open: {}", e.getMessage());
+    }
+  }
+
+  /** Changes, or the end of the term, wait for this step, so a target that hangs is abandoned. */
+  private void bounded(Step step) throws StorageException {
+    Watchdog.<Boolean, StorageException>limit(
+        "registrar-move",
+        timeout,
+        waited ->
+            new UnavailableException("the target took longer than " + DurationText.format(waited)),
+        () -> {
+          step.run();
+          return true;
+        });
+  }
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws StorageException;
   }
 
   private Moved commitMove(Registrar registrar, MoveTarget filled)
@@ -100,7 +144,8 @@ public final class RegistryMove {
             edit -> {
               held.compareAndSet(0, System.nanoTime());
               try {
-                filled.catchUp(edit.records(), Progress.NONE);
+                Records last = edit.records();
+                bounded(() -> filled.catchUp(last, Progress.NONE));
               } catch (StorageException e) {
                 throw new Refusal(
                     Refusal.Cause.CONFLICT,
@@ -111,7 +156,7 @@ public final class RegistryMove {
                       "to " + place.redactedFlags(),
                       filled.successor(place.backend()),
                       version -> {
-                        filled.activate(epoch, version);
+                        bounded(() -> filled.activate(epoch, version));
                         activated.set(System.nanoTime());
                       }));
               return edit.records().size();

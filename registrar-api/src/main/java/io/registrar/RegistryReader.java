@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
 
 /**
  * Reads a whole registry without leading it, as a standby does, with the same verification as
- * recovery. Thread-safe.
+ * recovery. It records what it has seen in the options' {@link Witness}. Thread-safe.
  */
 public final class RegistryReader {
   private final Storage storage;
@@ -28,7 +28,7 @@ public final class RegistryReader {
 
   /**
    * The registry with every commit that was acknowledged before the call, by any process. Neither
-   * fences nor writes; a registry that was never written is empty, at version 0.
+   * fences nor commits; a registry that was never written is empty, at version 0.
    *
    * <p>Blocks; the fetch timeout bounds each wait for records.
    *
@@ -50,12 +50,37 @@ public final class RegistryReader {
               .check(head)
               .filter(header -> header.describes(known.records()))
               .isPresent()) {
+        validation.saw(head);
         return known;
       }
     }
     return read(
         options.fetchTimeout(),
         version -> Optional.of(known).filter(copy -> copy.version() == version));
+  }
+
+  /**
+   * As {@link #read()}, but validates only the header and reads no record. A standby that does not
+   * follow the changes calls this every second or so, to keep its witness current.
+   */
+  public void check() throws StorageException, RecoveryException {
+    RegistryValidation validation = RegistryValidation.of(storage, options);
+    HeadLookup.Head head = readHead(storage, options.fetchTimeout());
+    validation.check(head);
+    validation.saw(head);
+  }
+
+  static HeadLookup.Head readHead(Storage storage, Duration timeout) throws StorageException {
+    if (storage instanceof HeadLookup lookup) {
+      return lookup.readHead(timeout);
+    }
+    try (Snapshot snapshot = storage.read(timeout)) {
+      return headOf(snapshot);
+    }
+  }
+
+  private static HeadLookup.Head headOf(Snapshot snapshot) {
+    return new HeadLookup.Head(snapshot.version(), snapshot.epoch(), snapshot.header());
   }
 
   /** As {@link #read()}, with the given timeout instead of the fetch timeout. */
@@ -72,12 +97,17 @@ public final class RegistryReader {
       throws StorageException, RecoveryException {
     RegistryValidation registryValidation = RegistryValidation.of(storage, options);
     try (Snapshot snapshot = storage.read(timeout)) {
-      Optional<Registry> copy = known.apply(snapshot.version());
-      if (copy.isPresent() && isValidCopy(copy.get(), snapshot, registryValidation)) {
-        return copy.get();
-      }
-      FetchedRegistry fetched = FetchedRegistry.read(snapshot, registryValidation, options);
-      return new Registry(snapshot.version(), snapshot.epoch(), fetched.readable());
+      HeadLookup.Head head = headOf(snapshot);
+      Optional<Registry> copy = known.apply(head.version());
+      Registry registry =
+          copy.isPresent() && isValidCopy(copy.get(), snapshot, registryValidation)
+              ? copy.get()
+              : new Registry(
+                  head.version(),
+                  head.epoch(),
+                  FetchedRegistry.read(snapshot, registryValidation, options).readable());
+      registryValidation.saw(head);
+      return registry;
     }
   }
 

@@ -1,5 +1,9 @@
 package io.registrar;
 
+import io.registrar.internal.Sharing;
+import io.registrar.spi.Floor;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The target of a move, used to update witness files that still point to the source.
  *
@@ -7,5 +11,23 @@ package io.registrar;
  * @param registry the id that it has there
  * @param epoch an epoch that it has reached there
  * @param version a version that it has reached there
+ * @param sharing how further masters use that storage, if that was recorded
  */
-record RegistrySuccessor(String backend, String registry, long epoch, long version) {}
+record RegistrySuccessor(
+    String backend, String registry, long epoch, long version, @Nullable Sharing sharing) {
+
+  /** What the target must exceed, since witnesses may record this position already. */
+  Floor floor() {
+    return new Floor(epoch, version);
+  }
+
+  /** What is lost if the target is. */
+  RegistryLoss loss() {
+    return new RegistryLoss(registry, epoch, version);
+  }
+
+  /** What a master that finds the source moved should do. */
+  String advice() {
+    return (sharing == null ? Sharing.UNKNOWN : sharing).adviceToAnyMaster();
+  }
+}

@@ -7,9 +7,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
-import java.io.IOException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that this program may lead a registry: it must be the one that this machine has seen
@@ -17,25 +15,23 @@ import org.jspecify.annotations.Nullable;
  * contract).
  */
 final class RegistryValidation {
-  private final @Nullable Witness witness;
-  private final Witness.@Nullable Sighting seen;
+  private final Optional<WitnessCheck> witness;
   private final int newestLevel;
 
-  private RegistryValidation(
-      @Nullable Witness witness, Witness.@Nullable Sighting seen, int newestLevel) {
+  private RegistryValidation(Optional<WitnessCheck> witness, int newestLevel) {
     this.witness = witness;
-    this.seen = seen;
     this.newestLevel = newestLevel;
   }
 
+  /** Reads the witness; do so before reading the storage, which it must not be ahead of. */
   static RegistryValidation of(Storage storage, RegistrarOptions options) throws RecoveryException {
-    if (options.witness().isEmpty() || !storage.capabilities().contains(Capability.DURABLE)) {
-      return new RegistryValidation(null, null, options.newestLevel());
-    }
-    Witness witness = options.witness().get();
-    Optional<Witness.Sighting> seen = witness.lastInAnyBackend();
-    seen.filter(witness::isSameBackend).ifPresent(last -> storage.recall(last.remembered()));
-    return new RegistryValidation(witness, seen.orElse(null), options.newestLevel());
+    boolean witnessed =
+        options.witness().isPresent() && storage.capabilities().contains(Capability.DURABLE);
+    return new RegistryValidation(
+        witnessed
+            ? Optional.of(WitnessCheck.of(options.witness().get(), storage))
+            : Optional.empty(),
+        options.newestLevel());
   }
 
   /**
@@ -54,32 +50,26 @@ final class RegistryValidation {
   /** Validates a header that was obtained without a snapshot. */
   Optional<RegistryHeader> check(Header head, long epoch, long version) throws RecoveryException {
     if (version == 0 && head.isEmpty()) {
-      requireSameBackend();
-      if (seen != null) {
-        throw new RecoveryException(
-            "the registry storage is empty, but this machine has seen registry "
-                + seen.registry()
-                + " in it at version "
-                + seen.version()
-                + "; restore the storage, or, to start with an empty registry, move aside "
-                + file(),
-            null);
+      if (witness.isPresent()) {
+        witness.get().requireNothingSeen();
       }
       return Optional.empty();
     }
     RegistryHeader header = readHeader(head);
     checkProgram(header);
-    checkWitness(header, epoch, version);
+    if (header.state() != RegistryState.ACTIVE) {
+      throw inactive(header, epoch, version);
+    }
+    if (witness.isPresent()) {
+      witness.get().requireCovered(header, epoch, version);
+    }
     return Optional.of(header);
   }
 
-  /**
-   * Rejects a backend other than the witness's. Only a successor of the witnessed registry is
-   * exempt.
-   */
-  private void requireSameBackend() throws RecoveryException {
-    if (witness != null && seen != null && !witness.isSameBackend(seen)) {
-      throw witness.backendMismatch(seen);
+  /** Records in the witness that a standby has seen this head, if it may lead that registry. */
+  void saw(HeadLookup.Head head) throws RecoveryException {
+    if (witness.isPresent() && !head.header().isEmpty()) {
+      witness.get().saw(readHeader(head.header()), head.epoch(), head.version());
     }
   }
 
@@ -114,106 +104,20 @@ final class RegistryValidation {
               + "; start a newer program",
           null);
     }
-    if (header.state() != RegistryState.ACTIVE) {
-      String refusal =
-          "the registry is not active but "
-              + header.state()
-              + (header.note() == null || header.note().isEmpty() ? "" : " (" + header.note() + ")")
-              + ": it must not be led"
-              + recordMove(header);
-      throw new RecoveryException(
-          refusal,
-          header.state() == RegistryState.MOVED ? new RegistryMovedException(refusal) : null);
-    }
   }
 
-  /** Updates the witness so that this machine accepts only the moved registry in the target. */
-  private String recordMove(RegistryHeader header) throws RecoveryException {
+  private RecoveryException inactive(RegistryHeader header, long epoch, long version) {
+    String refusal = header.inactivity() + ": it must not be led";
     RegistrySuccessor there = header.successor();
-    if (there == null) {
-      return "";
+    if (there != null) {
+      refusal += "; " + there.advice();
+      if (witness.isPresent()) {
+        refusal += "; " + witness.get().sawMove(header, there, epoch, version);
+      }
     }
-    String advice = "; start this master with those flags";
-    if (witness == null || seen == null || !seen.registry().equals(header.registry())) {
-      return advice;
-    }
-    try {
-      witness.write(Witness.Sighting.of(there));
-      return advice + ": " + file() + " now points to the new location";
-    } catch (IOException e) {
-      throw new RecoveryException(
-          "the registry has moved "
-              + header.note()
-              + ", and "
-              + file()
-              + " cannot be updated: "
-              + e.getMessage(),
-          e);
-    }
-  }
-
-  private void checkWitness(RegistryHeader header, long epoch, long version)
-      throws RecoveryException {
-    if (seen == null) {
-      return;
-    }
-    RegistryOrigin origin = header.origin();
-    if (origin != null
-        && origin.role() != RegistryOrigin.Role.COPY
-        && origin.registry().equals(seen.registry())) {
-      checkSuccessor(header, origin, seen);
-      return;
-    }
-    requireSameBackend();
-    if (!seen.registry().equals(header.registry())) {
-      throw new RecoveryException(
-          "the storage holds registry "
-              + header.registry()
-              + ", but this machine has seen registry "
-              + seen.registry()
-              + "; point it to the right storage, or, to accept this one, move aside "
-              + file(),
-          null);
-    }
-    if (version < seen.version() || epoch < seen.epoch()) {
-      throw new RecoveryException(
-          "the storage has been rolled back: it is at version "
-              + version
-              + ", epoch "
-              + epoch
-              + ", but this machine has seen version "
-              + seen.version()
-              + ", epoch "
-              + seen.epoch()
-              + "; restore the newer storage, or, to accept the loss of later commits, move"
-              + " aside "
-              + file(),
-          null);
-    }
-  }
-
-  /** Rejects a replacement registry that lacks commits that this machine has seen. */
-  private void checkSuccessor(RegistryHeader header, RegistryOrigin origin, Witness.Sighting last)
-      throws RecoveryException {
-    if (last.version() > origin.version() || last.epoch() > origin.epoch()) {
-      throw new RecoveryException(
-          "the storage holds registry "
-              + header.registry()
-              + ", which replaces registry "
-              + last.registry()
-              + " as it was at version "
-              + origin.version()
-              + ", epoch "
-              + origin.epoch()
-              + ", but this machine has seen version "
-              + last.version()
-              + ", epoch "
-              + last.epoch()
-              + ": the commits acknowledged in between would be lost; restore a later snapshot,"
-              + " or, to accept the loss, move aside "
-              + file(),
-          null);
-    }
+    return new RecoveryException(
+        refusal,
+        header.state() == RegistryState.MOVED ? new RegistryMovedException(refusal) : null);
   }
 
   /** Verifies the records against the header's count and digest. */
@@ -248,9 +152,5 @@ final class RegistryValidation {
     }
     return (surplus == -1 ? "a record was" : "records were")
         + " lost or changed outside the registrar";
-  }
-
-  private String file() {
-    return witness == null ? "the witness" : witness.file().toString();
   }
 }

@@ -32,7 +32,6 @@ public final class WarmRegistry implements AutoCloseable {
   /** Short, because closing the storage waits for this read. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration FEED_TIMEOUT = Duration.ofSeconds(5);
   private static final long PAUSE_MILLIS = 200;
 
   /** Longer than applying a backlog takes, and shorter than rereading all records. */
@@ -43,12 +42,14 @@ public final class WarmRegistry implements AutoCloseable {
   private final RegistryReader reader;
   private final RecordsFollower follower;
   private final WarmCopy copy = new WarmCopy();
+  private final FollowedHead followed;
   private final AtomicReference<@Nullable ChangeFeed> open = new AtomicReference<>();
   private volatile Optional<RecoveryException> moved = Optional.empty();
 
   private WarmRegistry(Storage storage, RegistrarOptions options) {
     this.storage = storage;
     this.options = options;
+    this.followed = new FollowedHead(storage, options);
     this.reader = new RegistryReader(storage, options);
     this.follower = new RecordsFollower(options.types());
   }
@@ -186,7 +187,9 @@ public final class WarmRegistry implements AutoCloseable {
           Records after = follower.after(now.records(), commit.batch());
           now = new Registry(commit.version(), commit.epoch(), after);
           copy.keep(now);
+          followed.saw(commit);
         }
+        followed.recordIfDue();
         running =
             !copy.isClosed() && !(event.orElse(null) instanceof ChangeEvent.StartFromSnapshot);
       }
@@ -209,7 +212,7 @@ public final class WarmRegistry implements AutoCloseable {
   private Optional<ChangeEvent> next(ChangeFeed feed)
       throws StorageException, InterruptedException {
     try {
-      return Optional.of(SharedArrays.next(feed, FEED_TIMEOUT));
+      return Optional.of(SharedArrays.next(feed, FollowedHead.PERIOD));
     } catch (UnavailableException e) {
       LOG.debug("the change feed is temporarily unavailable", e);
       copy.pause(PAUSE_MILLIS);
@@ -217,10 +220,14 @@ public final class WarmRegistry implements AutoCloseable {
     }
   }
 
-  /** Stops following and releases the copy. Does not block. Idempotent. */
+  /**
+   * Stops following and releases the copy. Waits only for a write of the witness that is under way,
+   * and for a bounded time. Idempotent.
+   */
   @Override
   public void close() {
     copy.close();
+    followed.close();
     ChangeFeed feed = open.get();
     if (feed != null) {
       feed.close();

@@ -5,6 +5,8 @@ import io.registrar.record.JsonCodec;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,6 +18,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * this machine has seen. It lets recovery refuse a different backend, an empty store or a
  * rolled-back store, so a master never silently starts empty.
  *
- * <p>Written at recovery, at termination, and lazily in between. It may lag behind the storage but
- * is never ahead of it. Thread-safe.
+ * <p>A leader writes it at recovery, at termination, and lazily in between; a standby, as it reads
+ * or follows the registry. It may lag behind the storage but is never ahead of it. To continue
+ * without commits that it records, accept the {@link RegistryLoss}. Thread-safe.
  */
 public final class Witness {
   /** The file's name in the work directory. */
@@ -35,16 +41,19 @@ public final class Witness {
 
   private static final JsonCodec<Sighting> CODEC = JsonCodec.of(Sighting.class);
 
+  /** A master's reader and its registrar may each have an instance for the same file. */
+  private static final Map<Path, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
+
   private final Path file;
   private final String backend;
 
-  /** Shared with {@link #forBackend} copies, which write the same file. */
-  private final Object writeLock;
+  private final Lock writeLock;
 
-  private Witness(Path file, String backend, Object writeLock) {
-    this.writeLock = writeLock;
+  private Witness(Path file, String backend) {
     this.file = file;
     this.backend = backend;
+    writeLock =
+        WRITE_LOCKS.computeIfAbsent(file.toAbsolutePath().normalize(), any -> new ReentrantLock());
   }
 
   /**
@@ -54,11 +63,11 @@ public final class Witness {
    * @param backend the name of the storage provider in use
    */
   public static Witness in(Path workDirectory, String backend) {
-    return new Witness(workDirectory.resolve(FILE_NAME), backend, new Object());
+    return new Witness(workDirectory.resolve(FILE_NAME), backend);
   }
 
   Witness forBackend(String other) {
-    return new Witness(file, other, writeLock);
+    return new Witness(file, other);
   }
 
   /** The file, whether it exists or not. */
@@ -174,16 +183,20 @@ public final class Witness {
   /** The error for a start with a backend other than the recorded one. */
   RecoveryException backendMismatch(Sighting seen) {
     return new RecoveryException(
-        "the records that this work directory belongs to are in the registry storage '"
-            + seen.backend()
-            + "', but the configured storage is '"
-            + backend
-            + "'; use --registry="
-            + seen.backend()
-            + " (if they have moved, that run reports the new location, after which this"
-            + " configuration works), or, to start with an empty registry, first move aside "
-            + file,
-        null);
+        describeMismatch(seen) + ", or, for a new, empty registry, a new work directory", null);
+  }
+
+  String describeMismatch(Sighting seen) {
+    return "the records that this work directory belongs to are in the registry storage '"
+        + seen.backend()
+        + "' (see "
+        + file
+        + "), but the configured storage is '"
+        + backend
+        + "'; use --registry="
+        + seen.backend()
+        + " (if they have moved, that run reports the new location, after which this"
+        + " configuration works)";
   }
 
   /** The last recorded state, in any backend. */
@@ -203,8 +216,34 @@ public final class Witness {
 
   /** Syncs and atomically replaces the file, so a crash leaves either the old or the new one. */
   void write(Sighting seen) throws IOException {
-    synchronized (writeLock) {
+    writeLock.lock();
+    try {
       replace(seen);
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  /**
+   * Writes what a standby has seen, unless the file has changed since that was validated against
+   * it. So a slow reader never sets the file back.
+   *
+   * @return whether the file now names that registry
+   */
+  boolean advance(Optional<Sighting> from, Sighting to) throws IOException {
+    // Writers must not pile up behind a hung disk.
+    if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
+      throw new IOException("an earlier write has not ended");
+    }
+    try {
+      Optional<Sighting> now = last();
+      if (now.equals(from)) {
+        replace(to);
+        return true;
+      }
+      return now.filter(seen -> seen.registry().equals(to.registry())).isPresent();
+    } finally {
+      writeLock.unlock();
     }
   }
 
@@ -248,6 +287,11 @@ public final class Witness {
     static Sighting of(RegistrySuccessor there) {
       return new Sighting(
           there.backend(), there.registry(), there.epoch(), there.version(), Map.of(), FORMAT);
+    }
+
+    /** What is lost if no storage has this state. */
+    RegistryLoss loss() {
+      return new RegistryLoss(registry, epoch, version);
     }
 
     /** Files from earlier releases lack {@code remembered}. */

@@ -1,6 +1,8 @@
 package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.operation.AdmitAgent;
@@ -77,6 +79,22 @@ class HangingWitnessTest {
       storage.inner.acquire("another", Floor.NONE, Duration.ofSeconds(1));
       registrar.apply(new AdmitAgent("a2", INFO), Principal.MASTER);
       assertThat(seen).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(last);
+    }
+  }
+
+  @Test
+  void recoveryGivesUpIfTheFirstWriteHangs() throws Exception {
+    Path pipe = directory.resolve(Witness.FILE_NAME + ".new");
+    makePipe(pipe);
+    try {
+      assertTimeoutPreemptively(
+          Duration.ofSeconds(60),
+          () ->
+              assertThatThrownBy(() -> recover(new ScriptedStorage(Capability.DURABLE)))
+                  .isInstanceOf(RecoveryException.class)
+                  .hasMessageContainingAll(Witness.FILE_NAME, "disk is hung"));
+    } finally {
+      takeAway(pipe);
     }
   }
 

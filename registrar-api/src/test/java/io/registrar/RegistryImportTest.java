@@ -124,6 +124,18 @@ class RegistryImportTest {
   }
 
   @Test
+  void aCompleteImportCanBeRepeatedUntilARecordChanges() throws Exception {
+    Imported first = fill(target, Role.SUCCESSOR);
+    assertThat(fill(target, Role.SUCCESSOR)).isEqualTo(first);
+    assertThatThrownBy(() -> fill(target, Role.COPY)).hasMessageContaining("not empty");
+
+    try (Registrar leader = Registrar.recover(target, options())) {
+      admit(leader, "later");
+    }
+    assertThatThrownBy(() -> fill(target, Role.SUCCESSOR)).hasMessageContaining("not empty");
+  }
+
+  @Test
   void whatIsNotEmptyIsLeftAsItIs() throws Exception {
     long version = old.read(TIMEOUT).version();
     long epoch = old.read(TIMEOUT).epoch();
@@ -158,7 +170,8 @@ class RegistryImportTest {
       fill(broken, Role.SUCCESSOR);
       assertThat(broken.committed).as("nothing is written twice").hasSize(4);
       assertThat(done).isEqualTo(commits);
-      Registry read = new RegistryReader(broken, options()).read();
+      Registry read =
+          new RegistryReader(broken, RegistrarOptions.leading(options().master()).build()).read();
       assertThat(read.digest()).isEqualTo(saved.digest());
     }
   }

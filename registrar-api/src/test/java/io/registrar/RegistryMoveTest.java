@@ -11,6 +11,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Capability;
+import io.registrar.spi.FencedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Storage;
@@ -110,7 +111,7 @@ class RegistryMoveTest {
     RegistrarOptions before =
         RegistrarOptions.leading(plain().master()).witness(Witness.in(other, "old")).build();
     assertThatThrownBy(() -> Registrar.recover(old, before))
-        .hasMessageContaining("start this master with those flags");
+        .hasMessageContainingAll("other masters cannot share this storage", "now points to");
     RegistrarOptions after = RegistrarOptions.leading(plain().master()).witness(there).build();
     Registrar.recover(target, after).close();
   }
@@ -268,5 +269,41 @@ class RegistryMoveTest {
     assertThatThrownBy(() -> new MovedRegistry(old, target, TIMEOUT).finish())
         .hasMessageContaining("has since moved to --registry=new");
     assertThat(state(target)).isEqualTo(RegistryState.MOVED);
+  }
+
+  @Test
+  void aStandbyIsToldToUseASharedTargetWithItsOwnDirectory(@TempDir Path other) throws Exception {
+    move(new ScriptedStorage(Capability.DURABLE, Capability.SHARED))
+        .run(Registrar.recover(old, plain()));
+
+    assertThatThrownBy(() -> new RegistryReader(old, in(other, "old")).check())
+        .hasMessageContaining("start this master with those flags; each master keeps its own");
+    assertThatThrownBy(() -> Registrar.recover(target, in(other, "new")))
+        .as("the move is recorded without an earlier witness")
+        .hasMessageContaining("the registry storage is empty");
+  }
+
+  @Test
+  void aDurableRegistryDoesNotMoveIntoMemory() throws Exception {
+    try (Registrar leader = Registrar.recover(old, plain())) {
+      assertThatThrownBy(() -> move(new ScriptedStorage()).run(leader))
+          .hasMessageContaining("not durable");
+      admit(leader, "a1");
+    }
+  }
+
+  @Test
+  void aCommitOfAnInterruptedUndoCannotLandAfterTheMoveIsFinished() throws Exception {
+    move(target).run(Registrar.recover(old, plain()));
+    MovedRegistry both = new MovedRegistry(old, target, TIMEOUT);
+    old.then(
+        (session, batch, timeout) -> {
+          both.finish();
+          return session.commit(batch, timeout);
+        });
+
+    assertThatThrownBy(() -> both.takeBack(OLD)).isInstanceOf(FencedException.class);
+    assertThat(List.of(state(old), state(target)))
+        .containsExactly(RegistryState.MOVED, RegistryState.ACTIVE);
   }
 }

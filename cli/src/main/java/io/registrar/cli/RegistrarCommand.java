@@ -13,6 +13,7 @@ import io.registrar.cli.member.MemberVerb;
 import io.registrar.cli.member.StatusVerb;
 import io.registrar.cli.member.UpgradeVerb;
 import io.registrar.cli.migrate.MigrateVerb;
+import io.registrar.cli.snapshot.AcceptLossVerb;
 import io.registrar.cli.snapshot.SnapshotVerb;
 import io.registrar.cli.tck.CompatibilityVerb;
 import io.registrar.cli.tck.TckVerb;
@@ -63,6 +64,7 @@ final class RegistrarCommand implements Callable<Integer> {
     line.addSubcommand(new WatchVerb(catalog).spec());
     line.addSubcommand(new VerifyVerb(catalog).spec());
     line.addSubcommand(new SnapshotVerb().with(catalog));
+    line.addSubcommand(new AcceptLossVerb(catalog).spec());
     line.addSubcommand(new MigrateVerb(catalog).spec());
     line.addSubcommand(new StatusVerb());
     line.addSubcommand(new MemberVerb());

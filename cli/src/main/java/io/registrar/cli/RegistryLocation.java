@@ -2,15 +2,22 @@ package io.registrar.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.RecoveryException;
+import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
+import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
+import io.registrar.internal.LocationFlags;
+import io.registrar.record.MasterInfo;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Capability;
 import io.registrar.spi.InUseException;
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
-import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.tck.fault.FileDamage;
@@ -21,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -91,7 +99,7 @@ public final class RegistryLocation {
   }
 
   /** Declares the flags for a verb whose storage is optional. */
-  static RegistryLocation takenBy(CommandSpec verb, StorageCatalog catalog) {
+  public static RegistryLocation takenBy(CommandSpec verb, StorageCatalog catalog) {
     RegistryLocation place = new RegistryLocation(catalog, verb);
     place.storage.addOptionalTo(verb);
     return place;
@@ -103,21 +111,12 @@ public final class RegistryLocation {
     if (workDirectory != null) {
       directories.add(workDirectory);
     }
-    for (StorageOption<?> option : storage.provider().options()) {
-      String text = storage.options().get(option.name());
-      try {
-        if (text != null && option.read(text) instanceof Path path) {
-          directories.add(path);
-        }
-      } catch (IllegalArgumentException e) {
-        throw cannotOpen(storage.provider(), e);
-      }
-    }
+    directories.addAll(LocationFlags.paths(storage.provider(), storage.options()).values());
     return FileOwnership.preserve(directories);
   }
 
   /** Whether a storage was given. */
-  boolean isGiven() {
+  public boolean isGiven() {
     return storage.areGiven();
   }
 
@@ -195,17 +194,61 @@ public final class RegistryLocation {
   }
 
   private StorageSettings settings(StorageProvider provider, Path directory) {
-    RegistryName name;
+    return StorageSettings.read(provider, name(), directory.toAbsolutePath(), storage.options());
+  }
+
+  private RegistryName name() {
     try {
-      name = new RegistryName(registryName);
+      return new RegistryName(registryName);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(verb.commandLine(), "--registry_name: " + e.getMessage(), e);
     }
-    return StorageSettings.read(provider, name, directory.toAbsolutePath(), storage.options());
+  }
+
+  /** Refuses, before anything is opened, a location that a move or restore cannot safely fill. */
+  public void checkTarget() throws CannotRunException {
+    StorageProvider provider = storage.provider();
+    try {
+      provider.checkTarget(settings(provider, workDirectory == null ? Path.of("") : workDirectory));
+    } catch (IncompatibleException e) {
+      throw new CannotRunException(e.getMessage() + "; nothing was changed", e);
+    } catch (IllegalArgumentException e) {
+      throw cannotOpen(provider, e);
+    }
+  }
+
+  /** The master that holds the storage's lease, if it has an election. */
+  public static Optional<Candidate> leader(Storage opened) throws StorageException {
+    return opened.capabilities().contains(Capability.ELECTION)
+        ? opened.election().leader(TIMEOUT)
+        : Optional.empty();
+  }
+
+  /** Why the master of this work directory would refuse to lead the storage, if it would. */
+  public Optional<RecoveryException> refusal(Storage opened)
+      throws CannotRunException, StorageException {
+    if (witness().filter(witness -> Files.exists(witness.file())).isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      new RegistryReader(opened, options()).check();
+      return Optional.empty();
+    } catch (RecoveryException e) {
+      return Optional.of(e);
+    }
+  }
+
+  /** The options with which the command acts as the master of this work directory. */
+  public RegistrarOptions options() throws CannotRunException {
+    RegistrarOptions.Builder options =
+        RegistrarOptions.leading(
+            new MasterInfo(UUID.randomUUID().toString(), "", "", "registrar migrate"));
+    witness().ifPresent(options::witness);
+    return options.build();
   }
 
   /** The witness file in the work directory, if one was given. */
-  public Optional<Witness> witness() throws CannotRunException {
+  private Optional<Witness> witness() throws CannotRunException {
     String name = storage.provider().name();
     return Optional.ofNullable(workDirectory).map(directory -> Witness.in(directory, name));
   }
@@ -231,7 +274,7 @@ public final class RegistryLocation {
       json.put("workDir", workDirectory.toAbsolutePath().toString());
     }
     ObjectNode options = json.putObject("options");
-    storage.options().forEach(options::put);
+    LocationFlags.absolute(storage.provider(), storage.options()).forEach(options::put);
     return json;
   }
 
@@ -242,12 +285,7 @@ public final class RegistryLocation {
 
   /** The master flags that select this location. */
   public String flags() throws CannotRunException {
-    StringBuilder flags = new StringBuilder("--registry=").append(storage.provider().name());
-    storage.options().forEach((name, text) -> flags.append(" --" + name + "=" + text));
-    if (!registryName.equals(RegistryName.DEFAULT.text())) {
-      flags.append(" --registry_name=").append(registryName);
-    }
-    flags.append(" --work_dir=").append(workDirectory == null ? "PATH" : workDirectory);
-    return flags.toString();
+    return LocationFlags.text(
+        storage.provider(), storage.options(), name(), Optional.ofNullable(workDirectory));
   }
 }

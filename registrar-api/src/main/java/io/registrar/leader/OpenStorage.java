@@ -30,6 +30,7 @@ final class OpenStorage implements AutoCloseable {
   private final RegistrarOptions options;
   private final Optional<Election> election;
   private volatile Optional<WarmRegistry> warm = Optional.empty();
+  private volatile Optional<HeadWatch> watch = Optional.empty();
 
   private OpenStorage(Storage storage, RegistrarOptions options, Optional<Election> election) {
     this.storage = storage;
@@ -61,6 +62,7 @@ final class OpenStorage implements AutoCloseable {
   /** Opens the target of a move, which the witness cannot know yet. */
   static OpenStorage openTarget(StorageSource source, RegistrarOptions options)
       throws StorageException, RecoveryException {
+    source.checkTarget();
     return open(source, options, Optional.empty());
   }
 
@@ -101,12 +103,17 @@ final class OpenStorage implements AutoCloseable {
   }
 
   /**
-   * Starts a warm copy, if the storage supports it, so that a takeover reads no records.
+   * Starts a warm copy, if the storage supports it, so that a takeover reads no records. Otherwise
+   * watches the header, to keep the witness current.
    *
    * @param known the last registry known to this process
    */
   void keepWarm(Optional<Registry> known) {
-    if (warm.isEmpty() && storage.capabilities().contains(Capability.CHANGES)) {
+    if (!storage.capabilities().contains(Capability.CHANGES)) {
+      if (watch.filter(HeadWatch::isRunning).isEmpty() && options.witness().isPresent()) {
+        watch = Optional.of(HeadWatch.start(new RegistryReader(storage, options)));
+      }
+    } else if (warm.isEmpty()) {
       warm =
           Optional.of(
               known.isPresent()
@@ -128,6 +135,9 @@ final class OpenStorage implements AutoCloseable {
   void requireStillHere() throws RecoveryException {
     if (warm.isPresent()) {
       warm.get().requireStillHere();
+    }
+    if (watch.isPresent()) {
+      watch.get().requireStillHere();
     }
   }
 
@@ -152,6 +162,7 @@ final class OpenStorage implements AutoCloseable {
    * @param moved the records, if this process has just moved them here
    */
   Registrar recover(Optional<Records> moved) throws RecoveryException {
+    watch.ifPresent(HeadWatch::stop);
     if (moved.isPresent()) {
       return Registrar.recoverAfterMove(storage, options, moved.get());
     }
@@ -178,6 +189,8 @@ final class OpenStorage implements AutoCloseable {
   @Override
   public void close() {
     warm.ifPresent(WarmRegistry::close);
+    watch.ifPresent(HeadWatch::stop);
     storage.close();
+    watch.ifPresent(HeadWatch::awaitEnd);
   }
 }

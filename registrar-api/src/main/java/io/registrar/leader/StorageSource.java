@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -35,6 +36,14 @@ public interface StorageSource {
   }
 
   /**
+   * Refuses to be the target of a move; see {@link StorageProvider#checkTarget}. Accepts by
+   * default.
+   *
+   * @throws IncompatibleException with the steps to take instead
+   */
+  default void checkTarget() throws IncompatibleException {}
+
+  /**
    * The storage of this name among those on the class path; opening times out after a minute.
    *
    * @param name such as {@code replicated_log}
@@ -52,6 +61,11 @@ public interface StorageSource {
       @Override
       public Storage open() throws StorageException {
         return provider.open(settings, Duration.ofMinutes(1));
+      }
+
+      @Override
+      public void checkTarget() throws IncompatibleException {
+        provider.checkTarget(settings);
       }
 
       @Override

@@ -12,6 +12,7 @@ import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Why a term or an attempt to lead ended, and how to recover.
@@ -97,7 +98,9 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     Remedy remedy = Remedy.REPAIR;
     if (cause instanceof FencedException || cause instanceof UnavailableException) {
       remedy = Remedy.TRY_AGAIN;
-    } else if (cause instanceof CommitUnknownException || cause instanceof ClosedException) {
+    } else if (cause instanceof CommitUnknownException
+        || cause instanceof ClosedException
+        || cause instanceof TimeoutException) {
       remedy = Remedy.OPEN_AGAIN;
     }
     String overtaken = cause instanceof FencedException ? "another master took over first: " : "";

@@ -34,8 +34,8 @@ public final class SnapshotFile {
    *
    * @param file the destination, in an existing directory; replaced if it exists
    * @return the file's header
-   * @throws StorageException if the registry could not be read, is damaged, or not active; no file
-   *     is made then
+   * @throws StorageException if the registry could not be read, is damaged, or is still being
+   *     filled; no file is made then
    * @throws IOException if the file could not be written; none is left
    */
   public static SnapshotHeader save(Snapshot source, Path file, Progress progress)
@@ -53,7 +53,7 @@ public final class SnapshotFile {
    */
   public static SnapshotHeader write(Snapshot source, OutputStream out, Progress progress)
       throws StorageException, IOException {
-    requireActive(RegistryHead.of(source));
+    requireFilled(RegistryHead.of(source));
     return write(source, Selection.ALL, out, progress);
   }
 
@@ -77,8 +77,8 @@ public final class SnapshotFile {
     return header;
   }
 
-  private static void requireActive(RegistryHead head) throws IncompatibleException {
-    if (head.state() != RegistryState.ACTIVE) {
+  private static void requireFilled(RegistryHead head) throws IncompatibleException {
+    if (head.state() == RegistryState.IMPORTING) {
       throw new IncompatibleException(
           "the registry is not active but "
               + head.state()

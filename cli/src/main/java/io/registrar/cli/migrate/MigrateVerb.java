@@ -2,20 +2,23 @@ package io.registrar.cli.migrate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.MovedRegistry;
+import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryHead;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
+import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.cli.member.ConnectionFlags;
-import io.registrar.record.MasterInfo;
-import io.registrar.spi.Capability;
+import io.registrar.internal.Sharing;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
@@ -24,7 +27,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -98,6 +101,7 @@ public final class MigrateVerb implements Callable<Integer> {
     } else if (back) {
       throw new ParameterException(spec.commandLine(), "--back needs --from=FLAGS_FILE");
     } else {
+      target.checkTarget();
       ObjectNode request = target.toJson();
       if (keepLeading) { // older masters refuse the field
         request.put("keepLeading", true);
@@ -117,58 +121,72 @@ public final class MigrateVerb implements Callable<Integer> {
   private void withoutMaster(RegistryLocation old) throws CannotRunException, InterruptedException {
     try (FileOwnership oldOwner = old.preserveOwnership();
         FileOwnership newOwner = target.preserveOwnership();
-        Storage source = old.open();
-        Storage destination = target.make()) {
+        Storage source = old.open()) {
       requireNoLeader(source);
-      MovedRegistry both = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT);
-      if (back) {
-        requireNoLeader(destination); // one that kept leading may not have changed a record yet
-        RegistryHead head = both.takeBack(old.place());
-        out().println("the registry " + head.registry() + " is at its old place again");
-        out().println("start the masters with " + old.flags());
-        return;
+      boolean hasLeft = head(source).state() == RegistryState.MOVED;
+      if (!hasLeft && !back) {
+        target.checkTarget();
       }
-      if (MovedRegistry.hasLeft(source, RegistryLocation.TIMEOUT)) {
-        out().println("the registry " + both.finish().registry() + " is at its new place");
-      } else {
-        printResult(move(source, old, destination));
+      try (Storage destination = target.make()) {
+        if (back) {
+          takeBack(source, old, destination);
+        } else {
+          forward(source, old, destination, hasLeft);
+        }
       }
-      target.remember(destination);
-      out().println("start the masters with " + target.flags());
     } catch (StorageException | RegistrarException e) {
       throw new CannotRunException(String.valueOf(e.getMessage()), e);
     }
   }
 
-  /** Avoids fencing a running leader. */
-  private static void requireNoLeader(Storage source) throws StorageException, CannotRunException {
-    if (source.capabilities().contains(Capability.ELECTION)) {
-      var leader = source.election().leader(RegistryLocation.TIMEOUT);
-      if (leader.isPresent()) {
-        throw new CannotRunException(
-            "a master leads at "
-                + leader.get().address()
-                + ": to move the registry through it, use --master="
-                + leader.get().address(),
-            null);
-      }
+  /** Fails for an empty source, where recovery would found a registry. */
+  private static RegistryHead head(Storage source) throws StorageException, CannotRunException {
+    try (Snapshot snapshot = source.read(RegistryLocation.TIMEOUT)) {
+      return RegistryHead.of(snapshot);
+    } catch (IncompatibleException e) {
+      throw new CannotRunException("--from: " + e.getMessage(), e);
     }
   }
 
-  private Moved move(Storage source, RegistryLocation old, Storage destination)
-      throws CannotRunException, StorageException, RegistrarException, InterruptedException {
-    RegistrarOptions.Builder options =
-        RegistrarOptions.leading(
-            new MasterInfo(UUID.randomUUID().toString(), "", "", "registrar migrate"));
-    old.witness().ifPresent(options::witness);
-    try (Registrar registrar = Registrar.recover(source, options.build())) {
-      return new RegistryMove(
-              destination,
-              target.place(),
-              new ProgressReporter(spec.commandLine().getErr(), "sent"),
-              RegistryLocation.TIMEOUT)
-          .run(registrar);
+  /** Avoids fencing a running leader. */
+  private static void requireNoLeader(Storage source) throws StorageException, CannotRunException {
+    Optional<String> leader = RegistryLocation.leader(source).map(Candidate::address);
+    if (leader.isPresent()) {
+      throw new CannotRunException(
+          "a master leads at "
+              + leader.get()
+              + ": to move the registry through it, use --master="
+              + leader.get(),
+          null);
     }
+  }
+
+  private void takeBack(Storage source, RegistryLocation old, Storage destination)
+      throws CannotRunException, StorageException {
+    requireNoLeader(destination); // one that kept leading may not have changed a record yet
+    RegistryHead head =
+        new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).takeBack(old.place());
+    out().println("the registry " + head.registry() + " is at its old place again");
+    out().println(Sharing.UNKNOWN.advice());
+    out().println("start the masters with " + old.flags());
+  }
+
+  private void forward(Storage source, RegistryLocation old, Storage destination, boolean hasLeft)
+      throws CannotRunException, StorageException, RegistrarException, InterruptedException {
+    if (hasLeft) {
+      RegistryHead head = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).finish();
+      out().println("the registry " + head.registry() + " is at its new place");
+    } else {
+      Progress progress = new ProgressReporter(spec.commandLine().getErr(), "sent");
+      try (Registrar registrar = Registrar.recover(source, old.options())) {
+        printResult(
+            new RegistryMove(destination, target.place(), progress, RegistryLocation.TIMEOUT)
+                .run(registrar));
+      }
+    }
+    target.remember(destination);
+    out().println(Sharing.of(destination).advice());
+    out().println("start the masters with " + target.flags());
   }
 
   private void printResult(Moved moved) {

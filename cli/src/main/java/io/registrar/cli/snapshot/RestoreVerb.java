@@ -1,7 +1,9 @@
 package io.registrar.cli.snapshot;
 
+import io.registrar.RecoveryException;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryImport.Imported;
+import io.registrar.RegistryLoss;
 import io.registrar.RegistryOrigin.Role;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
@@ -17,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,6 +51,15 @@ final class RestoreVerb implements Callable<Integer> {
               + " restored one, unless they have seen a later version than the snapshot's.")
   private boolean replace;
 
+  @Option(
+      names = "--accept_loss",
+      paramLabel = "LOSS",
+      converter = AcceptLossVerb.LossName.class,
+      description =
+          "As --replace, followed by 'registrar accept-loss LOSS'. Needed for a snapshot of a"
+              + " registry that has moved.")
+  private @Nullable RegistryLoss loss;
+
   RestoreVerb(StorageCatalog catalog) {
     spec = CommandSpec.forAnnotatedObject(this);
     place = RegistryLocation.neededBy(spec, catalog);
@@ -61,6 +73,7 @@ final class RestoreVerb implements Callable<Integer> {
   public Integer call() throws CannotRunException {
     Path from = Objects.requireNonNull(file);
     PrintWriter err = spec.commandLine().getErr();
+    place.checkTarget();
     verify(from, err);
     try (FileOwnership owner = place.preserveOwnership();
         Storage target = place.make()) {
@@ -68,20 +81,24 @@ final class RestoreVerb implements Callable<Integer> {
         throw new CannotRunException(
             "the storage is not durable, so the restored registry would be lost", null);
       }
-      Imported imported =
+      RegistryImport restore =
           new RegistryImport(
-                  () -> SnapshotFile.open(from),
-                  target,
-                  replace ? Role.SUCCESSOR : Role.COPY,
-                  new ProgressReporter(err, "restored"),
-                  RegistryLocation.TIMEOUT)
-              .run();
+              () -> SnapshotFile.open(from),
+              target,
+              replaces() ? Role.SUCCESSOR : Role.COPY,
+              new ProgressReporter(err, "restored"),
+              RegistryLocation.TIMEOUT);
+      Imported imported = (loss == null ? restore : restore.accepting(loss)).run();
       place.remember(target);
-      printResult(imported);
+      printResult(imported, place.refusal(target));
       return ExitStatus.OK.status();
     } catch (StorageException e) {
       throw new CannotRunException("the restore failed: " + e.getMessage(), e);
     }
+  }
+
+  private boolean replaces() {
+    return replace || loss != null;
   }
 
   /** Runs first, so that a damaged file does not leave a new, empty storage behind. */
@@ -93,7 +110,8 @@ final class RestoreVerb implements Callable<Integer> {
     }
   }
 
-  private void printResult(Imported imported) throws CannotRunException {
+  private void printResult(Imported imported, Optional<RecoveryException> refusal)
+      throws CannotRunException {
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         String.format(
@@ -103,9 +121,11 @@ final class RestoreVerb implements Callable<Integer> {
             imported.head().registry(),
             imported.version()));
     out.println(
-        replace
+        replaces()
             ? "masters that know the registry that was saved accept it, if they have seen no more"
             : "masters that know the registry that was saved refuse it");
+    refusal.ifPresent(
+        e -> out.println("the master of this --work_dir refuses it: " + e.getMessage()));
     out.println("start a master: reference-master " + place.flags());
   }
 }

@@ -1,6 +1,8 @@
 package io.registrar.cli.snapshot;
 
 import io.registrar.Progress;
+import io.registrar.RegistryHead;
+import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.ProgressReporter;
@@ -72,6 +74,15 @@ final class SaveVerb implements Callable<Integer> {
       return SnapshotFile.receive(source.download("/snapshot"), target, progress);
     }
     try (Snapshot snapshot = source.open(Selection.ALL)) {
+      RegistryHead head = RegistryHead.of(snapshot);
+      if (head.state() == RegistryState.MOVED) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "warning: this registry has moved "
+                    + head.note()
+                    + "; the file lacks all later changes, and restoring it needs --accept_loss");
+      }
       return SnapshotFile.save(snapshot, target, progress);
     }
   }

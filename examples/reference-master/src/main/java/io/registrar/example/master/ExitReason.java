@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param explanation what happened, in a sentence
  */
 record ExitReason(ExitCode code, String explanation) {
+  private static final String WHAT_TO_DO = ". What to do: ";
+
   /**
    * Explains why the elector ended, in terms of this program's flags.
    *
@@ -37,7 +39,9 @@ record ExitReason(ExitCode code, String explanation) {
           + "; here: --registry_set_aside="
           + RecordNames.write(e.unreadable());
     }
-    return end.explanation();
+    // A recovery's refusal has advice of its own, which tells a standby how to join.
+    boolean madeTheMove = end.hasMoved() && !(cause instanceof RecoveryException);
+    return end.explanation() + (madeTheMove ? WHAT_TO_DO + ExitCode.MOVED.advice() : "");
   }
 
   /** Converts this to a startup failure. The explanation already says what to do. */
@@ -48,6 +52,6 @@ record ExitReason(ExitCode code, String explanation) {
 
   /** What happened, and what to do about it. */
   String lastLine() {
-    return explanation + ". What to do: " + code.advice();
+    return code == ExitCode.MOVED ? explanation : explanation + WHAT_TO_DO + code.advice();
   }
 }

@@ -98,7 +98,7 @@ final class OwnedDirectory implements AutoCloseable {
                 + path
                 + " holds files that do not belong to a master, such as "
                 + foreign.get().getFileName()
-                + "; give a new or empty directory",
+                + "; give a new or empty directory, or repeat an interrupted restore or move",
             null);
       }
     }

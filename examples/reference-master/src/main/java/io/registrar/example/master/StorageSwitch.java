@@ -4,6 +4,7 @@ import io.registrar.Progress;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.internal.Sharing;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.StorageSource;
@@ -42,8 +43,9 @@ public final class StorageSwitch {
    * The result of a move.
    *
    * @param takeover how long this master needed to lead again; empty if it does not lead
+   * @param sharing how the other masters can use the target
    */
-  public record Result(RegistryMove.Moved moved, Optional<Duration> takeover) {}
+  public record Result(RegistryMove.Moved moved, Optional<Duration> takeover, Sharing sharing) {}
 
   /** Blocks until this master leads the target, or for the store timeout after the move. */
   public Result move(StorageLocation location, RegistryMove.Place place, Progress progress)
@@ -59,7 +61,7 @@ public final class StorageSwitch {
       CompletableFuture<Optional<Duration>> takeover = target.takeover;
       elector.ended().thenRun(() -> takeover.complete(Optional.empty()));
       takeover.completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS);
-      return new Result(moved, takeover.join());
+      return new Result(moved, takeover.join(), Sharing.of(Objects.requireNonNull(target.opened)));
     } finally {
       current.set(null);
     }

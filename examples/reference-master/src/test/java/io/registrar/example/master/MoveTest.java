@@ -86,6 +86,27 @@ class MoveTest {
     }
   }
 
+  @Test
+  void nothingMovesIntoATemporaryWorkDirectory() throws Exception {
+    try (RunningMaster master =
+        RunningMaster.start(StorageCatalog.discover(), "--registry=in_memory").awaitLeads()) {
+      assertThat(migrate(master, "'registry':'leveldb'")).contains("is deleted when it exits");
+      assertThat(master.put("/agents/a1", AGENT).status()).isEqualTo(201);
+    }
+  }
+
+  @Test
+  void aRelativePathIsPrintedInFullAndANewWorkDirectoryGetsItsWitness() throws Exception {
+    Path data = Path.of("").toAbsolutePath().relativize(directory.resolve("data"));
+    Path next = directory.resolve("next");
+    try (RunningMaster master = start(directory.resolve("old")).awaitLeads()) {
+      String options = "'options':{'leveldb_path':'" + data + "'}";
+      assertThat(migrate(master, "'registry':'leveldb','workDir':'" + next + "'," + options))
+          .contains("--leveldb_path=" + data.toAbsolutePath(), "other masters cannot share");
+    }
+    assertThat(next.resolve(Witness.FILE_NAME)).exists();
+  }
+
   private static String keepLeading(RunningMaster master, String fields) throws Exception {
     return migrate(master, "'keepLeading':true," + fields);
   }

@@ -7,11 +7,16 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
 import io.registrar.RegistryMove.Moved;
 import io.registrar.Witness;
+import io.registrar.disk.DurableNames;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.StorageLocation;
 import io.registrar.example.master.StorageSwitch;
 import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.example.master.flag.WorkDirectory;
+import io.registrar.internal.LocationFlags;
+import io.registrar.internal.Sharing;
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -26,6 +31,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +72,8 @@ final class MigrateResource implements Resource {
     Registrar registrar = Changes.registrar(leader);
     try (ProgressLines lines = ProgressLines.answer(ctx)) {
       try {
+        requireLasting(target);
+        target.provider().checkTarget(target.settings());
         if (keepLeading) {
           moveAndLead(target, lines);
         } else {
@@ -91,6 +100,17 @@ final class MigrateResource implements Resource {
     }
   }
 
+  /** A master without {@code --work_dir} deletes its own when it exits. */
+  private void requireLasting(Target target) throws IncompatibleException {
+    if (flags.workDirectory() instanceof WorkDirectory.Temporary temporary
+        && target.paths().anyMatch(path -> path.normalize().startsWith(temporary.path()))) {
+      throw new IncompatibleException(
+          "this master's work directory, "
+              + temporary.path()
+              + ", is deleted when it exits; give --work_dir=PATH, and no path within that one");
+    }
+  }
+
   private void moveAndExit(Registrar registrar, Target target, ProgressLines lines)
       throws StorageException, RegistrarException, InterruptedException {
     try (Storage storage = target.provider().open(target.settings(), flags.fetchTimeout())) {
@@ -100,6 +120,7 @@ final class MigrateResource implements Resource {
           new RegistryMove(storage, target.place(), progress, flags.storeTimeout()).run(registrar);
       target.writeWitness(storage, flags.fetchTimeout());
       lines.waitingFor(summary(moved));
+      lines.waitingFor(Sharing.of(storage).advice());
       lines.waitingFor("start the masters with " + target.flags());
       lines.done();
     }
@@ -111,6 +132,7 @@ final class MigrateResource implements Resource {
         storageSwitch.move(
             target.location(), target.place(), (done, all) -> reportProgress(lines, done, all));
     lines.waitingFor(summary(result.moved()));
+    lines.waitingFor(result.sharing().advice());
     if (result.takeover().isEmpty()) {
       lines.failed(
           "the registry has moved, but this master does not lead it (see its log); start the masters with "
@@ -145,8 +167,9 @@ final class MigrateResource implements Resource {
           body.findText("registryName").map(RegistryName::new).orElse(RegistryName.DEFAULT);
       Path directory =
           body.findText("workDir").map(Path::of).orElseGet(() -> flags.workDirectory().path());
-      Map<String, String> options = body.texts("options");
-      StorageSettings settings = StorageSettings.read(provider, name, directory, options);
+      Map<String, String> options = LocationFlags.absolute(provider, body.texts("options"));
+      StorageSettings settings =
+          StorageSettings.read(provider, name, directory.toAbsolutePath(), options);
       return new Target(provider, settings, options);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
@@ -167,9 +190,8 @@ final class MigrateResource implements Resource {
     void writeWitness(Storage filled, Duration timeout) throws StorageException {
       Path directory = settings.workDirectory();
       try {
-        if (Files.isDirectory(directory)) {
-          Witness.in(directory, provider.name()).begin(filled, timeout);
-        }
+        DurableNames.make(directory);
+        Witness.in(directory, provider.name()).begin(filled, timeout);
       } catch (IOException e) {
         LOG.warn("the registry has moved, but {} cannot be written", directory, e);
       }
@@ -177,12 +199,14 @@ final class MigrateResource implements Resource {
 
     /** The flags that start a master on the target storage. */
     String flags() {
-      StringBuilder flags = new StringBuilder("--registry=").append(provider.name());
-      options.forEach((name, text) -> flags.append(" --" + name + "=" + text));
-      if (!settings.registry().equals(RegistryName.DEFAULT)) {
-        flags.append(" --registry_name=").append(settings.registry().text());
-      }
-      return flags.append(" --work_dir=").append(settings.workDirectory()).toString();
+      return LocationFlags.text(
+          provider, options, settings.registry(), Optional.of(settings.workDirectory()));
+    }
+
+    Stream<Path> paths() {
+      return Stream.concat(
+          Stream.of(settings.workDirectory()),
+          LocationFlags.paths(provider, options).values().stream());
     }
   }
 }

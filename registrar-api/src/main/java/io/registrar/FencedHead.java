@@ -1,0 +1,68 @@
+package io.registrar;
+
+import io.registrar.record.Records;
+import io.registrar.spi.Batch;
+import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup.Head;
+import io.registrar.spi.Header;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import java.time.Duration;
+
+/**
+ * A registry's header as it is behind a fence: no earlier commit can still arrive, and {@link
+ * #replace} takes effect only if nobody has taken over since.
+ */
+final class FencedHead implements AutoCloseable {
+  private final StorageSession session;
+  private final Snapshot snapshot;
+  private final Head head;
+  private final Duration timeout;
+
+  private FencedHead(StorageSession session, Duration timeout) {
+    this.session = session;
+    this.snapshot = session.snapshot();
+    this.head = new Head(snapshot.version(), snapshot.epoch(), snapshot.header());
+    this.timeout = timeout;
+  }
+
+  static FencedHead acquire(Storage storage, String owner, Floor floor, Duration timeout)
+      throws StorageException {
+    return new FencedHead(storage.acquire(owner, floor, timeout), timeout);
+  }
+
+  Head head() {
+    return head;
+  }
+
+  RegistryHeader header() throws IncompatibleException {
+    return RegistryHeader.of(head.header());
+  }
+
+  /** Reads all records; call it before {@link #confirm} and {@link #replace}. */
+  Records records() throws StorageException {
+    return MoveTarget.read(snapshot);
+  }
+
+  /** Fails if somebody has taken over. */
+  void confirm() throws StorageException {
+    snapshot.close();
+    session.confirm(timeout);
+  }
+
+  /** Commits another header, and returns the new version. */
+  long replace(RegistryHeader header) throws StorageException {
+    Header written = header.write(RegistryHeader.carried(head.header()));
+    snapshot.close();
+    return session.commit(Batch.of(written).delete(RegistryHeader.NO_RECORD).build(), timeout);
+  }
+
+  @Override
+  public void close() {
+    snapshot.close();
+    session.close();
+  }
+}

@@ -1,0 +1,107 @@
+package io.registrar;
+
+import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Commits that a master has seen and its storage lacks, as after a restore or the promotion of a
+ * lagging replica. Masters refuse to lead, naming the loss in {@link RecoveryException#loss()},
+ * until an operator accepts it.
+ *
+ * <p>The name that any one master reports covers all others, which may have seen a little more.
+ * Commits made after the acceptance are not covered: losing those is a new loss, with a new name.
+ *
+ * @param registry the id of the registry that the master has seen
+ * @param epoch the latest epoch that it has seen
+ * @param version the latest version that it has seen
+ */
+public record RegistryLoss(String registry, long epoch, long version) {
+  /** The lengths keep the header small, and leave room above the numbers. */
+  private static final Pattern NAME = Pattern.compile("([\\w-]{1,64}):(\\d{1,18}):(\\d{1,18})");
+
+  /**
+   * Reads the form that {@link #toString} writes.
+   *
+   * @throws IllegalArgumentException if the text has another form
+   */
+  public static RegistryLoss parse(String name) {
+    Matcher parts = NAME.matcher(name);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(
+          "'" + name + "' is not REGISTRY:EPOCH:VERSION; copy it from the message that reports it");
+    }
+    return new RegistryLoss(
+        parts.group(1), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
+  }
+
+  /**
+   * Lets all masters lead the registry in this storage in spite of this loss. If that is another
+   * registry, this declares the named one lost for good. Needs no leader, and deposes one if it
+   * changes anything. Blocks; safe to repeat.
+   *
+   * @param timeout the positive timeout for each storage call
+   * @return false if the storage does not have this loss, or it was accepted before
+   * @throws IncompatibleException if the storage holds no active registry
+   */
+  public boolean acceptIn(Storage storage, Duration timeout) throws StorageException {
+    HeadLookup.Head before = RegistryReader.readHead(storage, timeout);
+    if (!isLossIn(before)) {
+      return false;
+    }
+    // Raising the version of another registry would hide a rollback of that one.
+    boolean own = RegistryHeader.of(before.header()).registry().equals(registry);
+    Floor floor = own ? beyond() : Floor.NONE;
+    try (FencedHead fenced = FencedHead.acquire(storage, "accepting a loss", floor, timeout)) {
+      fenced.replace(requireActive(fenced.header()).accepting(this));
+      return true;
+    }
+  }
+
+  /**
+   * Whether {@link #acceptIn} would change anything. Fences nobody. Blocks.
+   *
+   * @throws IncompatibleException if the storage holds no active registry
+   */
+  public boolean isLossIn(Storage storage, Duration timeout) throws StorageException {
+    return isLossIn(RegistryReader.readHead(storage, timeout));
+  }
+
+  private boolean isLossIn(HeadLookup.Head head) throws IncompatibleException {
+    RegistryHeader header = requireActive(RegistryHeader.of(head.header()));
+    return !header.covers(this, head.epoch(), head.version());
+  }
+
+  private static RegistryHeader requireActive(RegistryHeader header) throws IncompatibleException {
+    header.requireKnownLevel();
+    if (header.state() != RegistryState.ACTIVE) {
+      throw new IncompatibleException(
+          header.inactivity() + ": accept the loss in the storage that the masters are to lead");
+    }
+    return header;
+  }
+
+  /**
+   * A position beyond what any master can have seen of the lost commits. A rolled-back registry
+   * continues from there, so every witness is satisfied and no version is used twice.
+   */
+  Floor beyond() {
+    return new Floor(epoch + RegistryImport.AHEAD, version + RegistryImport.AHEAD);
+  }
+
+  /** Whether this is of that registry, and no further than that position. */
+  boolean isWithin(String id, long lastEpoch, long lastVersion) {
+    return registry.equals(id) && epoch <= lastEpoch && version <= lastVersion;
+  }
+
+  /** The name that {@code registrar accept-loss} takes: {@code REGISTRY:EPOCH:VERSION}. */
+  @Override
+  public String toString() {
+    return registry + ":" + epoch + ":" + version;
+  }
+}

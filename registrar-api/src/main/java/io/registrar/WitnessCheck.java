@@ -1,0 +1,178 @@
+package io.registrar;
+
+import io.registrar.Witness.Sighting;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares a storage's header with what the witness recorded before that was read, and records what
+ * a master that does not lead has seen there.
+ */
+final class WitnessCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(WitnessCheck.class);
+
+  private final Witness witness;
+  private final Storage storage;
+  private final Optional<Sighting> last;
+
+  private WitnessCheck(Witness witness, Storage storage, Optional<Sighting> last) {
+    this.witness = witness;
+    this.storage = storage;
+    this.last = last;
+  }
+
+  static WitnessCheck of(Witness witness, Storage storage) throws RecoveryException {
+    Optional<Sighting> last = witness.lastInAnyBackend();
+    last.filter(witness::isSameBackend).ifPresent(seen -> storage.recall(seen.remembered()));
+    return new WitnessCheck(witness, storage, last);
+  }
+
+  /** Only a machine that knows no registry may found one. */
+  void requireNothingSeen() throws RecoveryException {
+    if (last.isEmpty()) {
+      return;
+    }
+    Sighting seen = last.get();
+    if (!witness.isSameBackend(seen)) {
+      throw witness.backendMismatch(seen);
+    }
+    throw new RecoveryException(
+        "the registry storage is empty, but this machine has seen registry "
+            + seen.registry()
+            + " in it at version "
+            + seen.version()
+            + " (see "
+            + witness.file()
+            + "); check the flags. If another machine has the registry on its disk, join its"
+            + " replicated log as a member; no other local storage can be shared. If the registry"
+            + " is lost, restore a backup with --replace. For a new, empty registry, use a new work"
+            + " directory",
+        null);
+  }
+
+  /** Refuses a registry that lacks anything that this machine has seen. */
+  void requireCovered(RegistryHeader header, long epoch, long version) throws RecoveryException {
+    if (isCovered(header, epoch, version)) {
+      return;
+    }
+    Sighting seen = last.orElseThrow();
+    if (isMisnamed(header, seen)) {
+      throw witness.backendMismatch(seen);
+    }
+    RegistryOrigin origin = header.origin();
+    String found;
+    if (origin != null && header.succeeds(seen.registry())) {
+      found =
+          holds(header)
+              + ", which replaces registry "
+              + seen.registry()
+              + " as it was at "
+              + position(origin.version(), origin.epoch())
+              + butSeen(seen)
+              + ": the commits acknowledged in between would be lost; restore a later snapshot, or ";
+    } else if (seen.registry().equals(header.registry())) {
+      found =
+          "the storage has been rolled back: it is at "
+              + position(version, epoch)
+              + butSeen(seen)
+              + "; restore the newer storage, or ";
+    } else if (witness.isSameBackend(seen)) {
+      found =
+          holds(header)
+              + ", but this machine has seen registry "
+              + seen.registry()
+              + " (see "
+              + witness.file()
+              + "); point it to the right storage, or, only if that registry is lost for good, ";
+    } else {
+      found = witness.describeMismatch(seen) + ", or, only if they are lost for good, ";
+    }
+    throw new RecoveryException(
+        found
+            + "accept the loss for all masters: run 'registrar accept-loss "
+            + seen.loss()
+            + "' once, with this master's storage flags, and start the masters again",
+        null,
+        seen.loss());
+  }
+
+  private static String holds(RegistryHeader header) {
+    return "the storage holds registry " + header.registry();
+  }
+
+  private String butSeen(Sighting seen) {
+    return ", but this machine has seen "
+        + position(seen.version(), seen.epoch())
+        + " (see "
+        + witness.file()
+        + ")";
+  }
+
+  private static String position(long version, long epoch) {
+    return "version " + version + ", epoch " + epoch;
+  }
+
+  private boolean isCovered(RegistryHeader header, long epoch, long version) {
+    return last.isEmpty()
+        || (!isMisnamed(header, last.get()) && header.covers(last.get().loss(), epoch, version));
+  }
+
+  /** A registry keeps its id only within one backend. */
+  private boolean isMisnamed(RegistryHeader header, Sighting seen) {
+    return seen.registry().equals(header.registry()) && !witness.isSameBackend(seen);
+  }
+
+  /** Records an active registry that has all that this machine has seen; ignores any other. */
+  void saw(RegistryHeader header, long epoch, long version) {
+    if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
+      record(
+          new Sighting(
+              witness.backend(),
+              header.registry(),
+              epoch,
+              version,
+              storage.toRemember(),
+              Witness.FORMAT));
+    }
+  }
+
+  /**
+   * Records a move, so that this machine accepts only the moved registry in the target.
+   *
+   * @return what became of the witness, for a message
+   */
+  String sawMove(RegistryHeader header, RegistrySuccessor there, long epoch, long version) {
+    if (isCovered(header, epoch, version)) {
+      return record(Sighting.of(there))
+          ? witness.file() + " now points to the new location"
+          : "first let this master run again with these flags, since "
+              + witness.file()
+              + " could not be updated";
+    }
+    Sighting seen = last.orElseThrow();
+    return seen.registry().equals(there.registry())
+        ? witness.file() + " points to the new location"
+        : "but " + witness.file() + " records another or a later registry: " + seen.loss();
+  }
+
+  /** The witness may lag, so a failure stops no reader. */
+  private boolean record(Sighting now) {
+    if (last.equals(Optional.of(now))) {
+      return true;
+    }
+    try {
+      return Watchdog.<Boolean, IOException>limit(
+          "registrar-witness",
+          Duration.ZERO,
+          waited -> new IOException("its disk hangs"),
+          () -> witness.advance(last, now));
+    } catch (IOException e) {
+      LOG.warn("the witness {} cannot be written: {}", witness.file(), e.toString());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.registrar.leader;
+
+import io.registrar.RecoveryException;
+import io.registrar.RegistryMovedException;
+import io.registrar.RegistryReader;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the header every second while a master stands by on a storage without a change feed. So its
+ * witness knows the registry, and any move, even if nobody asks this master for records.
+ */
+final class HeadWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(HeadWatch.class);
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  private final RegistryReader reader;
+  private final Thread thread = new Thread(this::run, "registrar-head-watch");
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+  private volatile Optional<RecoveryException> moved = Optional.empty();
+
+  private HeadWatch(RegistryReader reader) {
+    this.reader = reader;
+  }
+
+  static HeadWatch start(RegistryReader reader) {
+    HeadWatch watch = new HeadWatch(reader);
+    watch.thread.setDaemon(true);
+    watch.thread.start();
+    return watch;
+  }
+
+  private void run() {
+    do {
+      check();
+    } while (!Uninterruptibly.await(Deadline.after(PERIOD), stopped::await));
+  }
+
+  private void check() {
+    try {
+      reader.check();
+      moved = Optional.empty();
+      warning.reset();
+    } catch (RecoveryException e) {
+      moved = RegistryMovedException.in(e).map(any -> e);
+      warning.warn("this master will refuse to lead", String.valueOf(e.getMessage()));
+    } catch (StorageException e) {
+      LOG.debug("cannot read the registry's header; the election reports an outage", e);
+    }
+  }
+
+  /**
+   * @throws RecoveryException if the registry had moved at the last reading
+   */
+  void requireStillHere() throws RecoveryException {
+    Optional<RecoveryException> last = moved;
+    if (last.isPresent()) {
+      throw last.get();
+    }
+  }
+
+  boolean isRunning() {
+    return stopped.getCount() > 0;
+  }
+
+  /** Does not block. */
+  void stop() {
+    stopped.countDown();
+  }
+
+  /** Waits briefly for the last reading, so that the work directory can be released. */
+  void awaitEnd() {
+    if (!Uninterruptibly.join(Deadline.after(PERIOD), thread)) {
+      LOG.debug("the last reading of the header has not ended");
+    }
+  }
+}
