@@ -29,15 +29,24 @@ public interface Ages {
    * Sets the reference time on behalf of an operator. It overrides any other reference clock.
    *
    * @param now the time according to another machine's clock
+   * @throws IllegalArgumentException if it is not in the years 0 to 9999
    */
   void confirm(Instant now);
+
+  /**
+   * Adds to a reading of the local clock what that clock is behind the reference, if two seconds or
+   * more. Of two clocks the later one must stamp a record, or it would expire early.
+   */
+  default Instant corrected(Instant local) {
+    return local;
+  }
 
   /** Measures ages with a single clock that is externally synchronized or set by a test. */
   static Ages by(Clock trusted) {
     return new Ages() {
       @Override
       public Instant oldBefore(Duration kept) {
-        return trusted.instant().minus(kept);
+        return TwoClocks.shift(trusted.instant(), kept.negated());
       }
 
       @Override

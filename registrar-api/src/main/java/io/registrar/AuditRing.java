@@ -60,8 +60,16 @@ final class AuditRing {
     return new AuditRing(limits, ages, DecisionPruner.of(decisionsKept), oldest, last + 1, bytes);
   }
 
-  /** Appends the edit's audit notes to its records. */
-  Added with(RegistryEdit edit) {
+  Ages ages() {
+    return ages;
+  }
+
+  /**
+   * Appends the edit's audit notes to its records.
+   *
+   * @param paced how many new decisions pruning is to keep up with
+   */
+  Added with(RegistryEdit edit, int paced) {
     if (edit.notes().isEmpty()) {
       return new Added(this, edit.records(), Set.of());
     }
@@ -75,7 +83,7 @@ final class AuditRing {
       AuditEntry entry = entry(last, note, edit);
       records = records.with(AuditEntry.TYPE, entry);
       if (edit.decided().contains(note)) {
-        records = records.with(AuditEntry.DECISION, entry);
+        records = records.with(ThinnableDecision.TYPE, entry);
         changed.add(AuditEntry.DECISION.keyOf(entry));
       }
       size += records.valueBytes(keyOf(last));
@@ -90,7 +98,7 @@ final class AuditRing {
       }
     }
 
-    DecisionPruner.Removed without = decisions.remove(records, ages);
+    DecisionPruner.Removed without = decisions.remove(records, ages, edit.now(), paced);
     changed.addAll(without.keys());
     return new Added(
         new AuditRing(limits, ages, without.next(), first, last, size), without.records(), changed);

@@ -14,7 +14,9 @@ final class ClockReader {
   private static final Logger LOG = LoggerFactory.getLogger(ClockReader.class);
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** An early retry: a log member may not have reported its time yet. */
+  /** Early retries: a log member may not have reported its time yet, and stamps need it. */
+  private static final long[] EARLY_MILLIS = {50, 100, 200, 400, 800, 4_000, 8_000, 16_000};
+
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
 
   private final Storage storage;
@@ -37,10 +39,19 @@ final class ClockReader {
   static ClockReader start(Storage storage, Duration timeout, TwoClocks clocks) {
     ClockReader reader = new ClockReader(storage, timeout, clocks);
     reader.timer.execute(reader::read);
+    for (long millis : EARLY_MILLIS) {
+      reader.timer.schedule(reader::readIfNone, millis, TimeUnit.MILLISECONDS);
+    }
     reader.timer.schedule(reader::read, FIRST_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     reader.timer.scheduleWithFixedDelay(
         reader::read, PAUSE.toNanos(), PAUSE.toNanos(), TimeUnit.NANOSECONDS);
     return reader;
+  }
+
+  private void readIfNone() {
+    if (clocks.ahead().isEmpty()) {
+      read();
+    }
   }
 
   private void read() {

@@ -53,7 +53,7 @@ final class PendingBatch {
 
   /** Decides an operation on the state so far, and takes it into the batch if it fits. */
   Fit offer(Submission.OfOperation<?> submission, Instant now) {
-    RegistryEdit edit = new RegistryEdit(records, submission.principal(), now);
+    RegistryEdit edit = new RegistryEdit(records, submission.principal(), now, ring.ages());
     Submission.Decision decision = submission.decide(edit);
     if (decision != Submission.Decision.WRITE) {
       taken.add(submission);
@@ -61,9 +61,16 @@ final class PendingBatch {
       refused += decision == Submission.Decision.REFUSED ? 1 : 0;
       return Fit.TAKEN;
     }
+    return take(submission, edit, edit.decided().size());
+  }
+
+  /**
+   * @param paced how many new decisions pruning is to keep up with
+   */
+  private Fit take(Submission.OfOperation<?> submission, RegistryEdit edit, int paced) {
     AuditRing.Added audited;
     try {
-      audited = ring.with(edit);
+      audited = ring.with(edit, paced);
     } catch (RuntimeException fault) {
       // Its audit notes cannot be stored. Only this operation fails.
       submission.fault(fault);
@@ -91,6 +98,9 @@ final class PendingBatch {
       return Fit.FULL;
     }
     if (tooLarge.isEmpty() && !allowed) {
+      if (paced > 0) { // faster pruning must not get an operation refused
+        return take(submission, edit, 0);
+      }
       tooLarge = Optional.of(describe(bytesNow, keysNow));
     }
     taken.add(submission);

@@ -204,7 +204,7 @@ public final class RegistrarOptions {
 
     /**
      * The minimum retention of operator and policy decisions in the audit history; positive, 90
-     * days by default. A decision is kept longer while any of its subjects exists.
+     * days by default. The latest of each action is kept longer while its subject exists.
      */
     public Builder decisionsKept(Duration atLeast) {
       decisionsKept = positive(atLeast, "retention period for decisions");

@@ -23,6 +23,7 @@ public final class RegistryEdit {
   private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
 
   private final Principal principal;
+  private final Ages ages;
   private final Instant now;
   private final Set<RecordKey> changed = new LinkedHashSet<>();
   private final List<AuditNote> notes = new ArrayList<>();
@@ -32,10 +33,11 @@ public final class RegistryEdit {
   private int level;
   private @Nullable MoveCommit moveCommit;
 
-  RegistryEdit(Records records, Principal principal, Instant now) {
+  RegistryEdit(Records records, Principal principal, Instant local, Ages ages) {
     this.records = records;
     this.principal = principal;
-    this.now = now;
+    this.ages = ages;
+    this.now = ages.corrected(local);
   }
 
   /** Who asked for the operation. */
@@ -43,9 +45,23 @@ public final class RegistryEdit {
     return principal;
   }
 
-  /** The time of the decision, by this master's clock; the same for the whole operation. */
+  /**
+   * The time of the decision, by this master's {@linkplain Ages#corrected corrected} clock; the
+   * same for the whole operation. Stamp records that expire with it.
+   */
   public Instant now() {
     return now;
+  }
+
+  /**
+   * {@linkplain Ages#corrected Corrects} a time that the caller took, but not past {@link #now}.
+   */
+  public Instant corrected(Instant local) {
+    if (local.isAfter(now)) {
+      return local;
+    }
+    Instant corrected = ages.corrected(local);
+    return corrected.isAfter(now) ? now : corrected;
   }
 
   /** The record of this type and id. */

@@ -1,6 +1,7 @@
 package io.registrar;
 
 import java.time.Clock;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -10,14 +11,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides expiry by both the local clock and a reference clock. Either may be stepped at any time,
- * so each reference reading is extrapolated with the local monotonic clock.
+ * Stamps by the later of the local clock and a reference clock, and decides expiry by the earlier.
+ * Either may be stepped at any time, so readings are extrapolated with the local monotonic clock.
  */
 final class TwoClocks implements Ages {
   private static final Logger LOG = LoggerFactory.getLogger(TwoClocks.class);
 
   /** A smaller skew may just be the round trip to the reference clock. */
   private static final Duration MIN_LOGGED_SKEW = Duration.ofMinutes(1);
+
+  /** A smaller lag leaves stamps as they are, so that they match this machine's log. */
+  private static final Duration MIN_CORRECTED = Duration.ofSeconds(2);
+
+  private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
+  private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
   private final Clock local;
   private final LongSupplier nanoTime;
@@ -41,7 +48,7 @@ final class TwoClocks implements Ages {
 
   /** Records a reading of another machine's clock. */
   void read(Instant time) {
-    storageReading = new Reading(time, nanoTime.getAsLong());
+    storageReading = reference(time);
     if (operatorReading == null) {
       logSkew("the storage reported");
     }
@@ -49,8 +56,25 @@ final class TwoClocks implements Ages {
 
   @Override
   public void confirm(Instant now) {
-    operatorReading = new Reading(now, nanoTime.getAsLong());
+    operatorReading = reference(now);
     logSkew("an operator reported");
+  }
+
+  private Reading reference(Instant time) {
+    if (time.isBefore(EARLIEST) || time.isAfter(LATEST)) {
+      throw new IllegalArgumentException("the time must be in the years 0 to 9999; got " + time);
+    }
+    return new Reading(time, nanoTime.getAsLong());
+  }
+
+  @Override
+  public Instant corrected(Instant time) {
+    Duration behind =
+        ahead()
+            .map(Duration::negated)
+            .filter(it -> it.compareTo(MIN_CORRECTED) >= 0)
+            .orElse(Duration.ZERO);
+    return shift(time, behind);
   }
 
   @Override
@@ -61,7 +85,7 @@ final class TwoClocks implements Ages {
       return Instant.MIN;
     }
     Instant second = other.orElseGet(() -> extrapolate(begin));
-    return (second.isBefore(now) ? second : now).minus(kept);
+    return shift(second.isBefore(now) ? second : now, kept.negated());
   }
 
   @Override
@@ -76,7 +100,16 @@ final class TwoClocks implements Ages {
   }
 
   private Instant extrapolate(Reading reading) {
-    return reading.time().plus(reading.since(nanoTime.getAsLong()));
+    return shift(reading.time(), reading.since(nanoTime.getAsLong()));
+  }
+
+  /** Stops at the ends of time, so that no clock or retention period makes an operation fail. */
+  static Instant shift(Instant time, Duration by) {
+    try {
+      return time.plus(by);
+    } catch (DateTimeException | ArithmeticException e) {
+      return by.isNegative() ? Instant.MIN : Instant.MAX;
+    }
   }
 
   /** Logs only when the skew changes, not at every reading. */
@@ -90,8 +123,8 @@ final class TwoClocks implements Ages {
       LOG.info("this machine's clock again agrees with the time that {}", source);
     } else {
       LOG.warn(
-          "this machine's clock is {} {} the time that {}: correct it; until then records"
-              + " expire only if they are old by both clocks, and new timestamps are wrong",
+          "this machine's clock is {} {} the time that {}: correct the wrong one; until then records"
+              + " are stamped by the later clock, and expire only if they are old by both",
           roughly(ahead.abs()),
           ahead.isNegative() ? "behind" : "ahead of",
           source);

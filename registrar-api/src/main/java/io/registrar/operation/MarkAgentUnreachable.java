@@ -13,7 +13,8 @@ import java.time.Instant;
  * <p>Refused if the agent is unknown, unreachable already, or gone.
  *
  * @param id the agent's id
- * @param since when it was declared unreachable
+ * @param since when it was declared unreachable; {@linkplain RegistryEdit#corrected corrected} if
+ *     this master's clock is behind
  */
 public record MarkAgentUnreachable(String id, Instant since) implements Operation<Agent> {
   @Override
@@ -22,7 +23,7 @@ public record MarkAgentUnreachable(String id, Instant since) implements Operatio
     if (agent.state() != AgentState.REGISTERED) {
       throw Agents.conflict(agent, "cannot be marked unreachable");
     }
-    Agent unreachable = agent.unreachable(since);
+    Agent unreachable = agent.unreachable(edit.corrected(since));
     edit.put(Agent.TYPE, unreachable);
     edit.audit("agent unreachable", Agent.TYPE, id, agent.hostname());
     return unreachable;

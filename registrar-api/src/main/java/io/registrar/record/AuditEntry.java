@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Who did what to which records, and when: written with the change itself, in the same commit.
  *
  * @param sequence its number, from 1, without gaps
- * @param at when, by the clock of the master that led
+ * @param at when, by the leader's clock, or its reference clock if that was later
  * @param principal who asked for it
  * @param action what was done, such as {@code agent removed}
  * @param subjectKind the kind of the affected records
@@ -30,7 +30,8 @@ public record AuditEntry(
 
   /**
    * A second copy of each operator or policy decision, which routine entries cannot evict. Retained
-   * for {@code RegistrarOptions.decisionsKept}, and longer while any of its subjects exists.
+   * for {@code RegistrarOptions.decisionsKept}, and longer while it is the latest of its action for
+   * a subject that exists.
    */
   public static final RecordType<AuditEntry> DECISION =
       RecordType.json("registrar-decision", AuditEntry.class, entry -> idOf(entry.sequence()));

@@ -26,6 +26,13 @@ class ClockTest {
       assertThat(master.get("/history").json().at("/entries/0/action").asText())
           .isEqualTo("time confirmed");
       assertThat(master.post("/clock", "{\"time\":\"noon\"}").status()).isEqualTo(400);
+      for (Instant extreme : new Instant[] {Instant.MIN, Instant.MAX}) {
+        assertThat(master.post("/clock", "{\"time\":\"" + extreme + "\"}").status()).isEqualTo(400);
+      }
+      for (String time :
+          new String[] {"0000-01-01T00:00:00Z", "9999-12-31T23:59:59.999Z", hourAgo.toString()}) {
+        assertThat(master.post("/clock", "{\"time\":\"" + time + "\"}").status()).isEqualTo(200);
+      }
     }
   }
 

@@ -14,6 +14,10 @@ import java.util.List;
  * reference clock, an operator can confirm the time here.
  */
 final class ClockResource implements Resource {
+  // What Ages.confirm accepts; checked first, so that the history notes no refused time.
+  private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
+  private static final Instant END = Instant.parse("+10000-01-01T00:00:00Z");
+
   private final Leader leader;
   private final Changes changes;
 
@@ -37,6 +41,10 @@ final class ClockResource implements Resource {
   private void confirm(Context ctx) {
     Query.of(ctx, List.of());
     Instant confirmed = JsonBody.parse(RequestBody.read(ctx), List.of("time")).instant("time");
+    if (confirmed.isBefore(EARLIEST) || !confirmed.isBefore(END)) {
+      throw RequestException.malformed(
+          "the field 'time' must be in the years 0 to 9999; got " + confirmed);
+    }
     Registrar registrar = Changes.registrar(leader);
     changes.perform(
         ctx,

@@ -1,0 +1,116 @@
+package io.registrar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.record.AuditEntry;
+import io.registrar.record.Weight;
+import io.registrar.testing.TestRegistrar;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DecisionRetentionTest {
+  private static final Duration EXPIRY = Duration.ofDays(91);
+
+  private final TestRegistrar registry = TestRegistrar.of();
+
+  @BeforeEach
+  void twoSubjectsExist() {
+    registry.apply(
+        edit -> {
+          edit.put(Weight.TYPE, new Weight("a", 2));
+          edit.put(Weight.TYPE, new Weight("b", 2));
+          return true;
+        });
+  }
+
+  @AfterEach
+  void close() {
+    registry.close();
+  }
+
+  @Test
+  void pastRetentionTheLatestOfEachActionStaysForEachSubject() {
+    decide("set", "both superseded", "a", "b");
+    decide("set", "latest for b", "a", "b", "absent");
+    decide("other", "latest of its action", "a");
+    for (int i = 0; i < 50; i++) {
+      decide("set", "number " + i, "a");
+    }
+    assertThat(kept()).hasSize(53);
+    registry.failOver();
+    registry.clock().advance(EXPIRY);
+    assertThat(kept()).containsExactly("latest for b", "latest of its action", "number 49");
+  }
+
+  @Test
+  void thoseOfAnEarlierReleaseAreNotThinnedEvenBetweenNewOnes() {
+    decide("set", "new", "a");
+    decide("set", "new", "a");
+    decide("set", "last", "a");
+    registry.apply(
+        edit -> {
+          edit.remove(AuditEntry.DECISION, AuditEntry.idOf(2));
+          edit.put(
+              AuditEntry.DECISION,
+              new AuditEntry(2, edit.now(), "p", "set", Weight.TYPE.kind(), List.of("a"), "old"));
+          return true;
+        });
+    registry.clock().advance(EXPIRY);
+    assertThat(kept()).containsExactly("old", "last");
+  }
+
+  @Test
+  void oneFromTheFutureExpiresWithTheNextAndNotBefore() {
+    registry.clock().advance(Duration.ofDays(3650));
+    for (int i = 0; i < 40; i++) {
+      decide("set", "future", "absent");
+    }
+    registry.clock().advance(Duration.ofDays(-3650));
+    decide("set", "next", "absent");
+    assertThat(kept()).hasSize(41);
+    registry.clock().advance(EXPIRY);
+    assertThat(kept()).isEmpty();
+  }
+
+  @Test
+  void pruningKeepsUpWithOperationsThatDecideMuch() {
+    for (int round = 0; round < 10; round++) {
+      registry.apply(
+          edit -> {
+            for (int i = 0; i < 100; i++) {
+              edit.decision("set", Weight.TYPE, "a", "");
+            }
+            edit.keepNotes();
+            return true;
+          });
+      registry.clock().advance(EXPIRY);
+    }
+    assertThat(registry.registry().count(AuditEntry.DECISION)).isLessThan(300);
+  }
+
+  private void decide(String action, String detail, String... subjects) {
+    registry.apply(
+        edit -> {
+          edit.decisions(action, Weight.TYPE, List.of(subjects), detail);
+          edit.keepNotes();
+          return true;
+        });
+  }
+
+  /** The decisions' details after enough routine entries to scan them all twice. */
+  private Stream<String> kept() {
+    for (int i = 0; i < 12; i++) {
+      registry.apply(
+          edit -> {
+            edit.audit("routine", Weight.TYPE, "a", "");
+            edit.keepNotes();
+            return true;
+          });
+    }
+    return registry.registry().all(AuditEntry.DECISION).map(AuditEntry::detail);
+  }
+}
