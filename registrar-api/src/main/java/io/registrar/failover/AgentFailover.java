@@ -12,7 +12,9 @@ import io.registrar.record.Registry;
 import io.registrar.spi.DurationText;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -59,6 +61,7 @@ public final class AgentFailover implements AutoCloseable {
   private int unreachable;
   private boolean limitReported;
   private boolean clockWarningLogged; // accessed only by the timer thread
+  private Map<Instant, Instant> futureStamps = Map.of(); // likewise
 
   private AgentFailover(
       Registrar registrar,
@@ -254,7 +257,10 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   private void prune() {
-    PruneChoice agents = new PruneChoice(registrar.registry(), options);
+    Registry registry = registrar.registry();
+    Instant now = registrar.ages().corrected(clock.instant());
+    PruneChoice agents = new PruneChoice(registry, options, now, futureStamps);
+    futureStamps = agents.firstSeen();
     Optional<PruneAgents> choice = agents.by(registrar.ages());
     choice.ifPresent(agentPruner::begin);
     int unconfirmed = count(agents.by(Ages.by(clock))) - count(choice);

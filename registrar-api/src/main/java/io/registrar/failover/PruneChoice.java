@@ -7,8 +7,10 @@ import io.registrar.record.AgentState;
 import io.registrar.record.Registry;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,16 +18,39 @@ import java.util.Set;
 final class PruneChoice {
   private final List<Agent> candidates;
   private final FailoverOptions options;
+  private final Map<Instant, Instant> firstSeen = new HashMap<>();
 
-  /** Reads the agents once, since each read decodes them. */
-  PruneChoice(Registry registry, FailoverOptions options) {
+  /**
+   * Reads the agents once, since each read decodes them. A stamp in the future counts from when it
+   * was first seen, or its agent would outlast all that are marked after it.
+   *
+   * @param seenBefore the previous choice's {@link #firstSeen}
+   */
+  PruneChoice(
+      Registry registry, FailoverOptions options, Instant now, Map<Instant, Instant> seenBefore) {
+    List<Agent> marked =
+        registry.all(Agent.TYPE).filter(agent -> agent.state() != AgentState.REGISTERED).toList();
+    marked.stream()
+        .map(PruneChoice::stamp)
+        .filter(now::isBefore)
+        .forEach(stamp -> firstSeen.put(stamp, seenBefore.getOrDefault(stamp, now)));
     this.candidates =
-        registry
-            .all(Agent.TYPE)
-            .filter(agent -> agent.state() != AgentState.REGISTERED)
-            .sorted(Comparator.comparing(agent -> agent.since().orElse(Instant.EPOCH)))
+        marked.stream()
+            .sorted(Comparator.comparing(this::since).thenComparing(PruneChoice::stamp))
             .toList();
     this.options = options;
+  }
+
+  Map<Instant, Instant> firstSeen() {
+    return firstSeen;
+  }
+
+  private static Instant stamp(Agent agent) {
+    return agent.since().orElse(Instant.EPOCH);
+  }
+
+  private Instant since(Agent agent) {
+    return firstSeen.getOrDefault(stamp(agent), stamp(agent));
   }
 
   /** The pruning operation, if any agent qualifies by these ages. */
@@ -43,7 +68,7 @@ final class PruneChoice {
     Set<String> chosen = new HashSet<>();
     for (int i = 0; i < oldestFirst.size(); i++) {
       boolean surplus = oldestFirst.size() - i > options.maxCount();
-      boolean old = oldestFirst.get(i).since().orElse(Instant.EPOCH).isBefore(cutoff);
+      boolean old = since(oldestFirst.get(i)).isBefore(cutoff);
       if (surplus || old) {
         chosen.add(oldestFirst.get(i).id());
       }

@@ -24,6 +24,7 @@ import io.registrar.record.MasterInfo;
 import io.registrar.record.Unavailability;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Storage;
+import io.registrar.testing.SettableClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -239,6 +240,28 @@ class AgentFailoverTest {
     assertThat(told.pruned).containsExactly("g3", "g2");
     assertThat(registrar.ages().ahead().orElseThrow())
         .isBetween(Duration.ofDays(30).minusMinutes(1), Duration.ofDays(30).plusMinutes(1));
+  }
+
+  @Test
+  void anAgentStampedInTheFutureAgesFromWhenItWasFirstSeen() throws Exception {
+    SettableClock clock = new SettableClock(NOW);
+    MasterInfo master = new MasterInfo("m", "h", "", "test");
+    registrar =
+        Registrar.recover(storage, RegistrarOptions.leading(master).trustedClock(clock).build());
+    for (String id : List.of("old", "future")) {
+      apply(new AdmitAgent(id, INFO));
+    }
+    apply(new MarkAgentGone("old", Instant.EPOCH));
+    apply(new MarkAgentGone("future", NOW.plus(Duration.ofDays(3650))));
+    Duration day = Duration.ofDays(1);
+    FailoverOptions options =
+        new FailoverOptions(
+            TIMEOUT, RemovalShare.ALL, Optional.empty(), Duration.ofMillis(20), day, 9);
+    failover = AgentFailover.start(registrar, options, told, clock);
+    await().until(() -> !told.pruned.isEmpty());
+    assertThat(told.pruned).containsExactly("old");
+    clock.advance(day.plusSeconds(1));
+    await().until(() -> told.pruned.contains("future"));
   }
 
   @Test
