@@ -68,7 +68,7 @@ groups:
           summary: "The certificate of {{ $labels.instance }} is valid for {{ $value | humanizeDuration }} yet."
 
       - alert: RegistrarBackupOld
-        expr: time() - registrar_last_backup_timestamp_seconds > 2 * 86400
+        expr: abs(time() - registrar_last_backup_timestamp_seconds) > 2 * 86400
         for: 1h
         labels: {severity: warning}
         annotations:

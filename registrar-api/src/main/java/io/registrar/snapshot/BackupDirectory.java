@@ -10,11 +10,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The backups of one registry in a possibly shared directory. File names contain the registry id
  * and the UTC time for operators. Backups are ordered by the versions inside them, because a
- * master's clock may have been wrong.
+ * master's clock may have been wrong; see {@link OvertakenBackups} for rollbacks.
  */
 final class BackupDirectory {
   static final String SUFFIX = ".snapshot";
@@ -61,35 +60,30 @@ final class BackupDirectory {
               + ((bytes + SPARE_BYTES) >> 20)
               + " MiB, including reserved free space");
     }
-    return directory.resolve(prefix + TIME.format(now) + SUFFIX);
+    Path file = directory.resolve(prefix + TIME.format(now) + SUFFIX);
+    for (int later = 1; Files.exists(file); later++) { // a clock can show the same time again
+      file = directory.resolve(prefix + TIME.format(now.plusMillis(later)) + SUFFIX);
+    }
+    return file;
   }
 
-  /** Deletes all but the newest backups, and partial files left by a killed master. */
-  void keep(int newest) throws IOException {
-    List<Path> whole = oldestFirst();
-    for (Path old : whole.subList(0, Math.max(0, whole.size() - newest))) {
-      Files.deleteIfExists(old);
-    }
-    for (Path part : ending(PendingFile.SUFFIX)) {
-      if (!whole.isEmpty() && part.compareTo(whole.get(whole.size() - 1)) < 0) {
-        Files.deleteIfExists(part);
-      }
-    }
+  /** Files that a killed master has left incomplete. */
+  List<Path> partial() throws IOException {
+    return ending(PendingFile.SUFFIX);
   }
 
-  /** Lists only readable backups, so that unreadable ones are never deleted. */
-  private List<Path> oldestFirst() throws IOException {
-    SortedMap<Long, List<Path>> byVersion = new TreeMap<>();
+  /** The versions in the other backups. Omits unreadable ones, so that they are never deleted. */
+  Map<Path, Long> before(Path newest) throws IOException {
+    Map<Path, Long> versions = new HashMap<>();
     for (Path file : ending(SUFFIX)) {
       try (SnapshotReader backup = SnapshotFile.open(file)) {
-        byVersion
-            .computeIfAbsent(backup.describedAs().version(), version -> new ArrayList<>())
-            .add(file);
+        versions.put(file, backup.describedAs().version());
       } catch (StorageException e) {
         LOG.warn("{} is unreadable and will not be deleted: {}", file, e.getMessage());
       }
     }
-    return byVersion.values().stream().flatMap(List::stream).toList();
+    versions.remove(newest);
+    return versions;
   }
 
   /** This registry's files with the given suffix, sorted by name. */

@@ -7,10 +7,14 @@ import io.registrar.RegistrarException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +32,9 @@ public final class ScheduledBackups implements AutoCloseable {
 
   /** A failed backup is retried sooner, because the cause may be transient. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
+
+  /** The clocks of two masters may differ by this much without either being wrong. */
+  private static final Duration SKEW = Duration.ofMinutes(1);
 
   private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -59,12 +66,12 @@ public final class ScheduledBackups implements AutoCloseable {
   }
 
   Duration untilDue() {
-    Instant now = clock.instant();
+    Instant now = registrar.ages().corrected(clock.instant());
     return LastBackup.of(registrar.registry())
-        .map(last -> Duration.between(now, last.at().plus(options.interval())))
-        .filter(left -> !left.isNegative())
-        // A clock that was set back must not delay the next backup beyond one interval.
-        .map(left -> left.compareTo(options.interval()) > 0 ? options.interval() : left)
+        .map(last -> Duration.between(last.at(), now))
+        // A time in the future hides how old the backup is, from the schedule and from alerts.
+        .filter(age -> age.compareTo(SKEW.negated()) > 0 && age.compareTo(options.interval()) < 0)
+        .map(age -> age.isNegative() ? options.interval() : options.interval().minus(age))
         .orElse(Duration.ZERO);
   }
 
@@ -95,19 +102,29 @@ public final class ScheduledBackups implements AutoCloseable {
 
   private void backUp()
       throws IOException, StorageException, RegistrarException, InterruptedException {
-    Instant now = clock.instant();
+    Instant now = registrar.ages().corrected(clock.instant());
     try (Snapshot snapshot = registrar.snapshot()) {
       String registry = SnapshotHeader.of(snapshot, now, Selection.ALL).registry();
       BackupDirectory directory = new BackupDirectory(options.directory(), registry);
       Path file = directory.next(now, registrar.registry().sizeBytes());
       SnapshotHeader saved = SnapshotFile.save(snapshot, file, SavePacer.yieldingTo(registrar));
-      recordBackup(new LastBackup(now, saved.version(), file.toString()));
+      // Listed before the commit, which proves that none of these files is a later leader's.
+      Map<Path, Long> earlier = directory.before(file);
+      List<Path> surplus = new ArrayList<>(directory.partial());
+      OvertakenBackups order =
+          OvertakenBackups.among(earlier, saved.version(), registrar.registry());
+      surplus.addAll(
+          order.oldestFirst(earlier).subList(0, Math.max(0, earlier.size() + 1 - options.keep())));
+      recordBackup(new LastBackup(now, saved.version(), file.toString()), order);
       LOG.info("{} records at version {} are saved in {}", saved.records(), saved.version(), file);
-      directory.keep(options.keep());
+      for (Path old : surplus) {
+        Files.deleteIfExists(old);
+      }
     }
   }
 
-  private void recordBackup(LastBackup made) throws RegistrarException, InterruptedException {
+  private void recordBackup(LastBackup made, OvertakenBackups order)
+      throws RegistrarException, InterruptedException {
     boolean readable = LastBackup.of(registrar.registry()).isPresent();
     Outcome<LastBackup> outcome =
         registrar.applyAndWait(
@@ -116,6 +133,7 @@ public final class ScheduledBackups implements AutoCloseable {
                 edit.remove(LastBackup.TYPE, LastBackup.TYPE.keyOf(made).id());
               }
               edit.put(LastBackup.TYPE, made);
+              order.writeTo(edit);
               return made;
             },
             Principal.MASTER);

@@ -9,15 +9,19 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
+import io.registrar.operation.NoteDecision;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.spi.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -84,6 +88,60 @@ class ScheduledBackupsTest {
     for (Path file : files()) {
       assertThat(SnapshotFile.verify(file, Progress.NONE).version()).isGreaterThan(before);
     }
+  }
+
+  @Test
+  void afterARollbackTheOldestGoFirstThoughTheirVersionsAreHigher() throws Exception {
+    Path first = backUpOnceAt(0);
+    List<Path> lost = List.of(lostBackup(first, "2", 100), lostBackup(first, "1", 101));
+    Path second = backUpOnceAt(-1);
+    assertThat(files()).containsExactlyInAnyOrder(lost.get(0), lost.get(1), second);
+    Path third = backUpOnceAt(-2);
+    assertThat(files()).containsExactlyInAnyOrder(lost.get(1), second, third);
+    Path fourth = backUpOnceAt(-3);
+    assertThat(files()).containsExactlyInAnyOrder(second, third, fourth);
+  }
+
+  /** A backup beside this one, with a version that the registry has not reached. */
+  private Path lostBackup(Path beside, String name, int commits) throws Exception {
+    Path file = Path.of(beside.toString().replace(".snapshot", name + ".snapshot"));
+    try (Registrar other =
+        Registrar.recover(
+            new InMemoryStorage(),
+            RegistrarOptions.leading(new MasterInfo("m", "h", "", "1")).build())) {
+      for (int i = 0; i < commits; i++) {
+        other.applyAndWait(new NoteDecision("noted", "member", "1", ""), Principal.MASTER);
+      }
+      try (Snapshot snapshot = other.snapshot()) {
+        SnapshotFile.save(snapshot, file, Progress.NONE);
+      }
+    }
+    return file;
+  }
+
+  /** Leads for one backup, keeping three. A time before the last backup's makes it due as well. */
+  private Path backUpOnceAt(int day) throws Exception {
+    Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(100 + day)), ZoneOffset.UTC);
+    BackupOptions three = new BackupOptions(backups(), Duration.ofHours(1), 3);
+    try (Registrar registrar = lead();
+        ScheduledBackups hourly = ScheduledBackups.start(registrar, three, clock)) {
+      await()
+          .until(
+              () ->
+                  LastBackup.of(registrar.registry())
+                      .filter(last -> last.at().equals(clock.instant()))
+                      .isPresent());
+      await().until(() -> files().size() <= 3);
+      return Path.of(LastBackup.of(registrar.registry()).orElseThrow().file());
+    }
+  }
+
+  @Test
+  void aClockThatShowsATimeAgainOverwritesNoBackup() throws Exception {
+    Path first = backUpOnceAt(0);
+    Path second = backUpOnceAt(1);
+    Path third = backUpOnceAt(0);
+    assertThat(files()).containsExactlyInAnyOrder(first, second, third);
   }
 
   @Test

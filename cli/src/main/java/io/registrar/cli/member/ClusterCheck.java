@@ -132,6 +132,9 @@ final class ClusterCheck {
       if (Duration.between(last, now).toSeconds() > most) {
         found.add(
             "no backup was made since " + last + ", and one is due every " + most / 2 + " seconds");
+      } else if (Duration.between(now, last).toSeconds() > Math.max(most, 60)) {
+        found.add(
+            "the last backup is dated " + last + ", in the leader's future: check the clocks");
       }
     }
   }

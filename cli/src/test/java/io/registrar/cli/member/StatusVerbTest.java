@@ -71,6 +71,17 @@ class StatusVerbTest {
   }
 
   @Test
+  void aBackupDatedInTheFutureIsReported() throws Exception {
+    String first = masters.start(leader);
+    String second = masters.start(standby);
+    leader.to("GET /status", leading(first, second, "healthy", 88, 50, Duration.ofDays(-30)));
+    standby.to("GET /status", standingBy(first, second, Instant.now()));
+    assertThat(masters.run(new StatusVerb(), "--master=" + first))
+        .isEqualTo(ExitStatus.NOT_KEPT.status());
+    assertThat(masters.printed()).contains("in the leader's future");
+  }
+
+  @Test
   void aMemberWhoseMasterIsUnknownIsReportedUnlessAllWereAsked() throws Exception {
     String first = masters.start(leader);
     String second = masters.start(standby);
