@@ -86,7 +86,8 @@ public final class Registrar implements AutoCloseable {
     queue = new SubmissionQueue(options.queueCapacity());
     timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "registrar-timer"));
     outcomes = Executors.newSingleThreadExecutor(task -> daemon(task, "registrar-outcomes"));
-    TwoClocks clocks = new TwoClocks(options.clock(), System::nanoTime);
+    TwoClocks clocks =
+        new TwoClocks(options.clock(), System::nanoTime, ClockLags.of(registry.records(), this));
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
     loop =
         new CommitLoop(
@@ -105,6 +106,7 @@ public final class Registrar implements AutoCloseable {
     if (ages == clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
       terminated.thenRun(reader::end);
+      timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
     }
   }
 

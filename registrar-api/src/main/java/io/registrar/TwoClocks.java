@@ -4,7 +4,9 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,13 +29,20 @@ final class TwoClocks implements Ages {
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
 
   private final Clock local;
+  private final ClockLags lags;
   private final LongSupplier nanoTime;
   private final Reading begin;
   private volatile @Nullable Reading storageReading;
   private volatile @Nullable Reading operatorReading;
   private Duration loggedSkew = Duration.ZERO; // guarded by this
+  private @Nullable Reading slowestStamp; // guarded by this
 
   TwoClocks(Clock local, LongSupplier nanoTime) {
+    this(local, nanoTime, new ClockLags(List.of(), nanoTime, CompletableFuture::completedFuture));
+  }
+
+  TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags) {
+    this.lags = lags;
     this.local = local;
     this.nanoTime = nanoTime;
     this.begin = new Reading(local.instant(), nanoTime.getAsLong());
@@ -49,6 +58,7 @@ final class TwoClocks implements Ages {
   /** Records a reading of another machine's clock. */
   void read(Instant time) {
     storageReading = reference(time);
+    saveLags();
     if (operatorReading == null) {
       logSkew("the storage reported");
     }
@@ -57,6 +67,7 @@ final class TwoClocks implements Ages {
   @Override
   public void confirm(Instant now) {
     operatorReading = reference(now);
+    saveLags();
     logSkew("an operator reported");
   }
 
@@ -68,13 +79,39 @@ final class TwoClocks implements Ages {
   }
 
   @Override
-  public Instant corrected(Instant time) {
+  public synchronized Instant corrected(Instant time) {
     Duration behind =
         ahead()
             .map(Duration::negated)
             .filter(it -> it.compareTo(MIN_CORRECTED) >= 0)
             .orElse(Duration.ZERO);
+    Instant stamp = shift(local.instant(), behind);
+    if (slowestStamp == null || stamp.isBefore(extrapolate(slowestStamp))) {
+      slowestStamp = new Reading(stamp, nanoTime.getAsLong());
+    }
+    lags.stamped(stamp, noteLag());
     return shift(time, behind);
+  }
+
+  /** Compares this term's stamps with the later of the two clocks, and returns that one's time. */
+  private synchronized Instant noteLag() {
+    Optional<Instant> other = other();
+    Instant second = other.orElseGet(() -> extrapolate(begin));
+    Instant now = local.instant();
+    Instant later = second.isAfter(now) ? second : now;
+    if (other.isPresent()) {
+      lags.forgetAfter(later);
+    }
+    if (slowestStamp != null) {
+      lags.found(extrapolate(slowestStamp), later);
+    }
+    return later;
+  }
+
+  /** Tells later leaders if stamps have turned out to be behind. Does not block. */
+  void saveLags() {
+    noteLag();
+    lags.save();
   }
 
   @Override
@@ -85,7 +122,8 @@ final class TwoClocks implements Ages {
       return Instant.MIN;
     }
     Instant second = other.orElseGet(() -> extrapolate(begin));
-    return shift(second.isBefore(now) ? second : now, kept.negated());
+    noteLag();
+    return lags.allowFor(shift(second.isBefore(now) ? second : now, kept.negated()), kept);
   }
 
   @Override

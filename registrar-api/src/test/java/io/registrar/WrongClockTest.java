@@ -2,6 +2,7 @@ package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.operation.AdmitAgent;
@@ -41,6 +42,46 @@ class WrongClockTest {
       assertThat(AuditEntry.history(slow.registry()))
           .allSatisfy(entry -> assertThat(entry.at()).isBetween(RIGHT, RIGHT.plusSeconds(600)));
     }
+  }
+
+  @Test
+  void stampsFromBeforeTheTimeWasConfirmedDoNotExpireEarly() throws Exception {
+    try (Registrar slow = lead(new SettableClock(SLOW))) {
+      apply(slow, NOTE);
+      slow.ages().confirm(RIGHT);
+      apply(slow, NOTE);
+    }
+    assertThatSlowStampsLastOnePeriod();
+  }
+
+  @Test
+  void norDoThoseFromBeforeTheClockWasCorrected() throws Exception {
+    SettableClock clock = new SettableClock(SLOW);
+    try (Registrar slow = lead(clock)) {
+      apply(slow, NOTE);
+      long version = slow.registry().version();
+      clock.advance(LAG);
+      await().until(() -> slow.registry().version() > version);
+      slow.ages().confirm(RIGHT);
+      assertThat(slow.ages().oldBefore(KEPT)).isBefore(SLOW);
+    }
+    assertThatSlowStampsLastOnePeriod();
+  }
+
+  @Test
+  void norDoThoseOfAClockThatWasSetBack() throws Exception {
+    SettableClock clock = new SettableClock(RIGHT);
+    try (Registrar slow = lead(clock)) {
+      clock.advance(LAG.negated());
+      apply(slow, NOTE);
+      await().until(() -> slow.registry().records().count("registrar-clock-lag") > 0);
+    }
+    assertThatSlowStampsLastOnePeriod();
+  }
+
+  private void assertThatSlowStampsLastOnePeriod() throws Exception {
+    assertThat(cutoffOfALeaderAt(RIGHT.plus(KEPT).minusSeconds(600))).isBefore(SLOW);
+    assertThat(cutoffOfALeaderAt(RIGHT.plus(KEPT).plusSeconds(600))).isAfter(RIGHT);
   }
 
   @Test
