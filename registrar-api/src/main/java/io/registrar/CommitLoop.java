@@ -1,6 +1,7 @@
 package io.registrar;
 
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
@@ -13,7 +14,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,7 +42,10 @@ final class CommitLoop implements Runnable {
     /** The writer is terminating; further submissions must be rejected. */
     void ending(Termination termination);
 
-    /** The writer has failed all pending submissions and makes no more calls on the session. */
+    /**
+     * The writer has failed all pending submissions and makes no more calls on the session.
+     * Idempotent.
+     */
     void ended(Termination termination);
   }
 
@@ -78,8 +81,15 @@ final class CommitLoop implements Runnable {
   // Written under the writer lock, read by any thread.
   private volatile RegistryHeader header;
 
-  // Guarded by this.
-  private boolean terminated;
+  // Set without allocating, by whichever thread meets it. The writer thread then terminates: a
+  // caller's thread may have no stack left for that.
+  private volatile @Nullable Throwable fault;
+  private final Runnable terminate = OutOfMemory.retrying(this::terminate);
+  private final Runnable overdueCheck = OutOfMemory.retrying(this::checkOverdue);
+
+  // Written under this. They let a termination resume after memory ran out in the middle of it.
+  private volatile @Nullable Termination termination;
+  private boolean callersFailed;
 
   private Registry registry;
   private AuditRing ring;
@@ -117,9 +127,19 @@ final class CommitLoop implements Runnable {
       while (running) {
         running = queue.await() && commitPending();
       }
-      closed();
-    } finally {
-      session.close();
+    } catch (Throwable e) {
+      fault = e;
+    }
+    try (session) {
+      try {
+        if (fault != null) {
+          LOG.error(
+              "the registrar is terminating after an unexpected error in it or in its storage",
+              fault);
+        }
+      } finally {
+        terminate.run();
+      }
     }
   }
 
@@ -195,45 +215,39 @@ final class CommitLoop implements Runnable {
     }
   }
 
-  private void closed() {
-    writerLock.lock();
-    try {
-      finish(Termination.CLOSED, List.of());
-    } finally {
-      writerLock.unlock();
-    }
-  }
-
-  private synchronized boolean isTerminated() {
-    return terminated;
+  private boolean isTerminated() {
+    return termination != null || fault != null;
   }
 
   /** Commits one batch, or confirms leadership if no operation is pending. */
   private void step() {
     try {
       Optional<Termination> end = pendingOperations.operations() == 0 ? confirm() : commit();
-      end.ifPresent(termination -> finish(termination, List.of()));
-    } catch (RuntimeException | Error fault) {
-      LOG.error(
-          "the registrar is terminating after an unexpected error in it or in its storage", fault);
-      terminateOnError(fault);
-    } finally {
+      end.ifPresent(this::finish);
       currentBatch = List.of();
       sent = false;
+    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
+      fault = e;
     }
   }
 
-  /** Terminates the registrar, unless the overdue check already did before the call threw. */
-  private synchronized void terminateOnError(Throwable fault) {
-    if (terminated) {
-      return;
-    }
-    if (sent) {
-      SessionFailure end = SessionFailure.faultDuringCommit(fault);
-      outcomeNotifier.failed(currentBatch, end.exception(), end.failure());
-      finish(end.termination(), List.of());
-    } else {
-      finish(SessionFailure.fault(fault), currentBatch);
+  /** The writer thread's last act, whatever has stopped it. */
+  private void terminate() {
+    writerLock.lock();
+    try {
+      synchronized (this) {
+        Throwable thrown = fault;
+        if (thrown == null || termination != null) {
+          finish(Termination.CLOSED);
+        } else if (sent) {
+          abandon(currentBatch, SessionFailure.faultDuringCommit(thrown));
+        } else {
+          pendingOperations.putBack(currentBatch);
+          finish(SessionFailure.fault(thrown));
+        }
+      }
+    } finally {
+      writerLock.unlock();
     }
   }
 
@@ -242,34 +256,42 @@ final class CommitLoop implements Runnable {
    * contract, so that callers do not wait forever. Called by the timer thread.
    */
   void endIfOverdue() {
+    overdueCheck.run();
+  }
+
+  private void checkOverdue() {
     InFlightCall stuck = inFlightCall;
     if (stuck == null || stuck.age().compareTo(overdueAfter) < 0) {
       return;
     }
     synchronized (this) {
-      if (inFlightCall != stuck || terminated) {
-        return;
+      if (inFlightCall == stuck) {
+        SessionFailure end = stuck.overdue(overdueAfter, options.storeTimeout());
+        abandon(stuck.taken(), end);
+        LOG.error("{}; the registrar is terminating", end.termination().explanation());
       }
-      SessionFailure end = stuck.overdue(overdueAfter, options.storeTimeout());
-      LOG.error("{}; the registrar is terminating", end.termination().explanation());
-      outcomeNotifier.failed(stuck.taken(), end.exception(), end.failure());
-      finish(end.termination(), List.of());
     }
   }
 
-  /** Rejects new submissions, fails pending ones and notifies the owner. Idempotent. */
-  private synchronized void finish(Termination termination, List<? extends Submission> alsoUnsent) {
-    if (terminated) {
-      return;
+  private synchronized void abandon(List<? extends Submission> inFlight, SessionFailure end) {
+    if (termination == null) {
+      outcomeNotifier.failed(inFlight, end.exception(), end.failure());
     }
-    terminated = true;
-    RegistrarEndedException why = new RegistrarEndedException(termination);
-    List<Submission> unsent = new ArrayList<>(alsoUnsent);
-    unsent.addAll(pendingOperations.end());
-    owner.ending(termination); // from here on nothing new is accepted
-    unsent.addAll(queue.drain());
-    outcomeNotifier.failed(unsent, why, Failure.ENDED);
-    owner.ended(termination);
+    finish(end.termination());
+  }
+
+  /** Rejects new submissions, fails pending ones and notifies the owner. The first reason wins. */
+  private synchronized void finish(Termination reason) {
+    Termination why = termination == null ? reason : termination;
+    if (!callersFailed) {
+      termination = why;
+      owner.ending(why); // from here on nothing new is accepted
+      pendingOperations.add(queue.drain());
+      outcomeNotifier.failed(
+          pendingOperations.end(), new RegistrarEndedException(why), Failure.ENDED);
+      callersFailed = true;
+    }
+    owner.ended(why);
   }
 
   private Optional<Termination> confirm() {
@@ -328,7 +350,7 @@ final class CommitLoop implements Runnable {
   /** Handles a call's result, unless the overdue check has already failed its callers. */
   private synchronized Optional<Termination> unlessAbandoned(Supplier<Optional<Termination>> next) {
     inFlightCall = null;
-    if (terminated) {
+    if (termination != null) {
       return Optional.of(
           new Termination(Termination.Reason.OUTCOME_UNKNOWN, "overdue", Optional.empty()));
     }

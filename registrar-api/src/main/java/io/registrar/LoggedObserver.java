@@ -31,7 +31,7 @@ record LoggedObserver(RegistrarObserver inner) implements RegistrarObserver {
   private void callSafely(Runnable callback) {
     try {
       callback.run();
-    } catch (RuntimeException | Error fault) {
+    } catch (Throwable fault) {
       LOG.error("the observer {} failed; the registrar continues", inner, fault);
     }
   }

@@ -2,6 +2,7 @@ package io.registrar;
 
 import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.OutOfMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,9 @@ final class OutcomeNotifier {
   // Written under the writer lock.
   private volatile Executor currentExecutor;
 
-  OutcomeNotifier(Executor asyncExecutor, RegistrarObserver observer) {
-    this.asyncExecutor = asyncExecutor;
+  OutcomeNotifier(Executor thread, RegistrarObserver observer) {
+    thread.execute(() -> {}); // starts it now: later the system may have no thread to give
+    this.asyncExecutor = completions -> thread.execute(OutOfMemory.retrying(completions));
     this.currentExecutor = asyncExecutor;
     this.observer = observer;
   }

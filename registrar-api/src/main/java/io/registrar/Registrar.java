@@ -1,6 +1,7 @@
 package io.registrar;
 
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
@@ -354,6 +355,8 @@ public final class Registrar implements AutoCloseable {
   }
 
   private final class View implements CommitLoop.Owner {
+    private boolean witnessTold;
+
     @Override
     public void published(Registry now) {
       registry = now;
@@ -372,11 +375,16 @@ public final class Registrar implements AutoCloseable {
 
     @Override
     public void ended(Termination why) {
-      timer.shutdown();
-      witness.end();
-      outcomes.execute(() -> completeTermination(why));
-      outcomes.shutdown();
+      if (!witnessTold) {
+        witnessTold = true;
+        witness.end();
+      }
+      if (!outcomes.isShutdown()) {
+        outcomes.execute(OutOfMemory.retrying(() -> completeTermination(why)));
+        outcomes.shutdown();
+      }
       ended.countDown();
+      timer.shutdown();
     }
 
     /** Waits briefly for the witness first, because a listener may exit the process. */

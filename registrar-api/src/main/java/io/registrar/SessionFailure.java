@@ -1,6 +1,7 @@
 package io.registrar;
 
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.IncompatibleException;
@@ -69,7 +70,9 @@ record SessionFailure(Termination termination, RegistrarException exception, Fai
   /** The termination after an unexpected exception. */
   static Termination fault(Throwable fault) {
     return new Termination(
-        Termination.Reason.FAULT, "unexpected error: " + fault, Optional.empty());
+        Termination.Reason.FAULT,
+        "unexpected error: " + OutOfMemory.describe(fault),
+        Optional.empty());
   }
 
   private static SessionFailure unknown(String why, Optional<StorageException> cause) {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What callers and the master are told when the storage fails, and what goes on. */
 class RegistrarFailureTest {
@@ -48,6 +49,33 @@ class RegistrarFailureTest {
     assertThat(registrar.registry().get(Agent.TYPE, "a1")).isEmpty();
     assertThat(admit("a1").get(10, TimeUnit.SECONDS)).isInstanceOf(Outcome.Applied.class);
     assertThat(registrar.terminated()).isNotDone();
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aCallerThatCannotHandleTheErrorInItsOwnCommitEndsIt() throws Exception {
+    storage.ignoringInterrupts();
+    Registrar dying =
+        Registrar.recover(
+            storage, RegistrarOptions.leading(new MasterInfo("m", "h", "", "")).build());
+    Thread caller = Thread.currentThread();
+    storage.then(
+        (session, batch, timeout) -> {
+          assertThat(Thread.currentThread()).isSameAs(caller);
+          throw new StackOverflowError() {
+            @Override
+            public String getMessage() {
+              if (Thread.currentThread() == caller) {
+                throw new StackOverflowError();
+              }
+              return "too deep";
+            }
+          };
+        });
+    assertThatThrownBy(() -> dying.applyAndWait(new AdmitAgent("a1", INFO), Principal.MASTER))
+        .isInstanceOf(OutcomeUnknownException.class);
+    assertThat(dying.terminated().get().explanation()).contains("too deep");
+    dying.close();
   }
 
   @Test

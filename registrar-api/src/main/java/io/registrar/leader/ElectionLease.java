@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ final class ElectionLease {
   private final Duration maxGracePeriod;
   private final PauseDetector pauseDetector;
   private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private final Runnable release = OutOfMemory.retrying(() -> held().resign());
   private volatile Runnable onRegained = () -> {};
   private Leadership held;
   private boolean released;
@@ -41,9 +43,14 @@ final class ElectionLease {
 
   /** Starts the thread that monitors the lease. */
   void watch() {
-    Thread thread = new Thread(this::keep, "leader-lease");
-    thread.setDaemon(true);
-    thread.start();
+    try {
+      Thread thread = new Thread(this::keep, "leader-lease");
+      thread.setDaemon(true);
+      thread.start();
+    } catch (Error e) { // the storage would go on renewing a lease that nobody uses
+      resign();
+      throw e;
+    }
   }
 
   /** Completes when the lease is permanently lost or released. */
@@ -115,6 +122,6 @@ final class ElectionLease {
     synchronized (this) {
       released = true;
     }
-    held().resign();
+    release.run();
   }
 }

@@ -3,6 +3,7 @@ package io.registrar.leader;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,10 +21,15 @@ final class Term {
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
+  /** Made in advance, for when there is no memory to describe the real reason. */
+  private static final TermEnd UNEXPLAINED =
+      TermEnd.fault("as the term ended", new OutOfMemoryError("the reason could not be recorded"));
+
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
   private final AfterLostLead choice;
+  private final Runnable release;
   private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
   private final Thread master = daemon(this::lead, "leader");
@@ -39,6 +45,12 @@ final class Term {
     this.lease = lease;
     this.listener = listener;
     this.choice = choice;
+    this.release =
+        OutOfMemory.retrying(
+            () -> {
+              registrar.close();
+              lease.ifPresent(ElectionLease::resign);
+            });
   }
 
   Registrar registrar() {
@@ -79,24 +91,29 @@ final class Term {
   }
 
   private void registrarEnded(Termination termination) {
-    TermEnd why = TermEnd.of(termination);
-    Optional<PendingMove> pending = move;
-    if (pending.isPresent() && why.end(choice).hasMoved()) {
-      pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
-    } else {
-      end(why);
+    try {
+      TermEnd why = TermEnd.of(termination);
+      Optional<PendingMove> pending = move;
+      if (pending.isPresent() && why.end(choice).hasMoved()) {
+        pending.get().succeeded().thenAccept(active -> end(active ? why.followingMove() : why));
+      } else {
+        end(why);
+      }
+    } catch (Error e) {
+      end(UNEXPLAINED);
+      throw e;
     }
   }
 
   /** Leads until the term has ended and its resources are released. */
   TermEnd serve() {
-    registrar.terminated().thenAccept(this::registrarEnded);
-    lease.ifPresent(
-        held -> {
-          held.onRegained(this::confirm);
-          held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
-        });
     try {
+      registrar.terminated().thenAccept(this::registrarEnded);
+      lease.ifPresent(
+          held -> {
+            held.onRegained(this::confirm);
+            held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
+          });
       if (isOver()) { // stood down during recovery, so the listener is never started
         return over.join();
       }
@@ -113,8 +130,7 @@ final class Term {
           .join()
           .orElse(why);
     } finally {
-      registrar.close();
-      lease.ifPresent(ElectionLease::resign);
+      release.run();
     }
   }
 
@@ -133,10 +149,13 @@ final class Term {
   private void lead() {
     try {
       listener.startLeading(registrar);
-    } catch (Exception | Error e) {
-      boolean isReason = over.complete(TermEnd.fault("in the master, as it began to lead", e));
-      if (!isReason) { // expected of a listener that blocks until interrupted
-        LOG.debug("the master was interrupted", e);
+    } catch (Throwable e) {
+      try {
+        if (!over.complete(TermEnd.fault("in the master, as it began to lead", e))) {
+          LOG.debug("the master was interrupted", e); // expected of a listener that blocks
+        }
+      } catch (OutOfMemoryError again) {
+        end(UNEXPLAINED);
       }
     }
     endStart();

@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RecoveryException;
 import io.registrar.Termination;
+import io.registrar.internal.OutOfMemory;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.spi.ClosedException;
@@ -110,7 +111,10 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   /** An unexpected exception was thrown. */
   static TermEnd fault(String where, Throwable fault) {
     return new TermEnd(
-        Reason.FAULT, "a fault " + where + ": " + fault, Remedy.NEW_PROCESS, Optional.of(fault));
+        Reason.FAULT,
+        "a fault " + where + ": " + OutOfMemory.describe(fault),
+        Remedy.NEW_PROCESS,
+        Optional.of(fault));
   }
 
   private static boolean isDamage(Throwable cause) {
