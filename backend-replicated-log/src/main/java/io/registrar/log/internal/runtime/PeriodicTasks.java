@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.OutOfMemory;
 import io.registrar.log.replica.ReplicaStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,7 +25,9 @@ final class PeriodicTasks {
   }
 
   void start() {
-    Thread thread = new Thread(this::run, "log-rounds-" + loop.status().member().id().value());
+    Thread thread =
+        new Thread(
+            OutOfMemory.retrying(this::run), "log-rounds-" + loop.status().member().id().value());
     thread.setDaemon(true);
     thread.start();
   }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.OutOfMemory;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Delivery;
@@ -54,6 +55,9 @@ public final class ReplicaLoop implements AutoCloseable {
   private final StatusPublisher published;
   private final Thread thread;
   private volatile boolean closing;
+
+  // Confined to the replica's thread.
+  private ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
 
   private ReplicaLoop(
       ReplicaSetup setup,
@@ -277,15 +281,15 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   private void run() {
-    ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
+    Runnable end = OutOfMemory.retrying(this::end);
     try {
       runUntilClosed();
     } catch (IOException e) {
       why = failed("the log's store has failed: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
-      why = failed("an internal error has ended the replica: " + e, e);
+      why = failed("an internal error has ended the replica: " + OutOfMemory.describe(e), e);
     } finally {
-      end(why);
+      end.run();
     }
   }
 
@@ -355,7 +359,7 @@ public final class ReplicaLoop implements AutoCloseable {
     }
   }
 
-  private void end(ReplicaEndedException why) {
+  private void end() {
     requests.end(why);
     if (!published.now().hasEnded()) {
       published.publishFailure(published.now(), why);

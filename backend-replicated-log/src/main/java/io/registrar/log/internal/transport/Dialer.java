@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.OutOfMemory;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class Dialer {
   }
 
   void start() {
-    if (!threads.start(this::dial)) {
+    if (!threads.start(OutOfMemory.retrying(this::dial))) {
       ended("no thread can be started to dial it");
     }
   }

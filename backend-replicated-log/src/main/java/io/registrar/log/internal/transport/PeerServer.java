@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.OutOfMemory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -59,7 +60,7 @@ final class PeerServer {
           e);
     }
     PeerServer server = new PeerServer(socket, limiter, handshake, threads);
-    if (!threads.start(server::accept)) {
+    if (!threads.start(OutOfMemory.retrying(server::accept))) {
       socket.close();
       throw new IOException("no thread can be started to listen at " + options.listen());
     }

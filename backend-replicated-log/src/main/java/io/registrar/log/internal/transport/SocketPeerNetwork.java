@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.OutOfMemory;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.paxos.Bytes;
@@ -119,7 +120,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
           peerConnections.gossip();
         });
     long beat = Math.max(1, options.timing().pulse().toMillis() / 2);
-    timer.scheduleWithFixedDelay(this::beatOrLog, beat, beat, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(
+        OutOfMemory.retrying(this::beatOrLog), beat, beat, TimeUnit.MILLISECONDS);
     newDialers.dialKnown();
   }
 

@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,32 @@ class FailedSyncTest {
       mustHaveEnded(loop, disk);
     }
     mustHoldWhatWasAcknowledged();
+  }
+
+  @Test
+  void theListenerHearsOfTheEndThoughMemoryIsShortAtFirst() throws Exception {
+    CountDownLatch attempts = new CountDownLatch(2);
+    ReplicaListener listener =
+        new IndifferentListener() {
+          @Override
+          public void ended() {
+            attempts.countDown();
+            if (attempts.getCount() > 0) {
+              throw new OutOfMemoryError("Java heap space");
+            }
+          }
+        };
+    try (RecordStore store = open();
+        ReplicaLoop loop =
+            TestReplicas.start(
+                TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), listener)) {
+      loop.between(
+          () -> {
+            throw new OutOfMemoryError("Java heap space");
+          },
+          0);
+      assertThat(attempts.await(15, TimeUnit.SECONDS)).isTrue();
+    }
   }
 
   /** The disk is well again, and nobody may take that for an answer. */
