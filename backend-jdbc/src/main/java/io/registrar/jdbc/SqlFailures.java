@@ -20,6 +20,9 @@ final class SqlFailures {
   private static final Set<String> UNDONE =
       Set.of("0A", "21", "22", "23", "40", "42", "53", "54", "55", "P0");
 
+  /** Exceptions within those classes: statement completion unknown; too many connections. */
+  private static final Set<String> IN_DOUBT = Set.of("40003", "53300");
+
   /** Cancelled by a timeout or an operator; read-only transaction. */
   private static final Set<String> UNDONE_STATES = Set.of("57014", "25006");
 
@@ -41,14 +44,19 @@ final class SqlFailures {
 
   private SqlFailures() {}
 
-  /** Whether the server reported that it rolled the statement back. */
+  /**
+   * Whether the server reported that it rolled the statement back. A FATAL or PANIC proves nothing,
+   * whatever its state: a full disk may be reported after the commit record was written. Severities
+   * are translated, so these are recognised by the connection failure that the driver appends.
+   */
   static boolean isRolledBack(SQLException e) {
     String state = e.getSQLState();
     return e instanceof PSQLException failure
         && failure.getServerErrorMessage() != null
         && state != null
         && state.length() == 5
-        && !state.equals("53300")
+        && e.getNextException() == null
+        && !IN_DOUBT.contains(state)
         && (UNDONE.contains(state.substring(0, 2)) || UNDONE_STATES.contains(state));
   }
 
