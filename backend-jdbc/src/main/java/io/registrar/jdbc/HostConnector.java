@@ -10,6 +10,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jdbi.v3.core.JdbiException;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
@@ -28,6 +30,7 @@ final class HostConnector {
   private final RegistryName registry;
   private final JdbcSettings settings;
   private final Watchdog watchdog;
+  private final Set<String> warnedOfReadOnly = ConcurrentHashMap.newKeySet();
 
   HostConnector(RegistryName registry, JdbcSettings settings, Watchdog watchdog) {
     this.registry = registry;
@@ -56,7 +59,14 @@ final class HostConnector {
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
       // The socket timeout covered only the login; from now on the watchdog bounds every call.
       connection.setNetworkTimeout(Runnable::run, 0);
-      SessionSetup.apply(connection);
+      if (!SessionSetup.apply(connection)) {
+        warnedOfReadOnly.remove(host.url());
+      } else if (warnedOfReadOnly.add(host.url())) {
+        LOG.warn(
+            "default_transaction_read_only is on at {}, but masters override it and write. To keep"
+                + " them from writing, stop them, or ALTER ROLE ... NOLOGIN and end its sessions.",
+            host);
+      }
       return new Login(connection, ServerProbe.ask(connection));
     } catch (SQLException | JdbiException | Error e) {
       Watchdog.abort(connection);

@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
@@ -22,6 +23,7 @@ final class SessionSetup {
   private static final String SETUP =
       """
       select
+        current_setting('default_transaction_read_only') = 'on' and not pg_is_in_recovery(),
         set_config('synchronous_commit',
           case current_setting('synchronous_commit')
             when 'remote_apply' then 'remote_apply' else 'on' end, false),
@@ -47,11 +49,13 @@ final class SessionSetup {
 
   private SessionSetup() {}
 
-  static void apply(Connection connection) throws SQLException {
-    try (Statement statement = PoolerProbe.statement(connection)) {
-      statement.execute(SETUP);
+  /** Returns whether it overrode {@code default_transaction_read_only} on a primary. */
+  static boolean apply(Connection connection) throws SQLException {
+    try (Statement statement = PoolerProbe.statement(connection);
+        ResultSet row = statement.executeQuery(SETUP)) {
+      setSchema(connection);
+      return row.next() && row.getBoolean(1);
     }
-    setSchema(connection);
   }
 
   /**

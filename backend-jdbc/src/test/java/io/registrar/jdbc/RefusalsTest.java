@@ -9,8 +9,11 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,6 +215,25 @@ class RefusalsTest {
       session.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
       assertThat(TestDatabase.records(storage)).containsEntry("a", "1");
     }
+  }
+
+  @Test
+  void overridingAReadOnlyDefaultIsWarnedOfOnce() throws Exception {
+    TestDatabase database = TestDatabase.fresh();
+    PrintStream before = System.err;
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    try {
+      database.open().close();
+      database.sql("alter database " + database.name() + " set default_transaction_read_only = on");
+      try (Storage storage = database.open()) {
+        TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
+      }
+    } finally {
+      System.setErr(before);
+    }
+    assertThat(log.toString(StandardCharsets.UTF_8))
+        .containsOnlyOnce("default_transaction_read_only is on");
   }
 
   @Test
