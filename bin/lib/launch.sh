@@ -31,8 +31,14 @@ launch() {
   fi
   # The jar names those that it needs, so they come first. In a checkout, one that was built long ago names none.
   class_path=$jar:$more/*${REGISTRAR_CLASSPATH:+:$REGISTRAR_CLASSPATH}
+  # Java itself ends a server whose heap is full, with status 3: the error may be caught anywhere, and leave it half alive.
+  case $module in
+    reference-master | scheduler) farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
+    *) farewell= ;;
+  esac
   # shellcheck disable=SC2086 # options are words
   exec "$java" --enable-native-access=ALL-UNNAMED ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
+    ${farewell:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
 }
 

@@ -58,6 +58,19 @@ class InstalledProgramsTest {
     }
   }
 
+  @Test
+  void aMasterWhoseHeapIsFullEndsAndNamesTheRemedy() throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "PATH", "/usr/bin:/bin",
+            "JAVA_HOME", System.getProperty("java.home"),
+            "REGISTRAR_JAVA_OPTS", "-Xmx4m -XX:+UseSerialGC");
+    String master = Ran.unpack(directory).resolve("bin/reference-master").toString();
+    Ran ran = Ran.of(environment, master, "--registry=in_memory", "--port=0");
+    assertThat(ran.status()).as(ran.out() + ran.err()).isEqualTo(3);
+    assertThat(ran.err()).contains("out of memory", "-Xmx");
+  }
+
   /** Those that the first starts have made: the master's and the fleet's. */
   private static void awaitClassArchives(Path cache) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);

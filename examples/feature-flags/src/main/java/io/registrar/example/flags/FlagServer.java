@@ -41,6 +41,10 @@ public final class FlagServer {
   private static final int REDIRECTED = 307;
   private static final int COME_AGAIN = 503;
 
+  /** Encoded in advance, since that takes memory. */
+  private static final byte[] OUT_OF_MEMORY =
+      "it stops: out of memory; raise java's -Xmx\n".getBytes(UTF_8);
+
   private final LeaderElector elector;
 
   private FlagServer(LeaderElector elector) {
@@ -49,6 +53,9 @@ public final class FlagServer {
 
   /** Runs a server until it is told to stop, or can serve no more. */
   public static void main(String[] given) throws Exception {
+    Thread.setDefaultUncaughtExceptionHandler(FlagServer::haltIfOutOfMemory);
+    // Clients must leave file descriptors for the storage.
+    System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "200");
     InetSocketAddress here =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(given[0]));
     HttpServer http = HttpServer.create(here, 0);
@@ -75,6 +82,14 @@ public final class FlagServer {
     LeaderEnd end = elector.ended().join();
     System.err.println("it stops: " + end.explanation());
     System.exit(end.next() == LeaderEnd.Next.NOTHING ? 0 : 1);
+  }
+
+  private static void haltIfOutOfMemory(Thread thread, Throwable fault) {
+    if (fault instanceof OutOfMemoryError) {
+      System.err.write(OUT_OF_MEMORY, 0, OUT_OF_MEMORY.length);
+      Runtime.getRuntime().halt(1);
+    }
+    fault.printStackTrace();
   }
 
   private void answer(HttpExchange request) throws IOException {

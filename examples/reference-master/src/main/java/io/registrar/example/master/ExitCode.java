@@ -14,7 +14,7 @@ public enum ExitCode {
   CANNOT_START(
       3,
       "cannot start leading: work directory, port, storage, election or registry"
-          + " refused or unreachable",
+          + " refused or unreachable; or out of memory",
       "fix the cause, and start this master again"),
   /** After a restart the master stands by. */
   LOST_LEADERSHIP(
