@@ -5,6 +5,14 @@
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{24} [%thread] %msg%n%ex</pattern>
     </encoder>
   </appender>
+  <!-- A leader must not wait, with its lease, for a hung disk or a pipe that nobody reads. -->
+  <appender name="QUEUED" class="ch.qos.logback.classic.AsyncAppender">
+    <queueSize>8192</queueSize>
+    <discardingThreshold>0</discardingThreshold>
+    <neverBlock>true</neverBlock>
+    <maxFlushTime>5000</maxFlushTime>
+    <appender-ref ref="STDERR"/>
+  </appender>
   <logger name="org.eclipse.jetty" level="WARN"/>
   <logger name="com.zaxxer.hikari" level="ERROR"/>
   <logger name="org.apache.curator" level="WARN"/>
@@ -12,6 +20,6 @@
   <!-- These errors are also thrown, and the master reports them itself. -->
   <logger name="io.javalin" level="OFF"/>
   <root level="INFO">
-    <appender-ref ref="STDERR"/>
+    <appender-ref ref="QUEUED"/>
   </root>
 </configuration>

@@ -47,6 +47,7 @@ public final class Main {
       end = ExitCode.FAULT;
     }
     END.complete(end);
+    flushLog();
     System.exit(end.status());
   }
 
@@ -97,7 +98,13 @@ public final class Main {
     if (master.hasStarted()) {
       master.close();
     }
+    flushLog();
     Runtime.getRuntime().halt(END.join().status());
+  }
+
+  /** Writes the queued lines, for a few seconds at most, and ends the log. */
+  private static synchronized void flushLog() {
+    rootLogger().detachAndStopAllAppenders();
   }
 
   private static StorageCatalog discover() throws CannotStartException {
@@ -124,8 +131,11 @@ public final class Main {
   }
 
   private static void setLogLevel(LogLevel level) {
-    Logger root = LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    ((ch.qos.logback.classic.Logger) root).setLevel(Level.valueOf(level.name()));
+    rootLogger().setLevel(Level.valueOf(level.name()));
+  }
+
+  private static ch.qos.logback.classic.Logger rootLogger() {
+    return (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
   }
 
   private static ExitCode fail(ExitCode code, Exception e) {

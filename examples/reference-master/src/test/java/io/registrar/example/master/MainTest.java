@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,42 @@ class MainTest {
     }
   }
 
+  @Test
+  void aCrowdOfConnectionsLeavesDescriptorsForTheStorage() throws Exception {
+    ProcessBuilder builder =
+        command("--registry=replicated_log", "--port=0", "--work_dir=" + directory.resolve("work"));
+    builder.command().addAll(0, List.of("sh", "-c", "ulimit -n 512 && exec \"$@\"", "sh"));
+    Process master = builder.start();
+    List<Socket> crowd = new ArrayList<>();
+    try {
+      awaitSaid(master, "leads at");
+      int port = Integer.parseInt(said().replaceFirst("(?s).*leads at \\S+:(\\d+) .*", "$1"));
+      for (int i = 0; i < 600; i++) {
+        crowd.add(new Socket(InetAddress.getLoopbackAddress(), port));
+      }
+      awaitSaid(master, "open files");
+      assertThat(said()).contains("further clients wait").doesNotContain("Too many open files");
+    } finally {
+      master.destroyForcibly();
+      for (Socket socket : crowd) {
+        socket.close();
+      }
+    }
+  }
+
+  @Test
+  void aLogThatNobodyReadsDoesNotKeepItFromLeading() throws Exception {
+    ProcessBuilder builder = command("--registry=in_memory", "--port=0");
+    // Fills the pipe first; cat then blocks until this test ends.
+    builder.command().addAll(0, List.of("sh", "-c", "cat /dev/zero >&2 & exec \"$@\"", "sh"));
+    Process master = builder.redirectErrorStream(false).start();
+    try {
+      awaitSaid(master, "leads at");
+    } finally {
+      master.destroyForcibly();
+    }
+  }
+
   private static void hangUp(Process master) throws Exception {
     String pid = Long.toString(master.pid());
     assertThat(new ProcessBuilder("kill", "-HUP", pid).start().waitFor()).isZero();
@@ -86,6 +123,10 @@ class MainTest {
   }
 
   private Process start(String... flags) throws Exception {
+    return command(flags).start();
+  }
+
+  private ProcessBuilder command(String... flags) {
     ProcessBuilder builder =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -95,7 +136,7 @@ class MainTest {
             Main.class.getName());
     builder.command().addAll(List.of(flags));
     File said = directory.resolve("said").toFile();
-    return builder.redirectErrorStream(true).redirectOutput(said).start();
+    return builder.redirectErrorStream(true).redirectOutput(said);
   }
 
   private String said() {

@@ -55,8 +55,12 @@ public final class WatchedFiles<T> {
   public T current() {
     long due = nextPoll.get();
     long now = System.nanoTime();
-    if (now - due >= 0 && nextPoll.compareAndSet(due, now + POLL_NANOS)) {
-      poll();
+    if (now - due >= 0 && nextPoll.compareAndSet(due, now + Long.MAX_VALUE / 2)) {
+      try {
+        poll(); // one at a time, or a hung disk would take every request thread in turn
+      } finally {
+        nextPoll.set(now + POLL_NANOS);
+      }
     }
     return current;
   }

@@ -123,6 +123,7 @@ public final class HttpServer implements AutoCloseable {
     connector.setHost(flags.ip().getHostAddress());
     connector.setPort(flags.port());
     connector.setAcceptQueueSize(ACCEPT_BACKLOG);
+    ConnectionBudget.impose(server, connector);
     return connector;
   }
 
