@@ -133,9 +133,7 @@ final class CommitLoop implements Runnable {
     try (session) {
       try {
         if (fault != null) {
-          LOG.error(
-              "the registrar is terminating after an unexpected error in it or in its storage",
-              fault);
+          LOG.error("the registrar is terminating after an unexpected error", fault);
         }
       } finally {
         terminate.run();
@@ -300,7 +298,7 @@ final class CommitLoop implements Runnable {
       session.confirm(options.storeTimeout());
       return unlessAbandoned(this::confirmed);
     } catch (UnavailableException e) {
-      return unlessAbandoned(() -> unconfirmed(e));
+      return unlessAbandoned(() -> failAsUnreachable(pendingOperations.takeConfirmations(), e));
     } catch (StorageException e) {
       return unlessAbandoned(() -> Optional.of(end(pendingOperations.takeConfirmations(), e)));
     }
@@ -311,14 +309,10 @@ final class CommitLoop implements Runnable {
     return Optional.empty();
   }
 
-  private Optional<Termination> unconfirmed(UnavailableException e) {
-    outcomeNotifier.failed(
-        pendingOperations.takeConfirmations(), unreachable(e), Failure.UNREACHABLE);
-    return Optional.empty();
-  }
-
   private Optional<Termination> commit() {
-    PendingBatch pending = buildBatch();
+    PendingBatch pending = new PendingBatch(registry, ring, limits, preferredSize);
+    currentBatch = pending.taken();
+    pendingOperations.fill(pending, options.clock());
     List<Submission.OfOperation<?>> taken = pending.taken();
     if (pending.keys() == 0) {
       outcomeNotifier.answered(pending, registry.version(), Optional.empty());
@@ -373,16 +367,11 @@ final class CommitLoop implements Runnable {
   }
 
   private Optional<Termination> failAsUnreachable(
-      List<Submission.OfOperation<?>> taken, UnavailableException e) {
-    outcomeNotifier.failed(taken, unreachable(e), Failure.UNREACHABLE);
+      List<? extends Submission> taken, UnavailableException e) {
+    String why = "the registry's storage could not be reached, and nothing was changed: ";
+    outcomeNotifier.failed(
+        taken, new UnreachableException(why + e.getMessage(), e), Failure.UNREACHABLE);
     return Optional.empty();
-  }
-
-  private PendingBatch buildBatch() {
-    PendingBatch pending = new PendingBatch(registry, ring, limits, preferredSize);
-    currentBatch = pending.taken();
-    pendingOperations.fill(pending, options.clock());
-    return pending;
   }
 
   /**
@@ -405,11 +394,5 @@ final class CommitLoop implements Runnable {
     LOG.error("{}; the registrar is terminating", end.termination().explanation(), e);
     outcomeNotifier.failed(inFlight, end.exception(), end.failure());
     return end.termination();
-  }
-
-  private static UnreachableException unreachable(UnavailableException e) {
-    return new UnreachableException(
-        "the registry's storage could not be reached, and nothing was changed: " + e.getMessage(),
-        e);
   }
 }

@@ -355,8 +355,6 @@ public final class Registrar implements AutoCloseable {
   }
 
   private final class View implements CommitLoop.Owner {
-    private boolean witnessTold;
-
     @Override
     public void published(Registry now) {
       registry = now;
@@ -375,8 +373,8 @@ public final class Registrar implements AutoCloseable {
 
     @Override
     public void ended(Termination why) {
-      if (!witnessTold) {
-        witnessTold = true;
+      if (!timer.isShutdown()) {
+        timer.shutdown();
         witness.end();
       }
       if (!outcomes.isShutdown()) {
@@ -384,7 +382,6 @@ public final class Registrar implements AutoCloseable {
         outcomes.shutdown();
       }
       ended.countDown();
-      timer.shutdown();
     }
 
     /** Waits briefly for the witness first, because a listener may exit the process. */
