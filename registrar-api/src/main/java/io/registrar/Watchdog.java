@@ -64,6 +64,10 @@ final class Watchdog<E extends Exception> {
           worker.interrupt();
         } catch (TimeoutException e) {
           abandonIfOverdue(result);
+          if (!worker.isAlive() && !result.isDone()) { // as when the heap is full
+            throw new IllegalStateException(
+                "the thread " + thread + " has died without a result", e);
+          }
         } catch (ExecutionException e) {
           throw failure(e.getCause());
         }

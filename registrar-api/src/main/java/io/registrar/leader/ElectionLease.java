@@ -117,9 +117,12 @@ final class ElectionLease {
     return false;
   }
 
-  /** Releases the lease, so that another master can lead immediately. */
+  /** Releases the lease, so that another master can lead immediately. Idempotent. */
   void resign() {
     synchronized (this) {
+      if (released) {
+        return;
+      }
       released = true;
     }
     release.run();

@@ -143,11 +143,13 @@ final class ElectorLoop {
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
     } catch (RuntimeException | Error e) {
-      LOG.error("unexpected failure in the elector", e);
+      end = TermEnd.UNEXPLAINED;
       end = TermEnd.fault("in the elector", e);
+      LOG.error("unexpected failure in the elector", e);
+    } finally {
+      stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
+      ended.complete(end.end(AfterLostLead.EXIT));
     }
-    stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
-    ended.complete(end.end(AfterLostLead.EXIT));
   }
 
   private TermEnd loop() throws InterruptedException {
@@ -185,12 +187,22 @@ final class ElectorLoop {
     } catch (StorageException | IllegalArgumentException e) {
       return TermEnd.notOpened(e);
     }
+    Optional<ElectionLease> lease = Optional.empty();
     try {
-      return lead(storage, awaitLease(storage));
+      lease = awaitLease(storage);
+      Registrar registrar = recover(storage);
+      try {
+        return lead(registrar, lease);
+      } catch (RuntimeException | Error e) {
+        registrar.close();
+        throw e;
+      }
     } catch (RecoveryException e) {
       return TermEnd.notRecovered(e);
     } catch (StorageException e) {
       return TermEnd.notElected(e);
+    } finally {
+      lease.ifPresent(ElectionLease::resign); // whatever failed before a term could own it
     }
   }
 
@@ -242,9 +254,7 @@ final class ElectorLoop {
     return candidacy.campaign(storage, election);
   }
 
-  private TermEnd lead(OpenStorage storage, Optional<ElectionLease> lease)
-      throws RecoveryException {
-    Registrar registrar = recover(storage, lease);
+  private TermEnd lead(Registrar registrar, Optional<ElectionLease> lease) {
     Term now = new Term(registrar, lease, listener, options.afterLostLead());
     term = Optional.of(now);
     if (stepDownSignal.isSet()) { // standDown may have missed this term
@@ -275,14 +285,11 @@ final class ElectorLoop {
     justMoved = Optional.of(records);
   }
 
-  private Registrar recover(OpenStorage storage, Optional<ElectionLease> lease)
-      throws RecoveryException {
+  private Registrar recover(OpenStorage storage) throws RecoveryException {
     long begun = System.nanoTime();
     known = storage.followed(); // reused by the next attempt if recovery fails
-    boolean recovered = false;
     try {
       Registrar registrar = storage.recover(justMoved);
-      recovered = true;
       known = Optional.empty();
       LOG.info(
           "recovered {} records in {} ms",
@@ -291,9 +298,6 @@ final class ElectorLoop {
       return registrar;
     } finally {
       justMoved = Optional.empty();
-      if (!recovered) {
-        lease.ifPresent(ElectionLease::resign);
-      }
     }
   }
 

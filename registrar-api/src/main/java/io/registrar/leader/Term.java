@@ -21,10 +21,6 @@ final class Term {
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
-  /** Made in advance, for when there is no memory to describe the real reason. */
-  private static final TermEnd UNEXPLAINED =
-      TermEnd.fault("as the term ended", new OutOfMemoryError("the reason could not be recorded"));
-
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
@@ -100,7 +96,7 @@ final class Term {
         end(why);
       }
     } catch (Error e) {
-      end(UNEXPLAINED);
+      end(TermEnd.UNEXPLAINED);
       throw e;
     }
   }
@@ -155,7 +151,7 @@ final class Term {
           LOG.debug("the master was interrupted", e); // expected of a listener that blocks
         }
       } catch (OutOfMemoryError again) {
-        end(UNEXPLAINED);
+        end(TermEnd.UNEXPLAINED);
       }
     }
     endStart();

@@ -56,6 +56,10 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
           Remedy.TRY_AGAIN,
           Optional.empty());
 
+  /** Made in advance, for when there is no memory to describe the real reason. */
+  static final TermEnd UNEXPLAINED =
+      fault("as the term ended", new OutOfMemoryError("the reason could not be recorded"));
+
   /** The leader's registrar terminated. */
   static TermEnd of(Termination end) {
     Optional<Throwable> cause = end.cause().map(Throwable.class::cast);
