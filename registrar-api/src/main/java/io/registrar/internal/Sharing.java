@@ -20,7 +20,7 @@ public enum Sharing {
   /** Each master holds a replica. */
   @JsonProperty("MEMBERS")
   MEMBERS(
-      "other masters cannot use these flags; to let one join, give the first"
+      "other masters cannot use these flags; to let one join, start the leader with"
           + " --log_listen=HOST:PORT, run 'registrar member add ID@HOST:PORT', start the other with"
           + " its own --work_dir, --log_replica_id=ID and --log_members naming both, and run"
           + " 'registrar member promote ID'"),
