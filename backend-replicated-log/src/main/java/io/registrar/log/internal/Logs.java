@@ -7,6 +7,7 @@ import io.registrar.log.internal.port.OfflineLog;
 import io.registrar.log.internal.port.StateMachine;
 import io.registrar.log.internal.runtime.LogFiles;
 import io.registrar.log.internal.runtime.RunningMember;
+import io.registrar.log.internal.runtime.UnusedLog;
 import io.registrar.log.internal.transport.SocketLogClient;
 import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
@@ -35,6 +36,11 @@ public final class Logs {
    */
   public static LogClient openClient(Security security) throws IOException {
     return SocketLogClient.open(security);
+  }
+
+  /** Renames a stopped member's log if it has one member and no commit, so that it can join. */
+  public static void setAsideIfUnused(LogOptions options) throws IOException {
+    UnusedLog.setAside(options);
   }
 
   /** The log in a directory, for tools that work while its member is stopped. */

@@ -25,6 +25,9 @@ final class LogCompactor implements AutoCloseable {
   /** A shorter tail never justifies a snapshot. */
   private static final long MIN_TAIL_BYTES = 2L << 20;
 
+  /** A snapshot of a log that was only filled frees nothing, and hides that nobody has led it. */
+  private static final int FILLING_FACTOR = 8;
+
   private static final long POLL_MILLIS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -65,8 +68,9 @@ final class LogCompactor implements AutoCloseable {
   }
 
   private boolean isDue() {
+    long worthwhile = Math.max(MIN_TAIL_BYTES, stateMachine.bytes());
     return stateMachine.epoch() == epoch
-        && stateMachine.tailBytes() > Math.max(MIN_TAIL_BYTES, stateMachine.bytes())
+        && stateMachine.tailBytes() > (stateMachine.wasLed() ? 1 : FILLING_FACTOR) * worthwhile
         && !log.status().hasEnded();
   }
 

@@ -34,11 +34,12 @@ final class LogElection implements Election, AutoCloseable {
   private static final Duration DISCOVERY_WINDOW = Duration.ofSeconds(4);
 
   private final LogMember log;
+  private final FirstLead firstLead;
   private final LeaderAnnouncer announcer;
   private final AddressGossip gossip;
   private final LeadershipTransfer transfer;
   private final MemberReports memberReports;
-  private final Deadline discoveryDeadline;
+  private final Deadline discoveryDeadline = Deadline.after(DISCOVERY_WINDOW);
   private final Semaphore turn = new Semaphore(1, true);
   private volatile boolean closed;
   private volatile @Nullable LogLeadership leadership;
@@ -46,14 +47,14 @@ final class LogElection implements Election, AutoCloseable {
 
   LogElection(
       LogMember log,
+      FirstLead firstLead,
       RegistryStateMachine stateMachine,
       LeaderAnnouncer announcer,
       AddressGossip gossip,
       LeadershipTransfer transfer,
       MemberReports memberReports) {
     this.log = log;
-    this.discoveryDeadline =
-        Deadline.after(log.peers().noneKnownAtStart() ? DISCOVERY_WINDOW : Duration.ZERO);
+    this.firstLead = firstLead;
     this.announcer = announcer;
     this.gossip = gossip;
     this.transfer = transfer;
@@ -82,7 +83,7 @@ final class LogElection implements Election, AutoCloseable {
       while (hasTurn && !won) {
         requireOpen();
         requireRunning();
-        ReplicaReadiness.awaitVote(log, () -> closed, deadline);
+        firstLead.await(() -> closed, deadline);
         awaitOthers(deadline);
         OptionalLong lease =
             transfer.shouldYield() ? OptionalLong.empty() : log.campaign(deadline.leftNanos());
@@ -197,11 +198,11 @@ final class LogElection implements Election, AutoCloseable {
   /**
    * Delays leading a newly created single-member log until members of an existing log have had time
    * to connect. If their membership includes this member, it has lost all its data and would lead
-   * an empty registry.
+   * an empty registry, or it was restored while they still run.
    */
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
     long nanos = Math.min(discoveryDeadline.leftNanos(), deadline.leftNanos());
-    if (nanos > 0) {
+    if (nanos > 0 && (log.peers().noneKnownAtStart() || firstLead.isPending(deadline))) {
       ReplicaReadiness.requireActive(log.awaitStatus(it -> it.hasEnded() || closed, nanos));
       requireOpen();
     }

@@ -49,6 +49,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   private static final long REPLICA_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final LogMember log;
+  private final FirstLead firstLead;
   private final RegistryStateMachine stateMachine;
   private final Set<Capability> capabilities;
   private final CallGate gate;
@@ -61,6 +62,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   LogStorage(
       LogMember log,
+      FirstLead firstLead,
       RegistryStateMachine stateMachine,
       Set<Capability> capabilities,
       LogElection election,
@@ -68,6 +70,7 @@ final class LogStorage implements Storage, MembershipAdmin {
       MemberReports memberReports,
       String name) {
     this.log = log;
+    this.firstLead = firstLead;
     this.stateMachine = stateMachine;
     this.capabilities = Set.copyOf(capabilities);
     this.gate = new CallGate(name);
@@ -106,8 +109,8 @@ final class LogStorage implements Storage, MembershipAdmin {
       throws StorageException {
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     while (true) {
-      ReplicaReadiness.awaitVote(log, gate::isClosed, deadline);
-      CallResult result = await("acquire", log.beginEpoch(name, floor.epoch()), deadline);
+      firstLead.await(gate::isClosed, deadline);
+      CallResult result = await("acquire", log.beginEpoch(name, epochFloor(floor)), deadline);
       stateMachine.requireReadable();
       if (result.isDone()) {
         AppliedState fence = stateMachine.takeFence(result.epoch());
@@ -125,6 +128,12 @@ final class LogStorage implements Storage, MembershipAdmin {
         throw unavailable("acquire", result, deadline);
       }
     }
+  }
+
+  /** A resumed import skips an epoch too, as {@link RegistryStateMachine#wasLed} expects. */
+  private long epochFloor(Floor floor) {
+    boolean fills = floor.epoch() > 0 && !stateMachine.wasLed();
+    return fills ? Math.max(floor.epoch(), stateMachine.epoch() + 1) : floor.epoch();
   }
 
   @Override

@@ -39,9 +39,11 @@ final class RegistryStateMachine implements StateMachine {
   private volatile long version;
   private volatile long bytes;
   private volatile long tailBytes;
+  private volatile boolean led;
   private volatile @Nullable IllegalArgumentException damage;
 
   private long bytesBeforeSnapshot;
+  private boolean epochSkipped;
   private final AtomicReference<@Nullable Proposal> proposal = new AtomicReference<>();
 
   private record Proposal(Bytes payload, EntryPayload contents) {}
@@ -79,6 +81,15 @@ final class RegistryStateMachine implements StateMachine {
   /** The size of the records as counted in a batch (rule 2.4). */
   long bytes() {
     return bytes;
+  }
+
+  /**
+   * Whether a master has led this registry. The log tells by itself, whichever release wrote it: a
+   * restore or move writes its records in an epoch that skips numbers, other tools change only the
+   * header, and a master puts a record as it takes over. A snapshot hides this, and counts as led.
+   */
+  boolean wasLed() {
+    return led;
   }
 
   RecentCommits recentCommits() {
@@ -170,6 +181,7 @@ final class RegistryStateMachine implements StateMachine {
         header = loadedHeader;
         epoch = base.epoch();
         version = base.version();
+        led = version > 0;
         bytes = records.bytes();
         since.forEach(RegistryStateMachine.this::apply);
         tailBytes = 0;
@@ -183,12 +195,14 @@ final class RegistryStateMachine implements StateMachine {
       EntryPayload changes = decode(it.payload());
       records.apply(changes);
       header = changes.header();
+      led = led || (!epochSkipped && !changes.puts().isEmpty());
       epoch = it.epoch();
       version = it.version();
       bytes = records.bytes();
       tailBytes += it.payload().size();
       recentCommits.add(new RecentCommits.Commit(version, epoch, changes, it.payload().size()));
     } else if (event instanceof EpochBegun it) {
+      epochSkipped = it.epoch() > epoch + 1;
       epoch = it.epoch();
       if (acquiring.get() > 0) {
         fences.put(it.epoch(), state());

@@ -142,7 +142,8 @@ final class ReplicaReadiness {
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another; move away its directory"
-              + " and its .ensemble file, and start it again";
+              + " and its .ensemble file, and start it again. If it was restored to replace that log,"
+              + " move these away on every member, with all stopped, and restore again";
       case LOST_ALONE ->
           "it is the only member, and its log is gone; restore its directory from a backup,"
               + " or, to start with an empty log, move away that directory and its .ensemble file";

@@ -3,6 +3,7 @@ package io.registrar.log.registry;
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.internal.port.StoreInUseException;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
@@ -63,6 +64,23 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     return options.members().size() > 1 || Files.exists(options.directory());
   }
 
+  /** A new log of several members begins empty once all run, and any of them could lead it. */
+  @Override
+  public void checkTarget(StorageSettings settings) throws IncompatibleException {
+    LogOptions options = LogFlags.read(settings);
+    if (options.members().size() > 1) {
+      throw new IncompatibleException(
+          "a registry is moved or restored into a log of one member, but --log_members names "
+              + options.members().size()
+              + ". Run this again with --log_listen="
+              + MemberAddress.write(options.listen().orElseThrow())
+              + " instead of --log_members, and let that master lead. Then, for each other master"
+              + " in turn: run 'registrar member add ID@HOST:PORT', start it with the flags that"
+              + " this prints, and run 'registrar member promote ID'. See \"Move to a log of"
+              + " three\" in the runbook");
+    }
+  }
+
   /** Does not wait for the other members. A log of one is ready on return, or refused. */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
@@ -111,6 +129,9 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       LogOptions options, RegistryStateMachine stateMachine, RegistryClientHandler clientHandler)
       throws StorageException {
     try {
+      if (options.members().size() > 1) {
+        Logs.setAsideIfUnused(options);
+      }
       return Logs.openMember(options, stateMachine, clientHandler);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
@@ -145,12 +166,15 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       capabilities.add(Capability.SHARED);
       capabilities.add(Capability.ELECTION);
     }
+    FirstLead firstLead = new FirstLead(options, log, stateMachine);
     return new LogStorage(
         log,
+        firstLead,
         stateMachine,
         capabilities,
         new LogElection(
             log,
+            firstLead,
             stateMachine,
             announcer,
             gossip,

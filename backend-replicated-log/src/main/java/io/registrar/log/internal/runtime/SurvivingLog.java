@@ -91,8 +91,8 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
   public Path forceNewEnsemble() throws IOException {
     RandomSource entropy = new SecureRandom()::nextLong;
     EnsembleId ensemble = new EnsembleId(entropy.nextLong(), entropy.nextLong());
-    Path fresh = unusedSibling("recovering");
-    Path old = unusedSibling("before-recovery");
+    Path fresh = unusedSibling(home, "recovering");
+    Path old = unusedSibling(home, "before-recovery");
     write(fresh, recovery.alone(ensemble, entropy));
     note(fresh.resolve(NOTE), ensemble, old);
     Files.move(home, old, StandardCopyOption.ATOMIC_MOVE);
@@ -107,15 +107,15 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     return old;
   }
 
-  private Path unusedSibling(String what) {
+  static Path unusedSibling(Path home, String what) {
     int number = 1;
-    while (Files.exists(sibling(what, number))) {
+    while (Files.exists(sibling(home, what, number))) {
       number++;
     }
-    return sibling(what, number);
+    return sibling(home, what, number);
   }
 
-  private Path sibling(String what, int number) {
+  private static Path sibling(Path home, String what, int number) {
     return home.resolveSibling(home.getFileName() + "." + what + "-" + number);
   }
 
