@@ -4,14 +4,55 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The status reports of all masters in a cluster. */
 record Cluster(List<MasterReport> masters) {
   /** The leader, if it responded. */
   Optional<MasterReport> leader() {
     return masters.stream().filter(MasterReport::leads).findFirst();
+  }
+
+  /** A sentence each if the masters have several leaders, or several registries. */
+  List<String> splits() {
+    // The instant tells a master that was asked at two addresses from two that advertise the same.
+    Map<String, String> leaders = new LinkedHashMap<>();
+    Map<String, List<String>> registries = new LinkedHashMap<>();
+    for (MasterReport master : masters) {
+      JsonNode status = master.status();
+      if (master.leads()) {
+        leaders.putIfAbsent(
+            status.path("address") + " " + status.path("since"), master.asked().toString());
+      }
+      String id = status.path("storage").path("id").asText();
+      if (!id.isEmpty()) {
+        registries.computeIfAbsent(id, any -> new ArrayList<>()).add(master.asked().toString());
+      }
+    }
+    List<String> splits = new ArrayList<>();
+    if (leaders.size() > 1) {
+      splits.add(
+          leaders.size()
+              + " masters lead at once: "
+              + String.join(", ", leaders.values())
+              + "; stop all but the one whose records you keep");
+    }
+    if (registries.size() > 1) {
+      splits.add(
+          "the masters hold "
+              + registries.size()
+              + " different registries: "
+              + registries.entrySet().stream()
+                  .map(each -> each.getKey() + " at " + String.join(" and ", each.getValue()))
+                  .collect(Collectors.joining(", "))
+              + "; stop the masters of all but one, and correct their storage");
+    }
+    return splits;
   }
 
   /** The leader's status, or else that of the first master that responded. */

@@ -32,6 +32,7 @@ final class ClusterCheck {
   }
 
   private void lead() {
+    found.addAll(cluster.splits());
     if (cluster.leader().isEmpty()) {
       found.add("no master that answers leads");
     }

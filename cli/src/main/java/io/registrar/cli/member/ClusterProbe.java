@@ -24,14 +24,30 @@ final class ClusterProbe {
   /** Bounds discovery, since responses could name new masters indefinitely. */
   private static final int MAX_MASTERS = 64;
 
+  private static final int SECOND_LOOKS = 2;
+  private static final long PAUSE_MILLIS = 500;
+
   private final MasterClient client;
 
   ClusterProbe(MasterClient client) {
     this.client = client;
   }
 
+  /**
+   * Answers come at different moments, so a failover or a move may look like a split. Only one that
+   * lasts is returned.
+   */
+  Cluster look(List<URI> given) throws InterruptedException {
+    Cluster cluster = new Cluster(ask(given));
+    for (int again = 0; again < SECOND_LOOKS && !cluster.splits().isEmpty(); again++) {
+      Thread.sleep(PAUSE_MILLIS);
+      cluster = new Cluster(ask(given));
+    }
+    return cluster;
+  }
+
   /** Each master's report, in discovery order. */
-  List<MasterReport> ask(List<URI> given) throws InterruptedException {
+  private List<MasterReport> ask(List<URI> given) throws InterruptedException {
     Map<String, MasterReport> answers = new LinkedHashMap<>();
     Set<URI> next = new LinkedHashSet<>(given);
     ExecutorService threads = Executors.newCachedThreadPool(ClusterProbe::daemon);

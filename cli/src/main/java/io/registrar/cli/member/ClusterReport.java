@@ -20,6 +20,8 @@ record ClusterReport(Cluster cluster, List<String> found) {
   private static final String LINE = "%-28s %-10s %-21s %-16s %-10s %-10s %s";
 
   void print(PrintWriter out) {
+    List<String> splits = cluster.splits();
+    printProblems(out, splits);
     line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK LEFT", "CLOCK", "CERTIFICATE");
     for (MasterReport master : cluster.masters()) {
       if (master.responded()) {
@@ -45,7 +47,17 @@ record ClusterReport(Cluster cluster, List<String> found) {
     }
     out.println();
     storage(out);
-    found.forEach(sentence -> out.println("to look after: " + sentence));
+    printProblems(out, found.stream().filter(sentence -> !splits.contains(sentence)).toList());
+  }
+
+  static void printProblems(PrintWriter out, List<String> problems) {
+    problems.forEach(sentence -> out.println("to look after: " + sentence));
+  }
+
+  static ObjectNode problemsAsJson(List<String> problems) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    problems.forEach(object.putArray("toLookAfter")::add);
+    return object;
   }
 
   private void storage(PrintWriter out) {
@@ -101,7 +113,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
 
   /** The whole report as one object, with each master's status and the leader's member list. */
   ObjectNode json() {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    ObjectNode all = problemsAsJson(found);
     cluster.leader().ifPresent(leads -> all.put("leader", leads.address()));
     for (MasterReport master : cluster.masters()) {
       ObjectNode one = all.withArray("masters").addObject();
@@ -121,7 +133,6 @@ record ClusterReport(Cluster cluster, List<String> found) {
     if (cluster.backup().isObject()) {
       all.set("backup", cluster.backup());
     }
-    found.forEach(all.putArray("toLookAfter")::add);
     return all;
   }
 

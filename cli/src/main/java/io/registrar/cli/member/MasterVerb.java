@@ -24,6 +24,11 @@ abstract class MasterVerb extends VerbGroup {
     return client(MasterClient.RESPONSE_TIMEOUT);
   }
 
+  /** The given masters and all they know of. */
+  final Cluster cluster(Duration timeLimit) throws CannotRunException, InterruptedException {
+    return new ClusterProbe(client(timeLimit)).look(master.given());
+  }
+
   /** A client with the given response timeout. */
   final MasterClient client(Duration timeLimit) throws CannotRunException {
     return master.client(commandLine(), checkCommand, timeLimit);

@@ -8,6 +8,7 @@ import io.registrar.cli.OutputForm;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,6 +26,9 @@ import picocli.CommandLine.Parameters;
           + " 'promote' it."
     })
 public final class MemberVerb extends MasterVerb {
+  /** Short, because a hung master must not hold up the list. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(8);
+
   public MemberVerb() {
     super("list, add, promote, move or remove", "registrar member list");
   }
@@ -36,7 +40,10 @@ public final class MemberVerb extends MasterVerb {
         "healthy, behind (catching up, or unable to write) or silent (no recent contact)."
       })
   int list(
-      @Option(names = "--check", description = "Exits with status 4 unless all voters are healthy.")
+      @Option(
+              names = "--check",
+              description =
+                  "Exits with status 4 unless all voters are healthy, or if the masters have two leaders or two registries.")
           boolean check,
       @Option(
               names = "--output",
@@ -44,6 +51,15 @@ public final class MemberVerb extends MasterVerb {
               description = "table, or json (one object per line). Default: table")
           @Nullable OutputForm form)
       throws CannotRunException, InterruptedException {
+    List<String> splits = check ? cluster(STATUS_TIMEOUT).splits() : List.of();
+    if (!splits.isEmpty()) { // no list follows: it would show one side alone, and look healthy
+      if (form == OutputForm.JSON) {
+        out().println(ClusterReport.problemsAsJson(splits));
+      } else {
+        ClusterReport.printProblems(out(), splits);
+      }
+      return ExitStatus.NOT_KEPT.status();
+    }
     JsonNode members = client().ask("GET", "/members", BodyPublishers.noBody()).path("members");
     if (form == OutputForm.JSON) {
       members.forEach(member -> out().println(member));

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows the state of a cluster: masters, leader, members, storage, backups,",
       "certificates, disks and clocks. Queries the given masters and all they know of.",
-      "Exits with status 4 if it finds problems, and lists them below the tables."
+      "Exits with status 4 if it finds problems, and lists them below the tables;",
+      "two leaders or two registries, above them."
     })
 public final class StatusVerb implements Callable<Integer> {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
@@ -45,7 +46,7 @@ public final class StatusVerb implements Callable<Integer> {
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
     MasterClient client = master.client(spec.commandLine(), "registrar status", RESPONSE_TIMEOUT);
-    Cluster cluster = new Cluster(new ClusterProbe(client).ask(master.given()));
+    Cluster cluster = new ClusterProbe(client).look(master.given());
     if (cluster.masters().stream().noneMatch(MasterReport::responded)) {
       throw new CannotRunException(cluster.masters().get(0).failure(), null);
     }

@@ -26,6 +26,12 @@ final class Masters implements AutoCloseable {
   /** What a server answers, by method and path; {@code '} stands for a quotation mark. */
   static final class Answers {
     private final Map<String, String> bodies = new ConcurrentHashMap<>();
+    private final Map<String, String> later = new ConcurrentHashMap<>();
+
+    /** Replaces the answer once it was given. */
+    void afterwards(String request, String body) {
+      later.put(request, body.replace('\'', '"'));
+    }
 
     Answers to(String request, String body) {
       bodies.put(request, body.replace('\'', '"'));
@@ -44,6 +50,7 @@ final class Masters implements AutoCloseable {
           String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
           asked.add(request + body);
           String answer = answers.bodies.getOrDefault(request, "{\"error\":\"no such route\"}");
+          answers.bodies.computeIfPresent(request, answers.later::getOrDefault);
           byte[] bytes = answer.getBytes(UTF_8);
           exchange.sendResponseHeaders(answer.contains("\"error\"") ? 409 : 200, bytes.length);
           exchange.getResponseBody().write(bytes);

@@ -41,6 +41,9 @@ class StatusTest {
       JsonNode standby = second.get("/status").json();
       assertThat(standby.path("state").asText()).isEqualTo("standby");
       for (JsonNode either : List.of(leading, standby)) {
+        assertThat(either.at("/storage/id").asText())
+            .isNotEmpty()
+            .isEqualTo(leading.at("/storage/id").asText());
         assertThat(either.path("leader").asText()).isEqualTo(first.address().toString());
       }
     }

@@ -2,6 +2,8 @@ package io.registrar.example.master.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
+import io.registrar.Registrar;
+import io.registrar.RegistryHead;
 import io.registrar.example.master.Leader;
 import io.registrar.example.master.MasterRole;
 import io.registrar.example.master.NotKnownException;
@@ -12,14 +14,20 @@ import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.LastBackup;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Header;
 import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StoredRecord;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StatusResource implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
+  private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(1);
 
   private final MasterFlags flags;
   private final Leader leader;
@@ -111,6 +120,10 @@ final class StatusResource implements Resource {
   private void storage(JsonGenerator json) throws IOException {
     json.writeObjectFieldStart("storage");
     json.writeStringField("registry", storageInfo.location().provider().name());
+    Optional<String> id = registryId();
+    if (id.isPresent()) {
+      json.writeStringField("id", id.get());
+    }
     Optional<Registry> records = records();
     if (records.isPresent()) {
       json.writeNumberField("version", records.get().version());
@@ -132,6 +145,41 @@ final class StatusResource implements Resource {
       }
       json.writeEndObject();
     }
+  }
+
+  /** Empty while the storage is empty or out of reach. */
+  private Optional<String> registryId() {
+    Optional<Registrar> leads = leader.registrar();
+    Optional<Storage> storage = storageInfo.storage();
+    if (leads.isEmpty() && storage.isEmpty()) {
+      return Optional.empty();
+    }
+    try (Snapshot head = leads.isPresent() ? leads.get().snapshot() : head(storage.get())) {
+      return Optional.of(RegistryHead.of(head).registry());
+    } catch (StorageException e) {
+      LOG.debug("cannot determine the registry's id", e);
+      return Optional.empty();
+    }
+  }
+
+  private static Snapshot head(Storage storage) throws StorageException {
+    return storage instanceof HeadLookup lookup
+        ? new WithoutRecords(lookup.readHead(HEAD_TIMEOUT))
+        : storage.read(HEAD_TIMEOUT);
+  }
+
+  private record WithoutRecords(long version, long epoch, Header header) implements Snapshot {
+    WithoutRecords(HeadLookup.Head head) {
+      this(head.version(), head.epoch(), head.header());
+    }
+
+    @Override
+    public Optional<StoredRecord> next() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
   }
 
   /** Uses only records already in memory, without reading the storage. */
