@@ -66,7 +66,7 @@ final class Ledger {
     rolledBack.add(line(to.registry()));
     boolean sameStage =
         from.filter(now -> now.state() == to.state() && now.origin().equals(to.origin()))
-            .filter(now -> now.note().equals(to.note()))
+            .filter(now -> now.note().equals(to.note()) && now.registry().equals(to.registry()))
             .isPresent();
     if (!sameStage) {
       split.add(line(to.registry()));
