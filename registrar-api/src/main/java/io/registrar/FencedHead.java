@@ -20,10 +20,12 @@ final class FencedHead implements AutoCloseable {
   private final StorageSession session;
   private final Snapshot snapshot;
   private final Head head;
+  private final Floor floor;
   private final Duration timeout;
 
-  private FencedHead(StorageSession session, Duration timeout) {
+  private FencedHead(StorageSession session, Floor floor, Duration timeout) {
     this.session = session;
+    this.floor = floor;
     this.snapshot = session.snapshot();
     this.head = new Head(snapshot.version(), snapshot.epoch(), snapshot.header());
     this.timeout = timeout;
@@ -31,7 +33,7 @@ final class FencedHead implements AutoCloseable {
 
   static FencedHead acquire(Storage storage, String owner, Floor floor, Duration timeout)
       throws StorageException {
-    return new FencedHead(storage.acquire(owner, floor, timeout), timeout);
+    return new FencedHead(storage.acquire(owner, floor, timeout), floor, timeout);
   }
 
   Head head() {
@@ -55,7 +57,9 @@ final class FencedHead implements AutoCloseable {
 
   /** Commits another header, and returns the new version. */
   long replace(RegistryHeader header) throws StorageException {
-    Header written = header.write(RegistryHeader.carried(head.header()));
+    long from = Math.max(head.version(), floor.version());
+    Header written =
+        header.takenOver(session.epoch(), from).write(RegistryHeader.carried(head.header()));
     snapshot.close();
     return session.commit(Batch.of(written).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }

@@ -36,7 +36,7 @@ record FetchedRegistry(
   /** As above, with the call that yields the snapshot's next record. */
   static FetchedRegistry read(
       Snapshot snapshot,
-      Watchdog.Call<Optional<StoredRecord>, StorageException> nextRecord,
+      HangGuard.Call<Optional<StoredRecord>, StorageException> nextRecord,
       RegistryValidation registryValidation,
       RegistrarOptions options)
       throws StorageException, RecoveryException {

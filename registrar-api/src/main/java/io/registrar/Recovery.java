@@ -36,7 +36,7 @@ final class Recovery {
   private final Storage storage;
   private final RegistrarOptions options;
   private final LongFunction<Optional<Records>> warm;
-  private final Watchdog<RecoveryException> watchdog = new Watchdog<>();
+  private final HangGuard<RecoveryException> guard = new HangGuard<>();
 
   private Recovery(
       Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm) {
@@ -53,7 +53,7 @@ final class Recovery {
       Storage storage, RegistrarOptions options, LongFunction<Optional<Records>> warm)
       throws RecoveryException {
     Recovery recovery = new Recovery(storage, options, warm);
-    return recovery.watchdog.run("registrar-recovery", recovery::recover, Registrar::close);
+    return recovery.guard.run("registrar-recovery", recovery::recover, Registrar::close);
   }
 
   private Registrar recover() throws RecoveryException {
@@ -79,33 +79,36 @@ final class Recovery {
       throws StorageException, RecoveryException {
     try {
       FetchedRegistry fetched;
+      long found;
       try (Snapshot snapshot = session.snapshot()) {
+        found = snapshot.version();
         fetched = fetch(snapshot, validation);
       }
       Records records = fetched.records();
       Duration took = Duration.ofNanos(System.nanoTime() - start);
       options.observer().recovered(took, records.size(), records.sizeBytes());
-      Recovered recovered = lead(session, fetched);
+      Recovered recovered =
+          lead(session, fetched, fetched.header().takenOver(session.epoch(), found));
       FormatUpgrader formats = new FormatUpgrader(storage);
       writing(() -> formats.follow(recovered.header().level(), options.storeTimeout()));
       WitnessUpdater witness = onWitness(() -> WitnessUpdater.start(recovered, storage, options));
       return new Registrar(recovered, storage, options, formats, witness);
     } catch (StorageException | RecoveryException | RuntimeException | Error e) {
-      watchdog.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);
+      guard.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);
       throw e;
     }
   }
 
-  private <T> T reading(Watchdog.Call<T, StorageException> call) throws StorageException {
-    return watchdog.watch(options.fetchTimeout(), Recovery::storageHangs, call);
+  private <T> T reading(HangGuard.Call<T, StorageException> call) throws StorageException {
+    return guard.watch(options.fetchTimeout(), Recovery::storageHangs, call);
   }
 
-  private <T> T writing(Watchdog.Call<T, StorageException> call) throws StorageException {
-    return watchdog.watch(options.storeTimeout(), Recovery::storageHangs, call);
+  private <T> T writing(HangGuard.Call<T, StorageException> call) throws StorageException {
+    return guard.watch(options.storeTimeout(), Recovery::storageHangs, call);
   }
 
-  private <T> T onWitness(Watchdog.Call<T, RecoveryException> call) throws RecoveryException {
-    return watchdog.watch(options.storeTimeout(), this::witnessHangs, call);
+  private <T> T onWitness(HangGuard.Call<T, RecoveryException> call) throws RecoveryException {
+    return guard.watch(options.storeTimeout(), this::witnessHangs, call);
   }
 
   private static RecoveryException storageHangs(Duration waited) {
@@ -146,25 +149,27 @@ final class Recovery {
             options);
   }
 
-  private Recovered lead(StorageSession session, FetchedRegistry fetched) throws StorageException {
-    Records led = setUnreadAside(session, fetched).with(MasterInfo.TYPE, options.master());
+  private Recovered lead(StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
+      throws StorageException {
+    Records led = setUnreadAside(session, fetched, taken).with(MasterInfo.TYPE, options.master());
     RecordKey key = MasterInfo.TYPE.keyOf(options.master());
-    Header header = fetched.header().describing(led).write(fetched.carried());
+    Header header = taken.describing(led).write(fetched.carried());
     Batch batch = Batch.of(header).put(key, led.bytes(key).orElseThrow()).build();
     long version = writing(() -> session.commit(batch, options.storeTimeout()));
     return new Recovered(
-        session, new Registry(version, session.epoch(), led), fetched.header(), fetched.carried());
+        session, new Registry(version, session.epoch(), led), taken, fetched.carried());
   }
 
   /** Uses one commit per record, so that no batch exceeds the storage's limits. */
-  private Records setUnreadAside(StorageSession session, FetchedRegistry fetched)
+  private Records setUnreadAside(
+      StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
       throws StorageException {
     Records records = fetched.records();
     for (RecordKey key : fetched.unread()) {
       byte[] value = records.bytes(key).orElseThrow();
       RecordKey aside = SetAside.keyOf(key, value);
       records = records.withMoved(key, aside);
-      Header header = fetched.header().describing(records).write(fetched.carried());
+      Header header = taken.describing(records).write(fetched.carried());
       Batch batch = Batch.of(header).delete(key).put(aside, value).build();
       writing(() -> session.commit(batch, options.storeTimeout()));
       LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin where it was copied from; absent if it was created empty
  * @param successor where it has moved to, if it has
  * @param replaces the other registries whose loss was accepted here, if any
+ * @param takeovers the latest {@link Takeovers}, if any were recorded
  */
 record RegistryHeader(
     String registry,
@@ -37,7 +38,8 @@ record RegistryHeader(
     Digest locator,
     @Nullable RegistryOrigin origin,
     @Nullable RegistrySuccessor successor,
-    @Nullable AcceptedLosses replaces) {
+    @Nullable AcceptedLosses replaces,
+    @Nullable String takeovers) {
   /** The format that this program writes, and the only one that it reads. */
   static final int FORMAT = 1;
 
@@ -63,6 +65,7 @@ record RegistryHeader(
         0,
         Digest.EMPTY,
         Digest.EMPTY,
+        null,
         null,
         null,
         null);
@@ -135,13 +138,32 @@ record RegistryHeader(
   /**
    * Whether this registry, at this position, has all that a master has seen, or an operator has
    * accepted that it does not.
+   *
+   * @param takeover the newest that the master saw, if it is known
    */
-  boolean covers(RegistryLoss seen, long epoch, long version) {
-    return seen.isWithin(registry, epoch, version)
-        || (succeeds(seen.registry())
-            && origin != null
-            && seen.isWithin(origin.registry(), origin.epoch(), origin.version()))
-        || accepted().cover(seen);
+  boolean covers(RegistryLoss seen, @Nullable String takeover, long epoch, long version) {
+    boolean reaches =
+        seen.isWithin(registry, epoch, version)
+            || (origin != null
+                && succeeds(seen.registry())
+                && seen.isWithin(origin.registry(), origin.epoch(), origin.version()));
+    return (reaches && history().contradicting(seen, takeover).isEmpty()) || accepted().cover(seen);
+  }
+
+  /** Whether the loss of this or another registry was accepted here. */
+  boolean hasAccepted(RegistryLoss loss, long epoch, long version) {
+    return loss.registry().equals(registry)
+        ? epoch > loss.beyond().epoch() && version > loss.beyond().version()
+        : accepted().cover(loss);
+  }
+
+  Takeovers history() {
+    return Takeovers.of(takeovers);
+  }
+
+  /** A copy that records a takeover, in this epoch, of this version. */
+  RegistryHeader takenOver(long epoch, long version) {
+    return with(replaces, history().with(epoch, version).toString());
   }
 
   /** Whether this registry was made to take the place of that one. */
@@ -151,11 +173,17 @@ record RegistryHeader(
         && origin.registry().equals(id);
   }
 
-  /** A copy that records the loss. One of this registry itself needs only a higher version. */
+  /** A copy that accepts the loss. One of this registry itself also needs a higher version. */
   RegistryHeader accepting(RegistryLoss loss) {
-    AcceptedLosses now = loss.registry().equals(registry) ? replaces : accepted().with(loss);
+    return loss.registry().equals(registry)
+        ? with(replaces, null)
+        : with(accepted().with(loss), takeovers);
+  }
+
+  private RegistryHeader with(@Nullable AcceptedLosses losses, @Nullable String latest) {
     return new RegistryHeader(
-        registry, format, level, state, note, records, digest, locator, origin, successor, now);
+        registry, format, level, state, note, records, digest, locator, origin, successor, losses,
+        latest);
   }
 
   private AcceptedLosses accepted() {
@@ -182,7 +210,8 @@ record RegistryHeader(
         locator,
         origin,
         successor,
-        replaces);
+        replaces,
+        takeovers);
   }
 
   /** A copy that describes these records. */
@@ -198,13 +227,15 @@ record RegistryHeader(
         now.locator(),
         origin,
         successor,
-        replaces);
+        replaces,
+        takeovers);
   }
 
   /** A copy with another state and no successor. */
   RegistryHeader as(RegistryState now, String why) {
     return new RegistryHeader(
-        registry, format, level, now, why, records, digest, locator, origin, null, replaces);
+        registry, format, level, now, why, records, digest, locator, origin, null, replaces,
+        takeovers);
   }
 
   /** A copy that marks the registry as moved. */
@@ -220,7 +251,8 @@ record RegistryHeader(
         locator,
         origin,
         there,
-        replaces);
+        replaces,
+        takeovers);
   }
 
   /** A copy with the given count and digest. */
@@ -236,19 +268,21 @@ record RegistryHeader(
         locator,
         origin,
         successor,
-        replaces);
+        replaces,
+        takeovers);
   }
 
   /** The header of a still empty copy of this registry. */
   RegistryHeader copiedTo(String id, RegistryOrigin from) {
     return new RegistryHeader(
-        id, format, level, state, note, 0, Digest.EMPTY, locator, from, null, null);
+        id, format, level, state, note, 0, Digest.EMPTY, locator, from, null, null, takeovers);
   }
 
   /** This header with another origin. */
   RegistryHeader from(RegistryOrigin now) {
     return new RegistryHeader(
-        registry, format, level, state, note, records, digest, locator, now, successor, replaces);
+        registry, format, level, state, note, records, digest, locator, now, successor, replaces,
+        takeovers);
   }
 
   /**

@@ -191,7 +191,9 @@ public final class RegistryImport {
     return there.state() == RegistryState.ACTIVE
         && summary.origin(role).equals(there.origin())
         && there.digest().equals(summary.header().digest())
-        && accepted.map(loss -> there.covers(loss, found.epoch(), found.version())).orElse(true);
+        && accepted
+            .map(loss -> there.hasAccepted(loss, found.epoch(), found.version()))
+            .orElse(true);
   }
 
   /** The header to start from: a new one, or that of an interrupted run of the same import. */

@@ -42,21 +42,20 @@ public record RegistryLoss(String registry, long epoch, long version) {
 
   /**
    * Lets all masters lead the registry in this storage in spite of this loss. If that is another
-   * registry, this declares the named one lost for good. Needs no leader, and deposes one if it
-   * changes anything. Blocks; safe to repeat.
+   * registry, this declares the named one lost for good. Take the loss from a refusal, since any is
+   * accepted. Needs no leader, and deposes one if it changes anything. Blocks; safe to repeat.
    *
    * @param timeout the positive timeout for each storage call
-   * @return false if the storage does not have this loss, or it was accepted before
+   * @return false if it was accepted before
    * @throws IncompatibleException if the storage holds no active registry
    */
   public boolean acceptIn(Storage storage, Duration timeout) throws StorageException {
-    HeadLookup.Head before = RegistryReader.readHead(storage, timeout);
-    if (!isLossIn(before)) {
+    if (isAcceptedIn(storage, timeout)) {
       return false;
     }
+    RegistryHeader found = RegistryHeader.of(RegistryReader.readHead(storage, timeout).header());
     // Raising the version of another registry would hide a rollback of that one.
-    boolean own = RegistryHeader.of(before.header()).registry().equals(registry);
-    Floor floor = own ? beyond() : Floor.NONE;
+    Floor floor = found.registry().equals(registry) ? beyond() : Floor.NONE;
     try (FencedHead fenced = FencedHead.acquire(storage, "accepting a loss", floor, timeout)) {
       fenced.replace(requireActive(fenced.header()).accepting(this));
       return true;
@@ -64,17 +63,14 @@ public record RegistryLoss(String registry, long epoch, long version) {
   }
 
   /**
-   * Whether {@link #acceptIn} would change anything. Fences nobody. Blocks.
+   * Whether {@link #acceptIn} has been done here. Fences nobody. Blocks.
    *
    * @throws IncompatibleException if the storage holds no active registry
    */
-  public boolean isLossIn(Storage storage, Duration timeout) throws StorageException {
-    return isLossIn(RegistryReader.readHead(storage, timeout));
-  }
-
-  private boolean isLossIn(HeadLookup.Head head) throws IncompatibleException {
-    RegistryHeader header = requireActive(RegistryHeader.of(head.header()));
-    return !header.covers(this, head.epoch(), head.version());
+  public boolean isAcceptedIn(Storage storage, Duration timeout) throws StorageException {
+    HeadLookup.Head head = RegistryReader.readHead(storage, timeout);
+    return requireActive(RegistryHeader.of(head.header()))
+        .hasAccepted(this, head.epoch(), head.version());
   }
 
   private static RegistryHeader requireActive(RegistryHeader header) throws IncompatibleException {

@@ -118,7 +118,7 @@ public final class RegistryMove {
 
   /** Changes, or the end of the term, wait for this step, so a target that hangs is abandoned. */
   private void bounded(Step step) throws StorageException {
-    Watchdog.<Boolean, StorageException>limit(
+    HangGuard.<Boolean, StorageException>limit(
         "registrar-move",
         timeout,
         waited ->

@@ -144,13 +144,8 @@ public final class Witness {
     if (last().isEmpty()) {
       try (Snapshot filled = storage.read(timeout)) {
         write(
-            new Sighting(
-                backend,
-                RegistryHead.of(filled).registry(),
-                filled.epoch(),
-                filled.version(),
-                storage.toRemember(),
-                FORMAT));
+            sighting(
+                RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
       }
     }
   }
@@ -173,6 +168,18 @@ public final class Witness {
       throw backendMismatch(seen.get());
     }
     return seen;
+  }
+
+  /** The state to record for a registry in the backend in use. */
+  Sighting sighting(RegistryHeader header, long epoch, long version, Storage storage) {
+    return new Sighting(
+        backend,
+        header.registry(),
+        epoch,
+        version,
+        storage.toRemember(),
+        FORMAT,
+        header.history().newest());
   }
 
   /** Whether this was seen in the backend in use. */
@@ -274,6 +281,7 @@ public final class Witness {
    * @param version the highest acknowledged version seen
    * @param remembered the values of {@link Storage#toRemember}, for the next start
    * @param format of the file
+   * @param takeover the newest of the registry's {@link Takeovers}, if it had any
    */
   record Sighting(
       String backend,
@@ -281,12 +289,19 @@ public final class Witness {
       long epoch,
       long version,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> remembered,
-      int format) {
+      int format,
+      @Nullable String takeover) {
 
     /** The state to record for a moved registry before it is first read from the target. */
     static Sighting of(RegistrySuccessor there) {
       return new Sighting(
-          there.backend(), there.registry(), there.epoch(), there.version(), Map.of(), FORMAT);
+          there.backend(),
+          there.registry(),
+          there.epoch(),
+          there.version(),
+          Map.of(),
+          FORMAT,
+          null);
     }
 
     /** What is lost if no storage has this state. */
@@ -301,7 +316,9 @@ public final class Witness {
         long epoch,
         long version,
         @Nullable Map<String, Long> remembered,
-        int format) {
+        int format,
+        @Nullable String takeover) {
+      this.takeover = takeover;
       this.backend = backend;
       this.registry = registry;
       this.epoch = epoch;

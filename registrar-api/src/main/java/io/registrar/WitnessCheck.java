@@ -76,7 +76,13 @@ final class WitnessCheck {
               + ": the commits acknowledged in between would be lost; restore a later snapshot, or ";
     } else if (seen.registry().equals(header.registry())) {
       found =
-          "the storage has been rolled back: it is at "
+          "the storage has been rolled back: it "
+              + header
+                  .history()
+                  .contradicting(seen.loss(), seen.takeover())
+                  .map(fork -> "went on with other commits after version " + fork.from() + ", and ")
+                  .orElse("")
+              + "is at "
               + position(version, epoch)
               + butSeen(seen)
               + "; restore the newer storage, or ";
@@ -95,7 +101,7 @@ final class WitnessCheck {
         found
             + "accept the loss for all masters: run 'registrar accept-loss "
             + seen.loss()
-            + "' once, with this master's storage flags, and start the masters again",
+            + "' once, with this master's storage flags and --work_dir while it is stopped, and start the masters again",
         null,
         seen.loss());
   }
@@ -118,7 +124,8 @@ final class WitnessCheck {
 
   private boolean isCovered(RegistryHeader header, long epoch, long version) {
     return last.isEmpty()
-        || (!isMisnamed(header, last.get()) && header.covers(last.get().loss(), epoch, version));
+        || (!isMisnamed(header, last.get())
+            && header.covers(last.get().loss(), last.get().takeover(), epoch, version));
   }
 
   /** A registry keeps its id only within one backend. */
@@ -129,14 +136,7 @@ final class WitnessCheck {
   /** Records an active registry that has all that this machine has seen; ignores any other. */
   void saw(RegistryHeader header, long epoch, long version) {
     if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
-      record(
-          new Sighting(
-              witness.backend(),
-              header.registry(),
-              epoch,
-              version,
-              storage.toRemember(),
-              Witness.FORMAT));
+      record(witness.sighting(header, epoch, version, storage));
     }
   }
 
@@ -165,7 +165,7 @@ final class WitnessCheck {
       return true;
     }
     try {
-      return Watchdog.<Boolean, IOException>limit(
+      return HangGuard.<Boolean, IOException>limit(
           "registrar-witness",
           Duration.ZERO,
           waited -> new IOException("its disk hangs"),

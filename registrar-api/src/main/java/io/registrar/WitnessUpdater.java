@@ -20,7 +20,7 @@ final class WitnessUpdater {
   private static final long PERIOD_MILLIS = 1_000;
 
   private final @Nullable Witness witness;
-  private final String registryId;
+  private final RegistryHeader header;
   private final Storage storage;
 
   private final ScheduledExecutorService writer =
@@ -38,7 +38,7 @@ final class WitnessUpdater {
   private WitnessUpdater(@Nullable Witness witness, Recovery.Recovered recovered, Storage storage) {
     this.witness = witness;
     this.storage = storage;
-    this.registryId = recovered.header().registry();
+    this.header = recovered.header();
     this.latest = recovered.registry();
   }
 
@@ -109,13 +109,7 @@ final class WitnessUpdater {
     Witness.Sighting seen =
         there != null
             ? Witness.Sighting.of(there)
-            : new Witness.Sighting(
-                file.backend(),
-                registryId,
-                last.epoch(),
-                last.version(),
-                storage.toRemember(),
-                Witness.FORMAT);
+            : file.sighting(header, last.epoch(), last.version(), storage);
     // The first call of a record's equals is slow, and the first write delays a failover.
     if (written == null || !seen.equals(written)) {
       file.write(seen);

@@ -50,7 +50,7 @@ final class HighWaterMark {
                 + ", version "
                 + version
                 + " there. A standby without the last commits was promoted, or a backup restored:"
-                + " restore the later state, or deliberately restart from this one");
+                + " restore the later state, or restart the master, which names the loss to accept");
       }
       return head;
     }

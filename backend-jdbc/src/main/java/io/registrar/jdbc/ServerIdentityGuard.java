@@ -114,7 +114,7 @@ final class ServerIdentityGuard {
     if (timeline != 0 && server.timeline() > timeline) {
       LOG.warn(
           "The registry {} is now on timeline {} of the system {}; it was on {}: a standby was"
-              + " promoted. No sign of loss was found. Unless the standby was synchronous,"
+              + " promoted. Unless the standby was synchronous,"
               + " commits that the old primary acknowledged to an earlier master but did not"
               + " replicate may be lost.",
           registry,

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,12 +83,15 @@ public final class RegistryLocation {
     CommandSpec spec = CommandSpec.create().name(flagsFile.toString());
     RegistryLocation place = neededBy(spec, catalog);
     try {
-      String[] flags =
+      List<String> flags =
           FlagLine.in(flagsFile).stream()
               .filter(line -> spec.optionsMap().containsKey("--" + line.name()))
               .map(line -> "--" + line.name() + "=" + line.value())
-              .toArray(String[]::new);
-      new CommandLine(spec).setExpandAtFiles(false).parseArgs(flags);
+              .collect(Collectors.toCollection(ArrayList::new));
+      if (!flags.isEmpty() && flags.stream().noneMatch(flag -> flag.startsWith("--registry="))) {
+        flags.add("--registry=replicated_log"); // the master's default
+      }
+      new CommandLine(spec).setExpandAtFiles(false).parseArgs(flags.toArray(String[]::new));
       return place;
     } catch (IOException e) {
       throw new CannotRunException(flagsFile + " cannot be read (" + e + ")", e);
@@ -160,7 +164,7 @@ public final class RegistryLocation {
       throw new CannotRunException(
           "the storage is in use: "
               + e.getMessage()
-              + "; to query a running master, use --master=URL",
+              + "; stop that master first, or, to query it, use --master=URL",
           e);
     } catch (StorageException | IllegalArgumentException e) {
       throw cannotOpen(provider, e);

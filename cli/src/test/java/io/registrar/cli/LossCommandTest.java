@@ -44,7 +44,8 @@ class LossCommandTest {
     String first = refusedLoss();
 
     assertThat(terminal.fail(CANNOT_RUN, "accept-loss", first + "0", flags))
-        .contains("not " + first);
+        .contains("nothing was changed", "accept-loss " + first);
+    terminal.fail(ExitStatus.USAGE, "accept-loss", first, flags, "--registry_name=other");
     assertThat(terminal.succeed("accept-loss", first, flags)).contains("is accepted");
     assertThat(terminal.succeed("accept-loss", first, flags)).contains("nothing was changed");
     assertThat(agentsAfter("a2")).containsExactly("a1", "a2");

@@ -20,8 +20,8 @@ public enum Sharing {
   /** Each master holds a replica. */
   @JsonProperty("MEMBERS")
   MEMBERS(
-      "other masters cannot use these flags; to let one join, start the leader with"
-          + " --log_listen=HOST:PORT, run 'registrar member add ID@HOST:PORT', start the other with"
+      "other masters cannot use these flags; to let one join, the leader needs"
+          + " --log_listen=HOST:PORT; run 'registrar member add ID@HOST:PORT', start the other with"
           + " its own --work_dir, --log_replica_id=ID and --log_members naming both, and run"
           + " 'registrar member promote ID'"),
   /** One process holds the files. */
@@ -47,11 +47,20 @@ public enum Sharing {
     return advice;
   }
 
+  /** What to do, for the operator who made the move. */
+  public String start(String flags) {
+    return (isLocal() ? "start the master that made the move with " : "start the masters with ")
+        + flags;
+  }
+
+  private boolean isLocal() {
+    return this == MEMBERS || this == NONE;
+  }
+
   /** What to do, for a master that has just been shown the target's flags. */
   public String adviceToAnyMaster() {
-    boolean local = this == MEMBERS || this == NONE;
     return "start this master with those flags"
-        + (local ? " only if its machine made the move; " : "; ")
+        + (isLocal() ? " only if its machine made the move; " : "; ")
         + advice;
   }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +77,11 @@ final class ElectorLoop {
   }
 
   private String trouble() {
-    return warning.latest().isEmpty() ? candidacy.trouble() : warning.latest();
+    String refusal = standby.storage().map(OpenStorage::refusal).orElse("");
+    return Stream.of(refusal, warning.latest(), candidacy.trouble())
+        .filter(reason -> !reason.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** The registrar, until the current term is told to end. */

@@ -9,29 +9,33 @@ import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the header every second while a master stands by on a storage without a change feed. So its
- * witness knows the registry, and any move, even if nobody asks this master for records.
+ * Reads the header every second while a master stands by and does not follow the changes. So its
+ * witness knows the registry and any move, and its health any refusal, even if nobody asks this
+ * master for records.
  */
 final class HeadWatch {
   private static final Logger LOG = LoggerFactory.getLogger(HeadWatch.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final RegistryReader reader;
+  private final BooleanSupplier follows;
   private final Thread thread = new Thread(this::run, "registrar-head-watch");
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private volatile Optional<RecoveryException> moved = Optional.empty();
 
-  private HeadWatch(RegistryReader reader) {
+  private HeadWatch(RegistryReader reader, BooleanSupplier follows) {
+    this.follows = follows;
     this.reader = reader;
   }
 
-  static HeadWatch start(RegistryReader reader) {
-    HeadWatch watch = new HeadWatch(reader);
+  static HeadWatch start(RegistryReader reader, BooleanSupplier follows) {
+    HeadWatch watch = new HeadWatch(reader, follows);
     watch.thread.setDaemon(true);
     watch.thread.start();
     return watch;
@@ -45,7 +49,9 @@ final class HeadWatch {
 
   private void check() {
     try {
-      reader.check();
+      if (!follows.getAsBoolean()) {
+        reader.check();
+      }
       moved = Optional.empty();
       warning.reset();
     } catch (RecoveryException e) {
@@ -64,6 +70,11 @@ final class HeadWatch {
     if (last.isPresent()) {
       throw last.get();
     }
+  }
+
+  /** Why this master would refuse to lead; empty if it would not. */
+  String refusal() {
+    return isRunning() ? warning.latest() : "";
   }
 
   boolean isRunning() {

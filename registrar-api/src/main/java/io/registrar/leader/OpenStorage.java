@@ -109,17 +109,22 @@ final class OpenStorage implements AutoCloseable {
    * @param known the last registry known to this process
    */
   void keepWarm(Optional<Registry> known) {
-    if (!storage.capabilities().contains(Capability.CHANGES)) {
-      if (watch.filter(HeadWatch::isRunning).isEmpty() && options.witness().isPresent()) {
-        watch = Optional.of(HeadWatch.start(new RegistryReader(storage, options)));
-      }
-    } else if (warm.isEmpty()) {
+    if (watch.filter(HeadWatch::isRunning).isEmpty() && options.witness().isPresent()) {
+      RegistryReader reader = new RegistryReader(storage, options);
+      watch = Optional.of(HeadWatch.start(reader, () -> followed().isPresent()));
+    }
+    if (warm.isEmpty() && storage.capabilities().contains(Capability.CHANGES)) {
       warm =
           Optional.of(
               known.isPresent()
                   ? WarmRegistry.follow(storage, options, known.get())
                   : WarmRegistry.follow(storage, options));
     }
+  }
+
+  /** Why this master would refuse to lead the storage; empty if it would not. */
+  String refusal() {
+    return watch.map(HeadWatch::refusal).orElse("");
   }
 
   /** The latest state of the warm copy. */

@@ -5,9 +5,12 @@ import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Term {
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
   private final Registrar registrar;
@@ -114,6 +118,7 @@ final class Term {
         return over.join();
       }
       master.start();
+      lease.ifPresent(held -> daemon(this::confirmWhileIdle, "leader-check").start());
       TermEnd why = over.join();
       interruptStart();
       TermEnd stuck =
@@ -127,6 +132,19 @@ final class Term {
           .orElse(why);
     } finally {
       release.run();
+    }
+  }
+
+  /** A lease survives a rollback of its storage, so an idle leader would serve lost records. */
+  private void confirmWhileIdle() {
+    CountDownLatch ended = new CountDownLatch(1);
+    over.thenRun(ended::countDown);
+    long version = registrar.registry().version();
+    while (!Uninterruptibly.await(Deadline.after(IDLE_CHECK), ended::await)) {
+      if (registrar.registry().version() == version) {
+        confirm();
+      }
+      version = registrar.registry().version();
     }
   }
 

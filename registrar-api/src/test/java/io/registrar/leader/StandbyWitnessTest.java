@@ -12,6 +12,7 @@ import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Capability;
+import io.registrar.spi.Floor;
 import io.registrar.spi.Storage;
 import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -57,6 +59,38 @@ class StandbyWitnessTest {
         }
         assertThat(standby.registrar()).isEmpty();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CHANGES", "SHARED"})
+  void aStandbyThatWouldRefuseSaysSoInItsHealth(Capability ability) throws Exception {
+    RegistrarOptions options = master("m2").witness(Witness.in(work, "shared")).build();
+    Registrar.recover(durable(new SharedMemory().open(), ability), options).close();
+    CompletableFuture<Registrar> leads = new CompletableFuture<>();
+    try (LeaderElector first =
+        LeaderElector.start(
+            memory::open, LeaderOptions.of(master("m1").build()), leads::complete)) {
+      leads.get(30, TimeUnit.SECONDS);
+      try (LeaderElector standby =
+          LeaderElector.start(
+              () -> durable(memory.open(), ability), LeaderOptions.of(options), registrar -> {})) {
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .until(() -> standby.health().explanation().contains("registrar accept-loss"));
+      }
+    }
+  }
+
+  @Test
+  void anIdleLeaderFindsOutThatItsStorageWasTakenAway() throws Exception {
+    CompletableFuture<Registrar> leads = new CompletableFuture<>();
+    try (LeaderElector first =
+        LeaderElector.start(
+            memory::open, LeaderOptions.of(master("m1").build()), leads::complete)) {
+      Registrar idle = leads.get(30, TimeUnit.SECONDS);
+      memory.open().acquire("a tool", Floor.NONE, Duration.ofSeconds(1)).close();
+      assertThat(idle.terminated()).succeedsWithin(Duration.ofSeconds(60));
     }
   }
 

@@ -21,13 +21,16 @@ import java.util.Set;
  * became by moves; a restore begins a new one.
  */
 final class Ledger {
+  /** After so many, the header no longer shows that a rolled-back registry was continued. */
+  private static final int TAKEOVERS_KEPT = 4;
+
   private final Map<String, String> lineOf = new HashMap<>();
   private final Map<String, Long> highestVersion = new HashMap<>();
   private final Map<String, Set<String>> acknowledged = new HashMap<>();
   private final List<RegistryLoss> accepted = new ArrayList<>();
 
-  /** Registries that somebody has continued from an old dump, so that versions are ambiguous. */
-  private final Set<String> forked = new HashSet<>();
+  /** For each line that was continued from an old dump, the epochs that have committed since. */
+  private final Map<String, Set<String>> leadersSinceFork = new HashMap<>();
 
   private final Set<String> rolledBack = new HashSet<>();
 
@@ -44,7 +47,10 @@ final class Ledger {
             .map(from -> lineOf.get(from.registry()))
             .orElse(id));
     if (version <= highestVersion.getOrDefault(id, 0L)) {
-      forked.add(lineOf.get(id));
+      leadersSinceFork.putIfAbsent(line(id), new HashSet<>());
+    }
+    if (leadersSinceFork.containsKey(line(id))) {
+      leadersSinceFork.get(line(id)).add(id + place.dump().epoch());
     }
     highestVersion.merge(id, version, Math::max);
     return version;
@@ -79,7 +85,8 @@ final class Ledger {
 
   /** Whether a master whose witness records this may lead without all that it has seen. */
   boolean excuses(RegistryLoss witnessed) {
-    return forked.contains(line(witnessed.registry()))
+    return leadersSinceFork.getOrDefault(line(witnessed.registry()), Set.of()).size()
+            > TAKEOVERS_KEPT
         || accepted.stream()
             .filter(loss -> loss.registry().equals(witnessed.registry()))
             .anyMatch(loss -> witnessed.version() <= loss.version() + RegistryImport.AHEAD + 1);

@@ -186,7 +186,7 @@ public final class MigrateVerb implements Callable<Integer> {
     }
     target.remember(destination);
     out().println(Sharing.of(destination).advice());
-    out().println("start the masters with " + target.flags());
+    out().println(Sharing.of(destination).start(target.flags()));
   }
 
   private void printResult(Moved moved) {

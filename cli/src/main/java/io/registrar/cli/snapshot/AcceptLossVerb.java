@@ -6,7 +6,6 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.RegistryLocation;
-import io.registrar.spi.Candidate;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
@@ -27,11 +26,12 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code registrar accept-loss}: lets all masters lead a storage that lacks commits they saw. */
 @Command(
     name = "accept-loss",
-    customSynopsis = "registrar accept-loss LOSS (--from=FLAGS_FILE | --registry=NAME OPTION...)",
+    customSynopsis =
+        "registrar accept-loss LOSS (--from=FLAGS_FILE | --registry=NAME --work_dir=PATH OPTION...)",
     sortOptions = false,
     description = {
       "Lets all masters lead a restored or rolled-back registry that they refuse.",
-      "Run it once, on a master that has refused. It needs no leader, and accepts no later loss."
+      "Run it once, for a stopped master that has refused. It needs no leader, and accepts no later loss."
     })
 public final class AcceptLossVerb implements Callable<Integer> {
   private final CommandSpec spec;
@@ -69,27 +69,25 @@ public final class AcceptLossVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException {
-    if (given.isGiven() == (from != null)) {
-      throw new ParameterException(spec.commandLine(), "give either --from or --registry");
+    int options = spec.commandLine().getParseResult().matchedOptions().size();
+    if (from == null ? !given.isGiven() : options > 1) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "give either --from alone, or --registry with its options and --work_dir");
     }
     RegistryLocation place = from == null ? given : RegistryLocation.of(from, catalog);
     RegistryLoss loss = Objects.requireNonNull(named);
     try (FileOwnership owner = place.preserveOwnership();
         Storage storage = place.open()) {
-      requireMeant(loss, place, storage);
-      boolean changed = loss.acceptIn(storage, RegistryLocation.TIMEOUT);
       Optional<RecoveryException> refusal = place.refusal(storage);
-      if (refusal.isPresent()) {
-        throw new CannotRunException(
-            "the master still refuses: " + refusal.get().getMessage(), null);
-      }
       PrintWriter out = spec.commandLine().getOut();
-      out.println(
-          changed
-              ? "the loss " + loss + " is accepted; start the masters again"
-              : "nothing was changed: the storage has all of "
-                  + loss
-                  + ", or its loss is accepted");
+      if (refusal.isEmpty() && loss.isAcceptedIn(storage, RegistryLocation.TIMEOUT)) {
+        out.println("nothing was changed: the loss " + loss + " was accepted before");
+      } else {
+        requireReported(loss, refusal);
+        loss.acceptIn(storage, RegistryLocation.TIMEOUT);
+        out.println("the loss " + loss + " is accepted; start the masters again");
+      }
       return ExitStatus.OK.status();
     } catch (StorageException e) {
       throw new CannotRunException("the loss may not be accepted yet: " + e.getMessage(), e);
@@ -97,24 +95,13 @@ public final class AcceptLossVerb implements Callable<Integer> {
   }
 
   /** A mistyped or outdated name must neither depose a leader nor accept another loss. */
-  private static void requireMeant(RegistryLoss loss, RegistryLocation place, Storage storage)
-      throws CannotRunException, StorageException {
-    Optional<RegistryLoss> seen = place.refusal(storage).flatMap(RecoveryException::loss);
-    if (seen.isPresent() && !seen.get().equals(loss)) {
+  private static void requireReported(RegistryLoss loss, Optional<RecoveryException> refusal)
+      throws CannotRunException {
+    if (refusal.flatMap(RecoveryException::loss).filter(loss::equals).isEmpty()) {
       throw new CannotRunException(
-          "the master of this --work_dir refuses because of the loss "
-              + seen.get()
-              + ", not "
+          "nothing was changed: give the --work_dir of a master that refuses because of "
               + loss
-              + "; nothing was changed",
-          null);
-    }
-    Optional<Candidate> leader = RegistryLocation.leader(storage);
-    if (seen.isEmpty() && leader.isPresent() && loss.isLossIn(storage, RegistryLocation.TIMEOUT)) {
-      throw new CannotRunException(
-          "a master leads at "
-              + leader.get().address()
-              + ", and would be deposed; give the --work_dir of a master that reports this loss",
+              + refusal.map(e -> "; this one says: " + e.getMessage()).orElse(""),
           null);
     }
   }

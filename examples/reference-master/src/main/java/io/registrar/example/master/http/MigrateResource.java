@@ -121,7 +121,7 @@ final class MigrateResource implements Resource {
       target.writeWitness(storage, flags.fetchTimeout());
       lines.waitingFor(summary(moved));
       lines.waitingFor(Sharing.of(storage).advice());
-      lines.waitingFor("start the masters with " + target.flags());
+      lines.waitingFor(Sharing.of(storage).start(target.flags()));
       lines.done();
     }
   }
@@ -135,13 +135,13 @@ final class MigrateResource implements Resource {
     lines.waitingFor(result.sharing().advice());
     if (result.takeover().isEmpty()) {
       lines.failed(
-          "the registry has moved, but this master does not lead it (see its log); start the masters with "
-              + target.flags());
+          "the registry has moved, but this master does not lead it (see its log); "
+              + result.sharing().start(target.flags()));
       return;
     }
     lines.waitingFor(
         "this master leads there after another " + result.takeover().get().toMillis() + " ms");
-    lines.waitingFor("from now on, start the masters with " + target.flags());
+    lines.waitingFor("from now on, " + result.sharing().start(target.flags()));
     lines.done();
   }
 

@@ -19,11 +19,11 @@ import org.slf4j.LoggerFactory;
  *
  * @param <E> the exception of the task, and of its abandonment
  */
-final class Watchdog<E extends Exception> {
+final class HangGuard<E extends Exception> {
   /** Added to a call's timeout, so that a call that keeps to it reports its own failure. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+  private static final Logger LOG = LoggerFactory.getLogger(HangGuard.class);
   private static final long POLL_MILLIS = 100;
 
   private volatile @Nullable Watched<E> current;
@@ -40,8 +40,8 @@ final class Watchdog<E extends Exception> {
   /** Runs a single blocking call as the task. */
   static <T, E extends Exception> T limit(
       String thread, Duration timeout, Function<Duration, E> overdue, Call<T, E> call) throws E {
-    Watchdog<E> watchdog = new Watchdog<>();
-    return watchdog.run(thread, () -> watchdog.watch(timeout, overdue, call), late -> {});
+    HangGuard<E> guard = new HangGuard<>();
+    return guard.run(thread, () -> guard.watch(timeout, overdue, call), late -> {});
   }
 
   /**
