@@ -13,8 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What really happened, kept apart from the code under test. A line is a registry with all that it
@@ -25,12 +27,17 @@ final class Ledger {
   private static final int TAKEOVERS_KEPT = 4;
 
   private final Map<String, String> lineOf = new HashMap<>();
-  private final Map<String, Long> highestVersion = new HashMap<>();
   private final Map<String, Set<String>> acknowledged = new HashMap<>();
   private final List<RegistryLoss> accepted = new ArrayList<>();
 
-  /** For each line that was continued from an old dump, the epochs that have committed since. */
-  private final Map<String, Set<String>> leadersSinceFork = new HashMap<>();
+  /** Every epoch of any registry in which something was committed. */
+  private final Set<String> terms = new HashSet<>();
+
+  /** For each registry and version, how many terms there were before it was first written. */
+  private final Map<String, NavigableMap<Long, Integer>> termsBefore = new HashMap<>();
+
+  /** For each line that was continued from an old dump, how many terms both histories share. */
+  private final Map<String, Integer> forkedAfter = new HashMap<>();
 
   private final Set<String> rolledBack = new HashSet<>();
 
@@ -46,13 +53,11 @@ final class Ledger {
             .filter(from -> from.role() == RegistryOrigin.Role.MOVED)
             .map(from -> lineOf.get(from.registry()))
             .orElse(id));
-    if (version <= highestVersion.getOrDefault(id, 0L)) {
-      leadersSinceFork.putIfAbsent(line(id), new HashSet<>());
-    }
-    if (leadersSinceFork.containsKey(line(id))) {
-      leadersSinceFork.get(line(id)).add(id + place.dump().epoch());
-    }
-    highestVersion.merge(id, version, Math::max);
+    NavigableMap<Long, Integer> written = termsBefore.computeIfAbsent(id, any -> new TreeMap<>());
+    Optional.ofNullable(written.ceilingEntry(version))
+        .ifPresent(earlier -> forkedAfter.merge(line(id), earlier.getValue(), Math::min));
+    written.putIfAbsent(version, terms.size());
+    terms.add(id + ":" + place.dump().epoch());
     return version;
   }
 
@@ -85,7 +90,7 @@ final class Ledger {
 
   /** Whether a master whose witness records this may lead without all that it has seen. */
   boolean excuses(RegistryLoss witnessed) {
-    return leadersSinceFork.getOrDefault(line(witnessed.registry()), Set.of()).size()
+    return terms.size() - forkedAfter.getOrDefault(line(witnessed.registry()), terms.size())
             > TAKEOVERS_KEPT
         || accepted.stream()
             .filter(loss -> loss.registry().equals(witnessed.registry()))
