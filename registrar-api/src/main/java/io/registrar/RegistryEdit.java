@@ -30,6 +30,7 @@ public final class RegistryEdit {
   private final List<AuditNote> decided = new ArrayList<>();
   private Records records;
   private boolean forceAudit;
+  private volatile boolean ended;
   private int level;
   private @Nullable MoveCommit moveCommit;
 
@@ -99,6 +100,7 @@ public final class RegistryEdit {
    * @throws Refusal if the value cannot be stored as it is
    */
   public <V> void put(RecordType<V> type, V value) throws Refusal {
+    requireRunning();
     try {
       Records with = records.with(type, value);
       if (with != records) {
@@ -113,6 +115,7 @@ public final class RegistryEdit {
 
   /** Removes a record; nothing changes if there is none. */
   public void remove(RecordType<?> type, String id) throws Refusal {
+    requireRunning();
     try {
       RecordKey key = type.key(id);
       Records without = records.without(key);
@@ -134,6 +137,7 @@ public final class RegistryEdit {
    *     unreadable
    */
   public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
+    requireRunning();
     try {
       RecordKey aside = new RecordKey(SetAside.KIND, id);
       byte[] value =
@@ -178,6 +182,7 @@ public final class RegistryEdit {
    * @param detail further information, truncated to 1,024 characters; may be empty
    */
   public void auditAll(String action, RecordType<?> type, Collection<String> ids, String detail) {
+    requireRunning();
     List<String> subjects = new ArrayList<>();
     int length = 0;
     for (String id : ids) {
@@ -212,6 +217,16 @@ public final class RegistryEdit {
     int before = notes.size();
     auditAll(action, type, ids, detail);
     decided.addAll(notes.subList(before, notes.size()));
+  }
+
+  void end() {
+    ended = true;
+  }
+
+  private void requireRunning() {
+    if (ended) {
+      throw new IllegalStateException("this edit's operation has returned; apply a new operation");
+    }
   }
 
   /** The audit notes that are decisions. */

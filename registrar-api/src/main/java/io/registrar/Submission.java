@@ -43,7 +43,10 @@ sealed interface Submission {
     /** Runs the operation on an edit and keeps what it decided. */
     Decision decide(RegistryEdit edit) {
       try {
-        R result = Objects.requireNonNull(operation.perform(edit), "result");
+        R result =
+            Objects.requireNonNull(
+                operation.perform(edit),
+                "the operation returned null, so nothing was changed; return a result, such as the record");
         verdict =
             edit.isChanged()
                 ? version -> new Outcome.Applied<>(result, version)
@@ -55,6 +58,8 @@ sealed interface Submission {
       } catch (RuntimeException fault) {
         fault(fault);
         return Decision.REFUSED;
+      } finally {
+        edit.end();
       }
     }
 

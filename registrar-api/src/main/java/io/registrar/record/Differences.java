@@ -2,7 +2,8 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.InaccessibleObjectException;
@@ -10,7 +11,11 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.chrono.ChronoZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +46,7 @@ final class Differences {
               ? "serialize it (@JsonInclude or @JsonProperty omits it), or have the constructor"
                   + " substitute that value for null"
               : "make its constructor, accessor and annotations agree, so that the value"
-                  + " survives a round trip";
+                  + " survives a round trip (isX() needs @JsonProperty), or use @JsonIgnore";
       return where
           + " would come back as "
           + show(back)
@@ -57,9 +62,14 @@ final class Differences {
     }
   }
 
+  private static final MeantFields FIELDS = new MeantFields();
+
+  // Objects may refer back to their owners.
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
   /** The first difference, if anything would be lost; what was absent is no loss. */
-  Optional<Lost> between(Object put, @Nullable Object back) {
-    return Optional.ofNullable(find("", put, back));
+  static Optional<Lost> between(Object put, @Nullable Object back) {
+    return Optional.ofNullable(new Differences().find("", put, back));
   }
 
   private @Nullable Lost find(String path, @Nullable Object put, @Nullable Object back) {
@@ -86,7 +96,52 @@ final class Differences {
         && some.keySet().equals(other.keySet())) {
       return inMap(path, some, other);
     }
-    return isSame(put, back) ? null : new Lost(path, put, back);
+    return isSame(put, back) ? unwritten(path, put, back) : new Lost(path, put, back);
+  }
+
+  /** Equal JSON says nothing about what the serializer leaves out of both. */
+  private @Nullable Lost unwritten(String path, Object put, Object back) {
+    if (put instanceof Map<?, ?> some && back instanceof Map<?, ?> other) {
+      return unwritten(path, some.values(), other.values());
+    }
+    if (put instanceof Collection<?> some && back instanceof Collection<?> other) {
+      Map<JsonNode, Object> byJson = new HashMap<>();
+      other.forEach(one -> byJson.put(json(one), one));
+      List<?> twins = some.stream().map(one -> byJson.getOrDefault(json(one), one)).toList();
+      return inList(path, new ArrayList<>(some), twins);
+    }
+    if (!seen.add(put)) {
+      return null;
+    }
+    for (AnnotatedField field : FIELDS.get(put.getClass())) {
+      Object before = field.getValue(put);
+      Object after = Array.get(Array.newInstance(field.getRawType(), 1), 0); // null, 0 or false
+      if (field.getDeclaringClass().isInstance(back)) {
+        after = field.getValue(back);
+      } else if (isWritten(field, json(put), put.getClass())) {
+        continue; // written, and read as a scalar or a map because no class is declared
+      }
+      Lost lost = find((path.isEmpty() ? "" : path + ".") + field.getName(), before, after);
+      if (lost != null) {
+        return lost;
+      }
+    }
+    seen.remove(put);
+    return null;
+  }
+
+  /** A renamed field is recognized only by the count. */
+  private static boolean isWritten(AnnotatedField field, JsonNode json, Class<?> owner) {
+    return !json.isObject() || json.has(field.getName()) || json.size() >= FIELDS.get(owner).size();
+  }
+
+  /** Missing for what has no JSON, such as a lock. */
+  private static JsonNode json(@Nullable Object value) {
+    try {
+      return JacksonCodec.MAPPER.readTree(JacksonCodec.MAPPER.writeValueAsBytes(value));
+    } catch (IOException e) {
+      return MissingNode.getInstance();
+    }
   }
 
   private @Nullable Lost inRecord(String path, Object put, Object back) {
@@ -156,14 +211,9 @@ final class Differences {
     if (put instanceof Number && back instanceof Number) {
       return isSameNumber(put.toString(), back.toString());
     }
-    try {
-      ObjectMapper mapper = JacksonCodec.MAPPER;
-      JsonNode some = mapper.readTree(mapper.writeValueAsBytes(put));
-      JsonNode other = mapper.readTree(mapper.writeValueAsBytes(back));
-      return some.equals(other) || (put instanceof Set && elements(some).equals(elements(other)));
-    } catch (IOException e) {
-      return false;
-    }
+    JsonNode some = json(put);
+    JsonNode other = json(back);
+    return some.equals(other) || (put instanceof Set && elements(some).equals(elements(other)));
   }
 
   private static boolean isSameNumber(String put, String back) {

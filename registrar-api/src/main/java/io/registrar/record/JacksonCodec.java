@@ -3,6 +3,7 @@ package io.registrar.record;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -21,8 +22,11 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The definition of what {@link JsonCodec} reads and writes, for any class and any text. */
@@ -33,6 +37,14 @@ final class JacksonCodec<V> implements Codec<V> {
           .maxStringLength(Integer.MAX_VALUE)
           .maxNameLength(Integer.MAX_VALUE)
           .build();
+
+  /** 70 names with one hash: a margin for a reader whose table has another seed. */
+  private static final byte[] COLLIDING =
+      IntStream.range(256, 512)
+          .filter(bits -> Integer.bitCount(bits) == 5)
+          .mapToObj(bits -> Integer.toBinaryString(bits).replace("0", "aaaa").replace("1", "bbbb"))
+          .collect(Collectors.joining("\":0,\"a-margin", "{\"a-margin", "\":0}"))
+          .getBytes(StandardCharsets.UTF_8);
 
   static final ObjectMapper MAPPER = strict();
   private static final ObjectMapper LISTING =
@@ -122,9 +134,33 @@ final class JacksonCodec<V> implements Codec<V> {
     return back;
   }
 
+  /** Refuses what trips the guard against colliding names, which earlier releases read with. */
+  static void requireFewCollisions(byte[] json) {
+    // A factory remembers names, and one record must not get another refused.
+    JsonFactory guarded = JsonFactory.builder().streamReadConstraints(ANY_LENGTH).build();
+    try {
+      for (byte[] text : new byte[][] {COLLIDING, json}) {
+        try (JsonParser parser = guarded.createParser(text)) {
+          parser.nextToken();
+          parser.skipChildren();
+        }
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "hundreds of its names have the same hash, so a rollback could not read it; use fewer",
+          e);
+    }
+  }
+
   private static ObjectMapper strict() {
+    // The guard counts the names of all records together, so it would refuse what was stored.
+    JsonFactory factory =
+        JsonFactory.builder()
+            .streamReadConstraints(ANY_LENGTH)
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
     ObjectMapper mapper =
-        JsonMapper.builder(JsonFactory.builder().streamReadConstraints(ANY_LENGTH).build())
+        JsonMapper.builder(factory)
             .addModule(new JavaTimeModule())
             .addModule(new Jdk8Module())
             .addModule(new StorableText())

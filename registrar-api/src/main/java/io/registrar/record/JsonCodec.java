@@ -80,6 +80,11 @@ public final class JsonCodec<V> implements Codec<V> {
     return fast == null ? null : fast.decode(bytes);
   }
 
+  /** Whether the class is one of the library's own, which are immutable. */
+  boolean isBuiltIn() {
+    return fast != null;
+  }
+
   private byte @Nullable [] encodeFast(V value) {
     return fast == null ? null : fast.encode(value);
   }

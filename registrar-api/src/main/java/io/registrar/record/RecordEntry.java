@@ -16,6 +16,7 @@ final class RecordEntry {
   }
 
   private static final int SHOWN_BYTES = 120;
+  private static final int FEW_NAMES_BYTES = 2048;
 
   private final RecordKey key;
   private final byte[] bytes;
@@ -25,7 +26,8 @@ final class RecordEntry {
   // May change to NONE on decoding. A stale read only costs a needless search.
   private Unknown unknown;
 
-  // Set on first use, if the type retains values. The race is benign.
+  // Set on first use, if the type retains values and nobody can change this one. The race is
+  // benign.
   private @Nullable Object value;
 
   private RecordEntry(RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown) {
@@ -55,8 +57,14 @@ final class RecordEntry {
    */
   static <V> RecordEntry of(
       RecordKey key, RecordType<V> type, V value, @Nullable RecordEntry before) {
-    V retained = type.retainsValues() ? value : null;
+    V retained = type.retainsValues() && type.isShareable(value) ? value : null;
     byte[] known = type.encode(value, null);
+    if (known.length > FEW_NAMES_BYTES
+        && type.codec() instanceof JsonCodec<V> json
+        && json.decodeFast(known) == null
+        && !isDecision(value, before)) {
+      JacksonCodec.requireFewCollisions(known);
+    }
     if (before != null && before.unknown == Unknown.POSSIBLE) {
       byte[] kept =
           type.codec() instanceof JsonCodec<V> json
@@ -71,6 +79,13 @@ final class RecordEntry {
       type.requireRoundTrip(key, value, known);
     }
     return new RecordEntry(key, known, retained, Unknown.NONE);
+  }
+
+  /** Whether only an agent's state changes, which its own description must never prevent. */
+  private static boolean isDecision(Object value, @Nullable RecordEntry before) {
+    return value instanceof Agent agent
+        && before != null
+        && agent.info().equals(before.value(Agent.TYPE).info());
   }
 
   /** A copy that reuses the replaced entry's key object, which a storage may share. */
@@ -145,7 +160,7 @@ final class RecordEntry {
       if (!type.isKeyOf(decoded, key)) {
         throw new IllegalArgumentException("it contains the value for " + type.keyOf(decoded));
       }
-      if (type.retainsValues()) {
+      if (type.retainsValues() && type.isShareable(decoded)) {
         value = decoded;
       }
     }

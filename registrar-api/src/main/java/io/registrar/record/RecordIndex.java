@@ -19,7 +19,7 @@ public final class RecordIndex<V> {
   private final RecordType<V> type;
   private final Function<V, Set<String>> keys;
   // A tree is immutable, so its table is valid for as long as any view refers to the tree.
-  private final Map<EntryTree, Map<String, List<V>>> tables = new WeakHashMap<>();
+  private final Map<EntryTree, Map<String, List<RecordEntry>>> tables = new WeakHashMap<>();
 
   private RecordIndex(RecordType<V> type, Function<V, Set<String>> keys) {
     this.type = type;
@@ -40,15 +40,16 @@ public final class RecordIndex<V> {
   }
 
   synchronized List<V> lookUp(EntryTree tree, String key) {
-    return List.copyOf(tables.computeIfAbsent(tree, this::build).getOrDefault(key, List.of()));
+    return tables.computeIfAbsent(tree, this::build).getOrDefault(key, List.of()).stream()
+        .map(entry -> Records.valueOf(entry, type))
+        .toList();
   }
 
-  private Map<String, List<V>> build(EntryTree tree) {
-    Map<String, List<V>> table = new HashMap<>();
+  private Map<String, List<RecordEntry>> build(EntryTree tree) {
+    Map<String, List<RecordEntry>> table = new HashMap<>();
     for (RecordEntry entry : tree) {
-      V value = Records.valueOf(entry, type);
-      for (String key : keys.apply(value)) {
-        table.computeIfAbsent(key, absent -> new ArrayList<>()).add(value);
+      for (String key : keys.apply(Records.valueOf(entry, type))) {
+        table.computeIfAbsent(key, absent -> new ArrayList<>()).add(entry);
       }
     }
     return table;

@@ -20,22 +20,15 @@ final class RecordShape implements RoundTripShape {
   private final MethodHandle constructor;
   private final MethodHandle[] accessors;
   private final RoundTripShape[] parts;
-  private final Differences differences;
 
-  private RecordShape(
-      MethodHandle constructor,
-      MethodHandle[] accessors,
-      RoundTripShape[] parts,
-      Differences differences) {
+  private RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTripShape[] parts) {
     this.constructor = constructor;
     this.accessors = accessors;
     this.parts = parts;
-    this.differences = differences;
   }
 
   /** Null if the class is not accessible by reflection. */
-  static @Nullable RoundTripShape of(
-      Class<?> type, RoundTripShape[] parts, Differences differences) {
+  static @Nullable RoundTripShape of(Class<?> type, RoundTripShape[] parts) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     MethodHandle[] accessors = new MethodHandle[components.length];
@@ -54,7 +47,7 @@ final class RecordShape implements RoundTripShape {
               .unreflectConstructor(canonical)
               .asSpreader(Object[].class, types.length)
               .asType(CONSTRUCTOR);
-      return new RecordShape(constructor, accessors, parts, differences);
+      return new RecordShape(constructor, accessors, parts);
     } catch (ReflectiveOperationException | InaccessibleObjectException e) {
       return null;
     }
@@ -75,7 +68,7 @@ final class RecordShape implements RoundTripShape {
         components[i] = component;
       }
       Object again = (Object) constructor.invokeExact(components);
-      return value.equals(again) || differences.between(value, again).isEmpty();
+      return value.equals(again) || Differences.between(value, again).isEmpty();
     } catch (Error e) {
       throw e;
     } catch (Throwable e) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * An embedding master declares its own as constants, beside the built-in ones, and names them in
  * {@code RegistrarOptions}.
  *
- * @param <V> the immutable value, with {@code equals} by content; best a Java {@code record}
+ * @param <V> the value, with {@code equals} by content; best an immutable Java {@code record},
+ *     since a value that could be changed is decoded at each read
  */
 public final class RecordType<V> {
   /** What is held in memory of a record. */
@@ -62,6 +63,12 @@ public final class RecordType<V> {
   /** Whether a decoded value stays in memory beside its bytes. */
   boolean retainsValues() {
     return retained == Retained.BYTES_AND_VALUE;
+  }
+
+  /** Whether all readers may get this very object. Otherwise each decodes its own. */
+  boolean isShareable(V value) {
+    return (codec instanceof JsonCodec<V> json && json.isBuiltIn())
+        || Immutability.isCertain(value, 0);
   }
 
   /** The value, if the bytes certainly have no unknown fields; otherwise null. */

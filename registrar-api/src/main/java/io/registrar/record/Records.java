@@ -263,6 +263,10 @@ public final class Records {
       return this;
     }
     RecordEntry after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
+    if (!type.isShareable(value)) {
+      // Its decoded copy need not equal it: a Long may come back as an Integer.
+      return after.isSame(before) ? this : replace(key, before, after);
+    }
     Records changed = replace(key, before, after);
     changed.recent = new Decoded(after, type, value);
     return changed;
@@ -325,8 +329,11 @@ public final class Records {
   private <V> V decodeOnce(RecordEntry entry, RecordType<V> type) {
     Decoded known = recent;
     if (known == null || known.entry != entry || known.type != type) {
-      known = new Decoded(entry, type, valueOf(entry, type));
-      recent = known;
+      V value = valueOf(entry, type);
+      if (type.isShareable(value)) {
+        recent = new Decoded(entry, type, value);
+      }
+      return value;
     }
     return (V) known.value;
   }

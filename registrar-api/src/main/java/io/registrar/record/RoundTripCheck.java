@@ -13,22 +13,19 @@ import org.jspecify.annotations.Nullable;
 final class RoundTripCheck {
 
   private final Class<?> type;
-  private final Differences differences;
 
   // Computed on first use, because it inspects every class that a value may contain.
   private volatile @Nullable Optional<RoundTripShape> cachedShape;
 
   RoundTripCheck(Class<?> type) {
-
     this.type = type;
-    this.differences = new Differences();
   }
 
   /** False if a full round trip is needed; see {@link RoundTripShape}. */
   boolean isKnownToRoundTrip(Object value) {
     Optional<RoundTripShape> shape = cachedShape;
     if (shape == null) {
-      shape = new RoundTripShapes(differences).of(type);
+      shape = new RoundTripShapes().of(type);
       cachedShape = shape;
     }
     return shape.isPresent() && shape.get().roundTrips(value);
@@ -38,7 +35,7 @@ final class RoundTripCheck {
    * @throws IllegalArgumentException if something of the value would be lost
    */
   void requireSame(Object value, @Nullable Object back) {
-    Optional<Differences.Lost> lost = differences.between(value, back);
+    Optional<Differences.Lost> lost = Differences.between(value, back);
     if (lost.isPresent()) {
       throw new IllegalArgumentException(lost.get().explain());
     }

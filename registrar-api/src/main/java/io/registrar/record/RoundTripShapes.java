@@ -78,12 +78,7 @@ final class RoundTripShapes {
 
   private static final int BITS = 2900;
 
-  private final Differences differences;
   private final Set<Class<?>> within = new HashSet<>();
-
-  RoundTripShapes(Differences differences) {
-    this.differences = differences;
-  }
 
   /** Empty if values of this type need a full round trip. */
   Optional<RoundTripShape> of(Type type) {
@@ -144,7 +139,7 @@ final class RoundTripShapes {
   /** Checks a value declared as {@code Object} or as an arbitrary-precision number. */
   private static boolean isPlain(@Nullable Object value) {
     if (value instanceof BigDecimal number) {
-      return number.precision() < DIGITS;
+      return number.precision() + Math.abs((long) number.scale()) < DIGITS;
     }
     if (value instanceof BigInteger number) {
       return number.bitLength() < BITS;
@@ -178,7 +173,7 @@ final class RoundTripShapes {
         }
         parts[i] = part;
       }
-      return RecordShape.of(type, parts, differences);
+      return RecordShape.of(type, parts);
     } finally {
       within.remove(type);
     }

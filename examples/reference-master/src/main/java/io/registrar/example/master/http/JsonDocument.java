@@ -34,7 +34,8 @@ final class JsonDocument {
   static JsonNode parse(byte[] bytes, List<String> fields) {
     JsonNode node;
     try {
-      node = JSON.readTree(bytes);
+      // A factory remembers names, and those of one body must not get another refused.
+      node = JSON.reader().with(JSON.getFactory().copy()).readTree(bytes);
     } catch (JsonProcessingException e) {
       throw RequestException.malformed(explain(e));
     } catch (IOException e) {
@@ -60,7 +61,7 @@ final class JsonDocument {
           + limits.getMaxNumberLength()
           + " digits or a name of more than "
           + limits.getMaxNameLength()
-          + " characters";
+          + " characters, or with hundreds of names that have the same hash";
     }
     String why =
         e instanceof JsonEOFException

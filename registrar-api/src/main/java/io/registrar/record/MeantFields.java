@@ -1,0 +1,53 @@
+package io.registrar.record;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The fields of an embedder's class that it does not leave out of its JSON on purpose. */
+final class MeantFields extends ClassValue<List<AnnotatedField>> {
+  @Override
+  protected List<AnnotatedField> computeValue(Class<?> type) {
+    SerializationConfig config = JacksonCodec.MAPPER.getSerializationConfig();
+    AnnotationIntrospector marks = config.getAnnotationIntrospector();
+    AnnotatedClass owner = config.introspectClassAnnotations(type).getClassInfo();
+    Set<String> ignored = new HashSet<>();
+    marks.findPropertyIgnoralByName(config, owner).getIgnored().forEach(n -> ignored.add(stem(n)));
+    Set<String> only = marks.findPropertyInclusionByName(config, owner).getIncluded();
+    List<AnnotatedField> fields = new ArrayList<>();
+    owner.fields().forEach(fields::add);
+    List<AnnotatedMember> members = new ArrayList<>(fields);
+    owner.memberMethods().forEach(members::add);
+    for (AnnotatedMember member : members) {
+      if (marks.hasIgnoreMarker(member)
+          || marks.findPropertyAccess(member) == JsonProperty.Access.WRITE_ONLY
+          || member.hasAnnotation(JsonIgnoreProperties.class)
+          || member.hasAnnotation(JsonSerialize.class)
+          || member.getRawType().isAnnotationPresent(JsonIgnoreType.class)) {
+        ignored.add(stem(member.getName()));
+      }
+    }
+    return fields.stream()
+        .filter(field -> !field.isTransient() && !ignored.contains(stem(field.getName())))
+        .filter(field -> only == null || only.contains(field.getName()))
+        .filter(field -> !field.getName().contains("$")) // as Kotlin's for "by lazy"
+        .filter(field -> !field.getDeclaringClass().getName().matches("(java|com.fasterxml)\\..*"))
+        .filter(field -> field.getAnnotated().trySetAccessible())
+        .toList();
+  }
+
+  private static String stem(String name) {
+    return name.replaceFirst("^(get|set|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
+  }
+}
