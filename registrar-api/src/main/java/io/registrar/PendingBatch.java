@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.record.Agent;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * if it has one; 3. the batch that {@link #build} gives is within the limits.
  */
 final class PendingBatch {
+  // What a decision adds to an agent's record, and to its commit: audit entries and removals.
+  private static final int ROOM_IN_VALUE = 256;
+  private static final int ROOM_IN_BATCH = 64 * 1024;
+
   private final Limits limits;
   private final BatchSize usual;
   private AuditRing ring;
@@ -120,23 +126,33 @@ final class PendingBatch {
 
   private Optional<String> collect(
       Set<RecordKey> edited, AuditRing.Added audited, Map<RecordKey, Optional<byte[]>> into) {
+    long agentBytes =
+        Math.min(limits.maxValueBytes() - ROOM_IN_VALUE, limits.maxBatchBytes() - ROOM_IN_BATCH);
     for (Set<RecordKey> keys : List.of(edited, audited.changed())) {
       for (RecordKey key : keys) {
         Optional<StoredRecord> stored = audited.records().shared(key);
         Optional<byte[]> value = stored.map(StoredRecord::value);
-        if (value.isPresent() && value.get().length > limits.maxValueBytes()) {
+        int size = value.isPresent() ? value.get().length : 0;
+        boolean crowded = size > agentBytes && isNewDescription(key, audited.records());
+        if (crowded || size > limits.maxValueBytes()) {
           return Optional.of(
               "the record "
                   + key
                   + " would take "
-                  + value.get().length
+                  + size
                   + " bytes, and the storage's limit maxValueBytes is "
-                  + limits.maxValueBytes());
+                  + limits.maxValueBytes()
+                  + (crowded ? ", of which an agent may fill " + agentBytes : ""));
         }
         into.put(stored.map(StoredRecord::key).orElse(key), value);
       }
     }
     return Optional.empty();
+  }
+
+  private boolean isNewDescription(RecordKey key, Records after) {
+    Function<Records, ?> info = in -> in.get(Agent.TYPE, key.id()).map(Agent::info);
+    return key.kind().equals(Agent.TYPE.kind()) && !info.apply(after).equals(info.apply(records));
   }
 
   private static long countedBytes(RecordKey key, Optional<byte[]> value) {

@@ -49,9 +49,17 @@ final class Machines {
     return matches.get(0);
   }
 
-  /** The machine with this host name or address that is down for maintenance, if there is one. */
-  static Optional<Machine> down(RegistryEdit edit, String host) {
-    List<Machine> found = edit.lookUp(DOWN_BY_NAME, MachineId.nameOf(host));
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
+  /**
+   * @throws Refusal if the machine with this host name or address is down for maintenance
+   */
+  static void requireUp(RegistryEdit edit, String host) throws Refusal {
+    List<Machine> down = edit.lookUp(DOWN_BY_NAME, MachineId.nameOf(host));
+    if (!down.isEmpty()) {
+      throw new Refusal(
+          Refusal.Cause.FORBIDDEN,
+          "the machine '"
+              + down.get(0).id()
+              + "' is down for maintenance, so no agent on it may register");
+    }
   }
 }

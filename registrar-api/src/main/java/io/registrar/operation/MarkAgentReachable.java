@@ -12,7 +12,7 @@ import java.util.Optional;
  * Readmits an unreachable agent with its current details. An unknown agent, whose record may have
  * been pruned, is admitted; a registered one is unchanged.
  *
- * <p>Refused if the agent is gone.
+ * <p>Refused if the agent is gone, or would return on a machine that is down for maintenance.
  *
  * @param id the agent's id
  * @param info the details now reported by the agent
@@ -27,6 +27,7 @@ public record MarkAgentReachable(String id, AgentInfo info) implements Operation
     if (known.isPresent() && known.get().state() == AgentState.REGISTERED) {
       return known.get();
     }
+    Machines.requireUp(edit, info.hostname());
     Agent back =
         known.map(agent -> agent.reachable().with(info)).orElse(Agent.registered(id, info));
     edit.put(Agent.TYPE, back);

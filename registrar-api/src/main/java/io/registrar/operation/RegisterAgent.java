@@ -6,7 +6,6 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.AgentState;
-import io.registrar.record.Machine;
 import java.util.Optional;
 
 /**
@@ -57,7 +56,6 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
     if (known.isPresent() && known.get().state() == AgentState.GONE) {
       throw Agents.gone(known.get());
     }
-    requireMachineUp(edit);
     if (known.isEmpty()) {
       if (unknown == Unknown.REFUSE) {
         throw new Refusal(
@@ -72,16 +70,5 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
     return known.get().state() == AgentState.REGISTERED
         ? new Result(new UpdateAgent(id, info).perform(edit), Welcome.KNOWN)
         : new Result(new MarkAgentReachable(id, info).perform(edit), Welcome.RETURNED);
-  }
-
-  private void requireMachineUp(RegistryEdit edit) throws Refusal {
-    Optional<Machine> machine = Machines.down(edit, info.hostname());
-    if (machine.isPresent()) {
-      throw new Refusal(
-          Refusal.Cause.FORBIDDEN,
-          "the machine '"
-              + machine.get().id()
-              + "' is down for maintenance, so no agent on it may register");
-    }
   }
 }

@@ -15,6 +15,20 @@ import io.registrar.record.AgentState;
  * @param id the agent's id
  */
 public record RemoveAgent(String id) implements Operation<Agent> {
+  /**
+   * The removal that an agent may ask for itself. Also refused if it is deactivated or has a drain,
+   * because it could register again as an active agent.
+   */
+  public static Operation<Agent> byItself(String id) {
+    return edit -> {
+      Agent agent = Agents.known(edit, id);
+      if (agent.deactivated()) {
+        throw Agents.conflict(agent, "deactivated, so only an operator can remove it");
+      }
+      return new RemoveAgent(id).perform(edit);
+    };
+  }
+
   @Override
   public Agent perform(RegistryEdit edit) throws Refusal {
     Agent agent = Agents.known(edit, id);

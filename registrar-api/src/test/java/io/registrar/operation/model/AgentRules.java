@@ -30,6 +30,7 @@ final class AgentRules {
   static Rule admit(String id, AgentInfo info) {
     return world -> {
       refuseIf(world.agents.containsKey(id), CONFLICT);
+      requireUp(world, info);
       return put(world, id, info, REGISTERED, Optional.empty(), false, Optional.empty());
     };
   }
@@ -37,6 +38,7 @@ final class AgentRules {
   static Rule update(String id, AgentInfo info) {
     return world -> {
       Agent was = registered(world, id);
+      requireUp(world, info);
       return put(world, id, info, REGISTERED, Optional.empty(), was.deactivated(), was.drain());
     };
   }
@@ -45,11 +47,7 @@ final class AgentRules {
     return world -> {
       AgentState was = state(world, id);
       refuseIf(was == GONE, FORBIDDEN);
-      for (Machine machine : world.machines.values()) {
-        boolean there =
-            machine.id().hostname().filter(info.hostname()::equalsIgnoreCase).isPresent();
-        refuseIf(there && machine.mode() == Machine.Mode.DOWN, FORBIDDEN);
-      }
+      requireUp(world, info);
       refuseIf(was == null && unknown == Unknown.REFUSE, FORBIDDEN);
       if (was == null) {
         return new Result((Agent) admit(id, info).apply(world), Welcome.ADMITTED);
@@ -58,6 +56,13 @@ final class AgentRules {
           ? new Result((Agent) update(id, info).apply(world), Welcome.KNOWN)
           : new Result((Agent) reachable(id, info).apply(world), Welcome.RETURNED);
     };
+  }
+
+  private static void requireUp(World world, AgentInfo info) throws Rule.Broken {
+    for (Machine machine : world.machines.values()) {
+      boolean there = machine.id().hostname().filter(info.hostname()::equalsIgnoreCase).isPresent();
+      refuseIf(there && machine.mode() == Machine.Mode.DOWN, FORBIDDEN);
+    }
   }
 
   static Rule unreachable(String id, Instant since) {
@@ -74,6 +79,9 @@ final class AgentRules {
       refuseIf(was == GONE, FORBIDDEN);
       if (was == null) {
         return admit(id, info).apply(world);
+      }
+      if (was != REGISTERED) {
+        requireUp(world, info);
       }
       Agent known = world.agents.get(id);
       return was == REGISTERED

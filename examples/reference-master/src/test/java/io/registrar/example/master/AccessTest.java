@@ -74,6 +74,18 @@ class AccessTest {
     assertThat(master.get("/agents/agent").status()).as("reading is open").isEqualTo(200);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"drain", "deactivate"})
+  void anAgentCannotEndADecisionByRemovingItself(String decision) throws Exception {
+    start("--authenticate_agents=true");
+    send("PUT", "/agents/agent", AGENT, "agent");
+    assertThat(send("DELETE", "/agents/agent", "", "agent").status()).isEqualTo(200);
+    send("PUT", "/agents/agent", AGENT, "agent");
+    send("POST", "/agents/agent/" + decision, "", "operator");
+    assertThat(send("DELETE", "/agents/agent", "", "agent").status()).isEqualTo(409);
+    assertThat(send("DELETE", "/agents/agent", "", "operator").status()).isEqualTo(200);
+  }
+
   @Test
   void aSecretInAnotherCaseIsRefusedOnAConnectionThatSentTheRightOne() throws Exception {
     start("--authenticate_agents=true");

@@ -7,6 +7,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.example.master.AgentReregistration;
 import io.registrar.example.master.access.Permission;
+import io.registrar.example.master.access.Role;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.MarkAgentGone;
@@ -79,7 +80,8 @@ final class AgentResource implements Resource {
   }
 
   private void remove(Context ctx, String id) {
-    decide(ctx, id, new RemoveAgent(id));
+    boolean itself = Caller.known(ctx).filter(who -> who.role() == Role.AGENT).isPresent();
+    decide(ctx, id, itself ? RemoveAgent.byItself(id) : new RemoveAgent(id));
   }
 
   private void unreachable(Context ctx, String id) {
