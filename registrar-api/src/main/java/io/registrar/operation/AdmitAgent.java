@@ -11,7 +11,7 @@ import java.util.Optional;
  * Admits an agent that is not in the registry.
  *
  * <p>Refused if the id is known in any state: an agent is registered, unreachable or gone, never
- * two of these. Also refused if its machine is down.
+ * two of these.
  *
  * @param id the agent's id
  * @param info the details reported by the agent
@@ -23,7 +23,6 @@ public record AdmitAgent(String id, AgentInfo info) implements Operation<Agent> 
     if (known.isPresent()) {
       throw Agents.conflict(known.get(), "cannot be admitted");
     }
-    Machines.requireUp(edit, info.hostname());
     Agent admitted = Agent.registered(id, info);
     edit.put(Agent.TYPE, admitted);
     return admitted;

@@ -56,6 +56,7 @@ public record RegisterAgent(String id, AgentInfo info, Unknown unknown)
     if (known.isPresent() && known.get().state() == AgentState.GONE) {
       throw Agents.gone(known.get());
     }
+    Machines.requireUp(edit, info.hostname());
     if (known.isEmpty()) {
       if (unknown == Unknown.REFUSE) {
         throw new Refusal(

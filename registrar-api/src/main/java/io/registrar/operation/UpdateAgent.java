@@ -10,7 +10,7 @@ import io.registrar.record.AgentState;
 /**
  * Replaces a registered agent's details. Changes nothing if they are the same.
  *
- * <p>Refused if the agent is unknown, unreachable or gone, or its machine is down.
+ * <p>Refused if the agent is unknown, unreachable or gone.
  *
  * @param id the agent's id
  * @param info the details now reported by the agent
@@ -22,7 +22,6 @@ public record UpdateAgent(String id, AgentInfo info) implements Operation<Agent>
     if (agent.state() != AgentState.REGISTERED) {
       throw Agents.conflict(agent, "cannot be updated");
     }
-    Machines.requireUp(edit, info.hostname());
     Agent updated = agent.with(info);
     edit.put(Agent.TYPE, updated);
     return updated;

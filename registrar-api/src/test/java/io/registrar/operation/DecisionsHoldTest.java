@@ -73,7 +73,7 @@ class DecisionsHoldTest {
   }
 
   @Test
-  void noOperationPutsAnAgentOnAMachineThatIsDown() {
+  void noAgentReturnsOnAMachineThatIsDown() {
     try (TestRegistrar registrar = TestRegistrar.of()) {
       registrar.apply(new AdmitAgent("away", info("down", 0)));
       registrar.apply(new MarkAgentUnreachable("away", Instant.EPOCH));
@@ -89,8 +89,7 @@ class DecisionsHoldTest {
           List.of(
               new MarkAgentReachable("away", info("down", 0)),
               new MarkAgentReachable("new", info("down", 0)),
-              new AdmitAgent("new", info("down", 0)),
-              new UpdateAgent("other", info("down", 0)))) {
+              new RegisterAgent("other", info("down", 0)))) {
         assertThat(registrar.refuse(entry).cause()).isEqualTo(Refusal.Cause.FORBIDDEN);
       }
     }

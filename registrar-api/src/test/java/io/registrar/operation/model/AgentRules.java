@@ -30,7 +30,6 @@ final class AgentRules {
   static Rule admit(String id, AgentInfo info) {
     return world -> {
       refuseIf(world.agents.containsKey(id), CONFLICT);
-      requireUp(world, info);
       return put(world, id, info, REGISTERED, Optional.empty(), false, Optional.empty());
     };
   }
@@ -38,7 +37,6 @@ final class AgentRules {
   static Rule update(String id, AgentInfo info) {
     return world -> {
       Agent was = registered(world, id);
-      requireUp(world, info);
       return put(world, id, info, REGISTERED, Optional.empty(), was.deactivated(), was.drain());
     };
   }
@@ -77,11 +75,11 @@ final class AgentRules {
     return world -> {
       AgentState was = state(world, id);
       refuseIf(was == GONE, FORBIDDEN);
-      if (was == null) {
-        return admit(id, info).apply(world);
-      }
       if (was != REGISTERED) {
         requireUp(world, info);
+      }
+      if (was == null) {
+        return admit(id, info).apply(world);
       }
       Agent known = world.agents.get(id);
       return was == REGISTERED
