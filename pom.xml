@@ -60,8 +60,10 @@
     <junit.version>5.14.4</junit.version>
     <leveldb-java.version>0.12</leveldb-java.version>
     <leveldbjni.version>1.8</leveldbjni.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.6.8</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <!-- ZooKeeper is built for 4.1. -->
+    <netty.version>4.1.141.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>

@@ -33,6 +33,16 @@
       <artifactId>leveldb</artifactId>
     </dependency>
 
+    <!-- An embedder's build ignores our dependencyManagement: these are named so that it gets the tested versions. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
+
     <dependency>
       <groupId>io.registrar</groupId>
       <artifactId>tck</artifactId>
