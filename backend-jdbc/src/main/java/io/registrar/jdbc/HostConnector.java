@@ -78,7 +78,19 @@ final class HostConnector {
     if (deadline.hasPassed()) {
       throw new SQLException("no time was left to log in", "08001");
     }
-    Connection connection = DRIVER.connect(host.url(), properties(deadline));
+    Connection connection;
+    try {
+      connection = DRIVER.connect(host.url(), properties(deadline));
+    } catch (SQLException e) {
+      // The driver always sends the JVM's zone, which overrides any that the URL's options give.
+      if ("22023".equals(e.getSQLState()) && SqlFailures.reason(e).contains("TimeZone")) {
+        throw new UnfitServerException(
+            UnfitServerException.Reason.SETTINGS,
+            SqlFailures.reason(e)
+                + "; it does not know this JVM's time zone: start java with -Duser.timezone=UTC");
+      }
+      throw e;
+    }
     if (connection == null) {
       throw new SQLException("the driver does not accept " + host, "08001");
     }

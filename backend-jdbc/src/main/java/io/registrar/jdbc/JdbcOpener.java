@@ -94,6 +94,12 @@ final class JdbcOpener {
                 return head(database.heads(), handle, server);
               });
       database.system().expect(head, server);
+    } catch (SQLException e) {
+      if (SqlFailures.isNotPermitted(e)) {
+        String message = "opening " + settings.address() + " is refused: " + SqlFailures.reason(e);
+        throw SqlFailures.notPermitted(message, Schema.quoted(server.user()), e);
+      }
+      throw e;
     }
   }
 

@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.JdbiException;
 import org.slf4j.Logger;
@@ -55,6 +57,8 @@ final class Schema {
         where part = (:prefix || h.name) collate "C" and version >= :level)
       order by name
       """;
+
+  private static final Pattern PATH_ENTRY = Pattern.compile("\"((?:[^\"]|\"\")+)\"|[^\",\\s]+");
 
   private static final String LEVEL_OF = "level of ";
 
@@ -215,7 +219,7 @@ final class Schema {
     } catch (JdbiException | SQLException e) {
       SQLException sql = SqlFailures.sqlOf(e);
       if (NOT_ALLOWED.contains(String.valueOf(sql.getSQLState()))) {
-        throw notAllowed(sql);
+        throw notAllowed(handle, sql);
       }
       throw sql;
     }
@@ -238,18 +242,19 @@ final class Schema {
     }
   }
 
-  private IncompatibleException notAllowed(SQLException e) {
+  private IncompatibleException notAllowed(Handle handle, SQLException e) {
     if (server.schema().isEmpty()) {
+      String schema = quoted(wantedSchema(handle));
       return new IncompatibleException(
           "the schema for the registrar's tables at "
               + address
               + " does not exist, or "
               + server.user()
-              + " has no permission to use it; correct currentSchema=NAME in --jdbc_url, or run:"
-              + " CREATE SCHEMA IF NOT EXISTS \"NAME\"; GRANT CREATE, USAGE ON SCHEMA"
-              + " \"NAME\" TO \""
-              + server.user()
-              + "\"",
+              + " has no permission to use it; correct currentSchema in --jdbc_url, or run:"
+              + " CREATE SCHEMA IF NOT EXISTS "
+              + schema
+              + "; "
+              + grant(schema),
           e);
     }
     return new IncompatibleException(
@@ -258,11 +263,32 @@ final class Schema {
             + address
             + ": "
             + SqlFailures.reason(e)
-            + "; as the owner, run: GRANT CREATE, USAGE ON SCHEMA \""
-            + server.schema()
-            + "\" TO \""
-            + server.user()
-            + "\"",
+            + "; as the owner, run: "
+            + grant(quoted(server.schema())),
         e);
+  }
+
+  /** The first schema that the search path names; the user's own only if it names no other. */
+  private String wantedSchema(Handle handle) {
+    return PATH_ENTRY
+        .matcher(
+            handle.createQuery("select current_setting('search_path')").mapTo(String.class).one())
+        .results()
+        .map(
+            name ->
+                name.group(1) == null
+                    ? name.group().toLowerCase(Locale.ROOT)
+                    : name.group(1).replace("\"\"", "\""))
+        .filter(name -> !name.equals("$user"))
+        .findFirst()
+        .orElse(server.user());
+  }
+
+  private String grant(String schema) {
+    return "GRANT CREATE, USAGE ON SCHEMA " + schema + " TO " + quoted(server.user());
+  }
+
+  static String quoted(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
   }
 }

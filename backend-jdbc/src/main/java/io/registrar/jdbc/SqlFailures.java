@@ -40,7 +40,7 @@ final class SqlFailures {
 
   private static final String GRANT =
       "GRANT SELECT, INSERT, UPDATE, DELETE ON registrar_schema, registrar_head, registrar_record,"
-          + " registrar_epoch, registrar_lease TO the user";
+          + " registrar_epoch, registrar_lease TO ";
 
   private SqlFailures() {}
 
@@ -97,11 +97,16 @@ final class SqlFailures {
       return new IncompatibleException(message, e);
     }
     if (sql != null && isNotPermitted(sql)) {
-      return new IncompatibleException(message + "; it needs: " + GRANT, e);
+      return notPermitted(message, "the user", e);
     }
     return sql != null && DAMAGE.contains(String.valueOf(sql.getSQLState()))
         ? new DamagedException(message + "; restore it from a backup or a standby", e)
         : new UnavailableException(message, e);
+  }
+
+  /** Names the statement that gives the user the rights to the tables. */
+  static IncompatibleException notPermitted(String message, String user, Exception e) {
+    return new IncompatibleException(message + "; it needs: " + GRANT + user, e);
   }
 
   /** Maps a failure of the first login. Configuration errors are not retryable. */

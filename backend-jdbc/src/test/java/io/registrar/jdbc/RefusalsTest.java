@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
@@ -110,7 +111,8 @@ class RefusalsTest {
     database.open().close();
     assertThatThrownBy(() -> database.open(poor))
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("GRANT SELECT, INSERT, UPDATE, DELETE");
+        .hasMessageContaining("GRANT SELECT, INSERT, UPDATE, DELETE")
+        .hasMessageEndingWith(" TO \"" + user + "\"");
 
     database.sql("grant select, insert, update, delete on all tables in schema public to " + user);
     try (Storage storage = database.open(poor)) {
@@ -119,14 +121,18 @@ class RefusalsTest {
     }
   }
 
-  @Test
-  void aSchemaThatIsMissingIsToBeMade() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"nowhere", "Folded,second", "%22$user%22,%22Odd,%20%22%22one%22"})
+  void aSchemaThatIsMissingIsMadeByTheAdvice(String path) throws Exception {
     TestDatabase database = TestDatabase.fresh();
     String url = PostgresServer.url(database.server().address(), database.name());
-    assertThatThrownBy(() -> database.open(Map.of("jdbc_url", url + "?currentSchema=nowhere")))
+    Map<String, String> missing = Map.of("jdbc_url", url + "?currentSchema=" + path);
+    Throwable refusal = catchThrowable(() -> database.open(missing));
+    assertThat(refusal)
         .isInstanceOf(IncompatibleException.class)
-        .hasMessageContaining("does not exist")
-        .hasMessageContaining("CREATE SCHEMA");
+        .hasMessageContaining("does not exist");
+    database.sql(refusal.getMessage().replaceFirst(".*run: ", ""));
+    database.open(missing).close();
   }
 
   @Test
