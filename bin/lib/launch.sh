@@ -36,8 +36,11 @@ launch() {
     reference-master | scheduler) farewell="echo $module: out of memory, raise -Xmx in REGISTRAR_JAVA_OPTS >&2" ;;
     *) farewell= ;;
   esac
+  # Netty and LevelDB use sun.misc.Unsafe; Java 17 accepts that permission as a property only. No program needs a time
+  # zone, and PostgreSQL refuses a login from one that it does not know.
   # shellcheck disable=SC2086 # options are words
-  exec "$java" --enable-native-access=ALL-UNNAMED ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
+  exec "$java" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Duser.timezone=UTC \
+    ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
     ${farewell:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
 }
