@@ -21,6 +21,11 @@ tests:
       - {series: 'registrar_disk_free_bytes{job="registrar", instance="a"}', values: '50x180'}
       - {series: 'registrar_disk_size_bytes{job="registrar", instance="a"}', values: '100x180'}
       - {series: 'http_certificate_expiry_timestamp_seconds{job="registrar", instance="a"}', values: '2592000x180'}
+      - {series: 'registrar_storage_certificate_expiry_timestamp_seconds{job="registrar", instance="a"}', values: '2592000x180'}
+      - {series: 'registrar_storage_certificate_expiry_timestamp_seconds{job="registrar", instance="b"}', values: 'NaN+0x180'}
+      - {series: 'registrar_epoch{job="registrar", instance="a"}', values: '1x150 4294967297x30'}
+      - {series: 'registrar_epoch{job="registrar", instance="b"}', values: 'NaN+0x180'}
+      - {series: 'master_start_timestamp_seconds{job="registrar", instance="a"}', values: '0x150 9000x30'}
       - {series: 'registrar_last_backup_timestamp_seconds{job="registrar", instance="a"}', values: '0x180'}
     promql_expr_test:
       - expr: count(ALERTS) or vector(0)
@@ -46,6 +51,8 @@ tests:
       - {series: 'registrar_disk_free_bytes{job="registrar", instance="a"}', values: '1024x180'}
       - {series: 'registrar_disk_size_bytes{job="registrar", instance="a"}', values: '20480x180'}
       - {series: 'http_certificate_expiry_timestamp_seconds{job="registrar", instance="a"}', values: '97200x180'}
+      - {series: 'registrar_storage_certificate_expiry_timestamp_seconds{job="registrar", instance="a"}', values: '183600x180'}
+      - {series: 'master_start_timestamp_seconds{job="registrar", instance="a"}', values: '0x170 1+1x4 5x4'}
       - {series: 'registrar_last_backup_timestamp_seconds{job="registrar", instance="a"}', values: '-172800x180'}
     alert_rule_test:
       - alertname: RegistrarNoLeader
@@ -63,6 +70,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar}
             exp_annotations: {summary: "The lead of registrar changed 60 times within an hour."}
+      - alertname: RegistrarMasterRestartsOften
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: registrar, instance: a}
+            exp_annotations: {summary: "The master a started 5 times within an hour."}
       - alertname: RegistrarCommitsSlow
         eval_time: 3h
         exp_alerts:
@@ -93,11 +105,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
             exp_annotations: {summary: "The certificate of a is valid for 1d 0h 0m 0s yet."}
+          - exp_labels: {severity: warning, job: registrar, instance: a, of: storage}
+            exp_annotations: {summary: "The storage certificate of a is valid for 2d 0h 0m 0s yet."}
       - alertname: RegistrarBackupOld
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: registrar, instance: a}
             exp_annotations: {summary: "The last backup of registrar is 2d 3h 0m 0s old."}
+
+  - name: the only master crashes in a loop, and leads once in each life
+    interval: 1m
+    input_series:
+      - {series: 'master_lead_begun_total{job="registrar", instance="a"}', values: '1 stale 1 stale 1 stale 1 stale 1'}
+      - {series: 'registrar_epoch{job="registrar", instance="a"}', values: '1 stale 2 stale 3 stale 4 stale 5'}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RegistrarLeaderChangesOften
+        exp_alerts:
+          - exp_labels: {severity: warning, job: registrar}
+            exp_annotations: {summary: "The lead of registrar changed 4 times within an hour."}
 
   - name: all masters are down
     interval: 1m

@@ -19,10 +19,18 @@ groups:
           summary: "The master {{ $labels.instance }} does not answer."
 
       - alert: RegistrarLeaderChangesOften
+        # A counter that is 1 again after every crash does not increase; the registry's epoch does.
         expr: sum by (job) (increase(master_lead_begun_total[1h])) > 3
+          or changes((max by (job) (registrar_epoch > 0))[1h:15s]) > 3
         labels: {severity: warning}
         annotations:
           summary: "The lead of {{ $labels.job }} changed {{ $value | humanize }} times within an hour."
+
+      - alert: RegistrarMasterRestartsOften
+        expr: changes(master_start_timestamp_seconds[1h]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "The master {{ $labels.instance }} started {{ $value }} times within an hour."
 
       - alert: RegistrarCommitsSlow
         expr: histogram_quantile(0.99, sum by (job, le) (rate(registrar_commit_seconds_bucket[5m]))) > 0.5
@@ -62,10 +70,11 @@ groups:
 
       - alert: RegistrarCertificateExpires
         expr: http_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+          or label_replace(registrar_storage_certificate_expiry_timestamp_seconds, "of", "storage", "", "") - time() < 14 * 86400
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} is valid for {{ $value | humanizeDuration }} yet."
+          summary: "The {{ with $labels.of }}{{ . }} {{ end }}certificate of {{ $labels.instance }} is valid for {{ $value | humanizeDuration }} yet."
 
       - alert: RegistrarBackupOld
         expr: abs(time() - registrar_last_backup_timestamp_seconds) > 2 * 86400

@@ -3,6 +3,8 @@ package io.registrar.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,19 @@ class AlertsTest {
     assertThat(rules).contains("master_elected{job=\"$job\"}");
     Path file = Files.writeString(directory.resolve("panels.yml"), rules);
     promtool("check", "rules", file.toString());
+  }
+
+  /** Over a range, such a panel would show the last value of every series that ever was. */
+  @Test
+  void panelsWithoutATimeAxisAskForThePresent() throws IOException {
+    JsonNode panels = new ObjectMapper().readTree(DASHBOARD.toFile()).get("panels");
+    assertThat(panels)
+        .filteredOn(panel -> panel.get("type").asText().equals("stat"))
+        .isNotEmpty()
+        .allSatisfy(
+            panel ->
+                assertThat(panel.get("targets"))
+                    .allMatch(target -> target.path("instant").asBoolean()));
   }
 
   private static void promtool(String... words) throws IOException, InterruptedException {

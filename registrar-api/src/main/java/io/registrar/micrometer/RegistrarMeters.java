@@ -12,6 +12,7 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.spi.Storage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -106,7 +107,10 @@ public final class RegistrarMeters implements RegistrarObserver {
         () -> elector.registrar().map(Registrar::queued));
   }
 
-  /** Registers the storage's gauges as {@code registrar.storage.NAME}. */
+  /**
+   * Registers the storage's gauges as {@code registrar.storage.NAME}, and when the first of its
+   * certificates expires.
+   */
   public void watch(Storage storage) {
     for (String name : storage.gauges().keySet()) {
       gauge(
@@ -114,6 +118,13 @@ public final class RegistrarMeters implements RegistrarObserver {
           "A metric of the storage engine; see the storage's documentation.",
           () -> Optional.ofNullable(storage.gauges().get(name)));
     }
+    gauge(
+        "registrar.storage.certificate.expiry.timestamp.seconds",
+        "Expiry time of the storage's certificate.",
+        () ->
+            storage.certificates().values().stream()
+                .map(Instant::getEpochSecond)
+                .min(Long::compare));
   }
 
   /**

@@ -13,7 +13,10 @@ import io.registrar.operation.AdmitAgent;
 import io.registrar.operation.RemoveAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
+import io.registrar.spi.Storage;
+import io.registrar.testing.ForwardingStorage;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +46,20 @@ class RegistrarMetersTest {
     }
     assertThat(gauge("master.elected")).isZero();
     assertThat(gauge("registrar.queued_operations")).isNaN();
+  }
+
+  @Test
+  void theyTellWhenTheFirstCertificateOfAStorageExpires() throws Exception {
+    try (Storage storage =
+        new ForwardingStorage(new SharedMemory().open()) {
+          @Override
+          public Map<String, Instant> certificates() {
+            return Map.of("a", Instant.ofEpochSecond(9), "b", Instant.ofEpochSecond(7));
+          }
+        }) {
+      new RegistrarMeters(meters).watch(storage);
+      assertThat(gauge("registrar.storage.certificate.expiry.timestamp.seconds")).isEqualTo(7);
+    }
   }
 
   private double gauge(String name) {

@@ -67,6 +67,8 @@ class TlsTest {
       HttpClient agent = client("agent-17");
       assertThat(master.address().getScheme()).isEqualTo("https");
       assertThat(put(agent, master.address() + "/agents/agent-17")).isEqualTo(201);
+      assertThat(get(agent, master.address() + "/metrics").body())
+          .containsPattern("\nregistrar_storage_certificate_expiry_timestamp_seconds [1-9]");
       assertThat(put(agent, master.address() + "/agents/agent-18")).isEqualTo(403);
       assertThat(put(client(""), master.address() + "/agents/agent-17")).isEqualTo(401);
       assertThatThrownBy(() -> put(agent, plain(master.address()) + "/agents/agent-17"))

@@ -20,6 +20,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.File;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class BaseUnitGauges implements MeterBinder {
   private final File directory;
   private final Optional<BackupOptions> backups;
   private final StorageInfo storage;
+  private final Instant started = Instant.now();
 
   @Inject
   BaseUnitGauges(
@@ -100,6 +102,22 @@ public final class BaseUnitGauges implements MeterBinder {
         "bytes",
         "The size of the file system where the work directory is.",
         () -> Optional.of((double) directory.getTotalSpace()));
+    gauge(
+        registry,
+        "registrar.storage.certificate.expiry.timestamp",
+        "seconds",
+        "Expiry time of the storage's certificate, such as --log_tls_cert; NaN without one.",
+        () ->
+            storage
+                .storage()
+                .flatMap(open -> open.certificates().values().stream().min(Instant::compareTo))
+                .map(until -> (double) until.getEpochSecond()));
+    gauge(
+        registry,
+        "master.start.timestamp",
+        "seconds",
+        "When this master started.",
+        () -> Optional.of((double) started.getEpochSecond()));
     tls.ifPresent(
         files ->
             gauge(
