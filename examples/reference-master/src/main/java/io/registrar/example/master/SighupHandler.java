@@ -30,11 +30,18 @@ final class SighupHandler {
       Object signalHandler =
           Proxy.newProxyInstance(
               SighupHandler.class.getClassLoader(), new Class<?>[] {type}, handler);
-      signal
-          .getMethod("handle", signal, type)
-          .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), signalHandler);
+      Object before =
+          signal
+              .getMethod("handle", signal, type)
+              .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), signalHandler);
+      // The JVM installs no handler for a signal that the process was started to ignore.
+      if (type.getField("SIG_IGN").get(null).equals(before)) {
+        LOG.warn(
+            "SIGHUP is ignored, as under nohup, and will reload nothing; to use it, start the"
+                + " master with setsid or as a service");
+      }
     } catch (ReflectiveOperationException | RuntimeException e) {
-      LOG.debug("cannot install a SIGHUP handler; the JVM's default applies", e);
+      LOG.warn("SIGHUP will reload nothing, and may end this master: cannot install a handler", e);
     }
   }
 }

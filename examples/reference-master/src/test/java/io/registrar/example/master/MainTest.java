@@ -50,12 +50,17 @@ class MainTest {
     Path flags = Files.writeString(directory.resolve("flags"), "log_level=warn\n");
     Path credentials = directory.resolve("credentials");
     Keys.ofEachRole(credentials);
-    Process master =
-        start(
+    ProcessBuilder builder =
+        command(
             "--registry=in_memory",
             "--port=0",
             "--flags_file=" + flags,
             "--credentials=" + credentials);
+    // Under nohup every child inherits that the signal is ignored, and no shell can undo that.
+    if (new ProcessBuilder("sh", "-c", "kill -HUP $$").start().waitFor() == 0) {
+      builder.command().addAll(0, List.of("env", "--default-signal=HUP"));
+    }
+    Process master = builder.start();
     try {
       awaitSaid(master, "leads at");
       Files.writeString(flags, "log_level=info\n");
@@ -67,10 +72,23 @@ class MainTest {
       hangUp(master);
       awaitSaid(master, "[" + credentials + "]; keeping the previous content");
       awaitSaid(master, "--log_level is unchanged");
+      assertThat(said()).doesNotContain("SIGHUP is ignored");
       assertThat(master.isAlive()).isTrue();
       master.destroy();
       assertThat(master.waitFor(60, TimeUnit.SECONDS)).as("it has ended").isTrue();
       assertThat(master.exitValue()).as(said()).isEqualTo(ExitCode.OK.status());
+    } finally {
+      master.destroyForcibly();
+    }
+  }
+
+  @Test
+  void underNohupItSaysThatSighupIsIgnored() throws Exception {
+    ProcessBuilder builder = command("--registry=in_memory", "--port=0");
+    builder.command().add(0, "nohup");
+    Process master = builder.start();
+    try {
+      awaitSaid(master, "SIGHUP is ignored");
     } finally {
       master.destroyForcibly();
     }
