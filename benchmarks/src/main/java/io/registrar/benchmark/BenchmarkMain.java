@@ -32,6 +32,9 @@ public final class BenchmarkMain {
     }
     if (options.help) {
       commandLine.usage(System.out);
+    } else if (options.version) {
+      System.out.println(
+          "benchmark " + BenchmarkMain.class.getPackage().getImplementationVersion());
     } else {
       System.exit(run(table, options, List.of(arguments)));
     }

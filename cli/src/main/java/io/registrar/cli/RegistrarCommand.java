@@ -1,5 +1,7 @@
 package io.registrar.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+
 import io.registrar.cli.credential.CredentialVerb;
 import io.registrar.cli.log.LogVerb;
 import io.registrar.cli.look.GetVerb;
@@ -18,11 +20,14 @@ import io.registrar.cli.snapshot.SnapshotVerb;
 import io.registrar.cli.tck.CompatibilityVerb;
 import io.registrar.cli.tck.TckVerb;
 import io.registrar.spi.StorageCatalog;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -33,7 +38,7 @@ import picocli.CommandLine.Spec;
     name = "registrar",
     description = "Inspects and administers a cluster master's registry.",
     synopsisSubcommandLabel = "VERB",
-    commandListHeading = "%nVerbs, each with its own --help:%n",
+    commandListHeading = "%nEach verb has its own --help.%n",
     exitCodeListHeading = "%nExit status:%n",
     footerHeading = "%nEnvironment:%n",
     footer = {
@@ -50,30 +55,61 @@ final class RegistrarCommand implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
+  @Option(names = "--version", versionHelp = true, description = "Shows the version and exits.")
+  private boolean version;
+
   private RegistrarCommand() {}
 
   /** Builds the command and its verbs for the storages in this catalog. */
   static CommandLine with(StorageCatalog catalog) {
     CommandLine line = new CommandLine(new RegistrarCommand());
     line.getCommandSpec().usageMessage().exitCodeList(exitStatuses());
-    line.addSubcommand(new TckVerb(new StorageFlags(catalog)).spec());
-    line.addSubcommand(new CompatibilityVerb());
-    line.addSubcommand(new GetVerb(catalog).spec());
-    line.addSubcommand(new ListVerb(catalog).spec());
-    line.addSubcommand(new HistoryVerb(catalog).spec());
-    line.addSubcommand(new WatchVerb(catalog).spec());
-    line.addSubcommand(new VerifyVerb(catalog).spec());
-    line.addSubcommand(new SnapshotVerb().with(catalog));
-    line.addSubcommand(new AcceptLossVerb(catalog).spec());
-    line.addSubcommand(new MigrateVerb(catalog).spec());
-    line.addSubcommand(new StatusVerb());
-    line.addSubcommand(new MemberVerb());
-    line.addSubcommand(new LeaderVerb());
-    line.addSubcommand(new UpgradeVerb());
-    line.addSubcommand(new CredentialVerb());
-    line.addSubcommand(new LogVerb());
-    line.addSubcommand(new LoggingVerb());
+    line.getCommandSpec()
+        .version("registrar " + Main.class.getPackage().getImplementationVersion());
+    Map<String, List<Object>> tasks = new LinkedHashMap<>();
+    tasks.put(
+        "Look at a cluster",
+        List.of(
+            new StatusVerb(),
+            new ListVerb(catalog).spec(),
+            new GetVerb(catalog).spec(),
+            new HistoryVerb(catalog).spec(),
+            new WatchVerb(catalog).spec()));
+    tasks.put(
+        "Run a cluster",
+        List.of(
+            new LeaderVerb(),
+            new MemberVerb(),
+            new CredentialVerb(),
+            new LoggingVerb(),
+            new UpgradeVerb()));
+    tasks.put(
+        "Back up, move and repair",
+        List.of(
+            new SnapshotVerb().with(catalog),
+            new VerifyVerb(catalog).spec(),
+            new MigrateVerb(catalog).spec(),
+            new AcceptLossVerb(catalog).spec(),
+            new LogVerb()));
+    tasks.put(
+        "Test a storage",
+        List.of(new TckVerb(new StorageFlags(catalog)).spec(), new CompatibilityVerb()));
+    tasks.values().forEach(verbs -> verbs.forEach(line::addSubcommand));
+    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> byTask(help, tasks));
     return line;
+  }
+
+  /** Relies on the help having the verbs in the order in which they were added. */
+  private static String byTask(Help help, Map<String, List<Object>> tasks) {
+    String[] entries = help.commandList().split("(?m)^(?=  \\S)");
+    Iterator<String> entry = List.of(entries).iterator();
+    StringBuilder text = new StringBuilder();
+    tasks.forEach(
+        (task, verbs) -> {
+          text.append(help.createHeading("%n%s:%n", task));
+          verbs.forEach(verb -> text.append(entry.next()));
+        });
+    return text.toString();
   }
 
   private static Map<String, String> exitStatuses() {

@@ -13,10 +13,33 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class RegistrarCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+
+  @Test
+  void helpGroupsTheVerbsByTaskWithTheDailyOnesFirst() {
+    run("--help");
+    assertThat(out.toString())
+        .containsSubsequence(
+            "Look at a cluster:\n  status ",
+            "Run a cluster:\n  leader ",
+            "repair:\n  snapshot ",
+            "Test a storage:\n  tck ",
+            "\n  compatibility ");
+  }
+
+  @Test
+  void noSummaryOfAVerbBreaksOff() {
+    assertWholeSentence(RegistrarCommand.with(StorageCatalog.discover()));
+  }
+
+  private static void assertWholeSentence(CommandLine verb) {
+    assertThat(verb.getCommandSpec().usageMessage().description()[0]).endsWith(".");
+    verb.getSubcommands().values().forEach(RegistrarCommandTest::assertWholeSentence);
+  }
 
   @Test
   void helpListsTheVerbsAndTheExitStatusOfEachCase() {

@@ -50,4 +50,7 @@ public final class BenchmarkOptions {
 
   @Option(names = "--help", usageHelp = true, description = "Prints this text.")
   public boolean help;
+
+  @Option(names = "--version", versionHelp = true, description = "Prints the version.")
+  public boolean version;
 }

@@ -36,8 +36,8 @@ public final class MemberVerb extends MasterVerb {
   @Command(
       name = "list",
       description = {
-        "Lists the voters and learners, each with its state:",
-        "healthy, behind (catching up, or unable to write) or silent (no recent contact)."
+        "Lists the voters and learners, each with its state.",
+        "A member is healthy, behind (catching up, or unable to write) or silent (no recent contact)."
       })
   int list(
       @Option(

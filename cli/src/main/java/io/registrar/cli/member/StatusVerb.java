@@ -17,10 +17,10 @@ import picocli.CommandLine.Spec;
     name = "status",
     sortOptions = false,
     description = {
-      "Shows the state of a cluster: masters, leader, members, storage, backups,",
-      "certificates, disks and clocks. Queries the given masters and all they know of.",
-      "Exits with status 4 if it finds problems, and lists them below the tables;",
-      "two leaders or two registries, above them."
+      "Shows the state of a cluster: masters, leader, members, storage, backups,"
+          + " certificates, disks and clocks.",
+      "Queries the given masters and all they know of. Exits with status 4 if it finds problems,"
+          + " and lists them below the tables; two leaders or two registries, above them."
     })
 public final class StatusVerb implements Callable<Integer> {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);

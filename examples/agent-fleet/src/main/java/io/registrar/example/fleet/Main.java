@@ -131,6 +131,9 @@ public final class Main implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
+  @Option(names = "--version", versionHelp = true, description = "Shows the version and exits.")
+  private boolean version;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private Main() {}
@@ -145,6 +148,8 @@ public final class Main implements Callable<Integer> {
                   System.err.println("agent-fleet: " + problem.getMessage());
                   return USAGE;
                 });
+    line.getCommandSpec()
+        .version("agent-fleet " + Main.class.getPackage().getImplementationVersion());
     System.exit(line.execute(arguments));
   }
 

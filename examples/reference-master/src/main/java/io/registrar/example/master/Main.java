@@ -10,6 +10,7 @@ import io.registrar.record.Agent;
 import io.registrar.record.Registry;
 import io.registrar.spi.StorageCatalog;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -26,6 +27,10 @@ public final class Main {
 
   /** Runs a master until it is signalled to stop or can no longer lead. */
   public static void main(String[] arguments) {
+    if (List.of(arguments).contains("--version")) {
+      System.out.println(NAME + " " + ProgramInfo.version());
+      return;
+    }
     ExitCode end;
     try {
       FlagReader reader = new FlagReader(discover());

@@ -29,6 +29,8 @@ final class HelpText {
     MasterFlags.OPTIONS.forEach(help::option);
     help.paragraph("  ", "--help");
     help.paragraph(INDENT, "Show this text.");
+    help.paragraph("  ", "--version");
+    help.paragraph(INDENT, "Show the version.");
     help.text.append("\nStorages on the class path:\n");
     for (StorageProvider provider : catalog.providers()) {
       help.text.append('\n');
