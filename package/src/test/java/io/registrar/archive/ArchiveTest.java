@@ -3,6 +3,7 @@ package io.registrar.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.Attributes;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is in the archive, and what its scripts start; java is one that says what it was given. */
 class ArchiveTest {
@@ -151,26 +155,30 @@ class ArchiveTest {
     assertThat(ran.lines()).endsWith("--check").doesNotContain("-Xlog:cds*=off");
   }
 
-  @Test
-  void completionOffersWhatTheHelpSays() throws Exception {
-    Ran.script(
-        directory.resolve("tools/registrar"),
-        "printf '%s\\n' 'Usage: registrar' '  -h, --help   Shows this.' '  tck      Runs the kit.'"
-            + " '      --engine=auto|java  Which.' '--registry=leveldb:'");
-    assertThat(completed("registrar", ""))
-        .containsExactly("--engine=", "--help", "--registry=", "tck");
-    assertThat(completed("registrar", "t")).containsExactly("tck");
-    assertThat(completed("registrar", "tck", "--engine", "=", "j")).containsExactly("java");
-    assertThat(completed("registrar", "tck", "--registry", "=")).containsExactly("leveldb");
+  @ParameterizedTest
+  @ValueSource(strings = {"reference-master", "registrar", "agent-fleet"})
+  void aProgramTellsItsVersion(String program) throws Exception {
+    Map<String, String> user =
+        Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", System.getProperty("java.home"));
+    Ran ran = Ran.of(user, root.resolve("bin").resolve(program).toString(), "--version");
+    String version = root.getFileName().toString().replace("registrar-", "");
+    assertThat(ran).isEqualTo(new Ran(0, program + " " + version + "\n", ""));
   }
 
-  private List<String> completed(String... words) throws Exception {
-    String script =
-        "source \"$0\"; COMP_WORDS=(\"$@\") COMP_CWORD=$(($# - 1)); _registrar \"$1\";"
-            + " printf '%s\\n' \"${COMPREPLY[@]}\"";
-    List<String> command = new ArrayList<>(List.of("bash", "-c", script));
-    command.add(root.resolve("share/completion/registrar.bash").toString());
-    command.addAll(List.of(words));
-    return Ran.of(environment, command.toArray(String[]::new)).lines();
+  @Test
+  void theUnitKeepsTheDirectoriesOfTheSampleFlagsAndOfTheManual() throws IOException {
+    Properties unit = new Properties();
+    unit.load(
+        new StringReader(Files.readString(root.resolve("share/systemd/reference-master.service"))));
+    List<String> kept =
+        Stream.of(unit.getProperty("StateDirectory").split(" ")).map("/var/lib/"::concat).toList();
+    for (String file : List.of("share/flags/reference-master.flags", "docs/backups.md")) {
+      assertThat(
+              Pattern.compile("backup_dir=(\\S+)")
+                  .matcher(Files.readString(root.resolve(file)))
+                  .results())
+          .isNotEmpty()
+          .allSatisfy(named -> assertThat(named.group(1)).isIn(kept));
+    }
   }
 }

@@ -95,6 +95,7 @@ class InstalledProgramsTest {
                   root.resolve("bin/reference-master").toString(),
                   "--flags_file=" + root.resolve("share/flags/reference-master.flags"),
                   "--work_dir=" + directory.resolve("work"),
+                  "--backup_dir=" + directory.resolve("backups"),
                   "--port=0")
               .redirectError(directory.resolve("master.err").toFile());
       builder.environment().clear();
