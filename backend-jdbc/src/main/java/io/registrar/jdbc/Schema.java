@@ -251,10 +251,7 @@ final class Schema {
               + " does not exist, or "
               + server.user()
               + " has no permission to use it; correct currentSchema in --jdbc_url, or run:"
-              + " CREATE SCHEMA IF NOT EXISTS "
-              + schema
-              + "; "
-              + grant(schema),
+              + (" CREATE SCHEMA IF NOT EXISTS " + schema + "; " + grant(schema)),
           e);
     }
     return new IncompatibleException(
