@@ -1,19 +1,24 @@
 package io.registrar.disk;
 
+import io.registrar.internal.NamedFiles;
 import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.SyncFailedException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file that is published atomically. It is written to a temporary sibling ending in {@value
  * #SUFFIX}, readable only by its owner, and renamed when complete. A killed process leaves the
  * temporary file behind, but never a partial target.
+ *
+ * <p>Links are followed. A pipe, a device or {@code -} (standard output) is written to directly.
  *
  * <p>Used by one thread.
  */
@@ -21,17 +26,20 @@ public final class PendingFile implements AutoCloseable {
   /** The suffix of incomplete files. */
   public static final String SUFFIX = ".partial";
 
+  private static final Path STDOUT = Path.of("/dev/stdout");
+
   private final Path name;
-  private final Path written;
+  private final @Nullable Path written; // none for a stream
+  private final OutputStream target;
   private final FileChannel channel;
   private final OutputStream out;
-  private boolean published;
 
-  private PendingFile(Path name, Path written, FileChannel channel) {
+  private PendingFile(Path name, @Nullable Path written, OutputStream target, FileChannel channel) {
     this.name = name;
     this.written = written;
+    this.target = target;
     this.channel = channel;
-    this.out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+    this.out = new BufferedOutputStream(target, 1 << 16);
   }
 
   /**
@@ -40,13 +48,18 @@ public final class PendingFile implements AutoCloseable {
    * @throws IOException if it cannot be created there
    */
   public static PendingFile of(Path name) throws IOException {
-    Path target = name.toAbsolutePath();
+    if (NamedFiles.isStream(name)) {
+      FileOutputStream stream = NamedFiles.append(name);
+      return new PendingFile(name, null, stream, stream.getChannel());
+    }
+    Path target = NamedFiles.followed(name);
     Path directory = target.getParent();
     if (directory == null || Files.isDirectory(target)) {
       throw new IOException(name + " is a directory");
     }
     Path written = Files.createTempFile(directory, target.getFileName() + ".", SUFFIX);
-    return new PendingFile(target, written, FileChannel.open(written, StandardOpenOption.WRITE));
+    FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
+    return new PendingFile(target, written, Channels.newOutputStream(channel), channel);
   }
 
   /** The stream to the temporary file. */
@@ -56,25 +69,26 @@ public final class PendingFile implements AutoCloseable {
 
   /**
    * Syncs the file and durably renames it to the target, replacing any existing file. Blocks
-   * without a timeout.
+   * without a timeout. Logs a warning if the directory is of a kind that cannot be synced.
+   *
+   * @throws SyncFailedException if the file has its name, but may lose it with the power
    */
   public void publish() throws IOException {
     out.flush();
-    channel.force(true);
-    channel.close();
-    Files.move(written, name, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    published = true;
-    Path directory = name.getParent();
-    if (directory != null) {
-      DurableNames.sync(directory);
+    if (written != null) {
+      channel.force(true);
+      target.close();
+      NamedFiles.replace(written, name, DurableNames::sync);
+    } else if (Files.isRegularFile(name.equals(NamedFiles.STANDARD) ? STDOUT : name)) {
+      channel.force(true);
     }
   }
 
   /** Deletes the temporary file unless it was published. */
   @Override
   public void close() throws IOException {
-    channel.close();
-    if (!published) {
+    target.close();
+    if (written != null) {
       Files.deleteIfExists(written);
     }
   }

@@ -47,7 +47,12 @@ final class BackupDirectory {
    * @throws IOException if there is no room for it, or no directory can be made
    */
   Path next(Instant now, long bytes) throws IOException {
-    DurableNames.make(directory);
+    try {
+      DurableNames.make(directory);
+    } catch (IOException e) {
+      Files.createDirectories(directory); // fails again unless it was the sync
+      LOG.warn("cannot sync the parent of {}: {}", directory, e.toString());
+    }
     FileStore disk = Files.getFileStore(directory);
     long free = disk.getUsableSpace();
     if (free < bytes + SPARE_BYTES) {

@@ -12,6 +12,9 @@ final class LineReader {
   /** Exceeds any storage's largest record. Needed because a damaged file may lack newlines. */
   private static final int LONGEST = 128 << 20;
 
+  /** A line is copied several times until it is a record. Longer ones are only measured. */
+  private static final long AFFORDABLE = Runtime.getRuntime().maxMemory() / 6;
+
   private final InputStream in;
   private final byte[] buffer = new byte[1 << 16];
   private int next;
@@ -30,18 +33,23 @@ final class LineReader {
    */
   Optional<byte[]> next() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(512);
+    long length = 0;
     while (fill()) {
       int at = next;
       while (at < end && buffer[at] != '\n') {
         at++;
       }
-      line.write(buffer, next, at - next);
+      length += at - next;
+      if (length > LONGEST) {
+        throw new StreamCorruptedException("a line is longer than " + LONGEST + " bytes");
+      } else if (length <= AFFORDABLE) {
+        line.write(buffer, next, at - next);
+      } else if (at < end) {
+        throw new IOException("a line of " + length + " bytes needs a larger heap; raise -Xmx");
+      }
       next = at + 1;
       if (at < end) {
         return Optional.of(line.toByteArray());
-      }
-      if (line.size() > LONGEST) {
-        throw new StreamCorruptedException("a line is longer than " + LONGEST + " bytes");
       }
     }
     if (line.size() > 0) {

@@ -4,12 +4,14 @@ import io.registrar.Progress;
 import io.registrar.RegistryHead;
 import io.registrar.RegistryState;
 import io.registrar.disk.PendingFile;
+import io.registrar.internal.NamedFiles;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,7 +26,7 @@ import java.util.Optional;
  * a registrar, and {@link #open} reads it back.
  *
  * <p>Records are streamed, so memory use is constant. A partial file never appears under the final
- * name.
+ * name. A path may also be a link, a pipe, a device, or {@code -} for standard input or output.
  */
 public final class SnapshotFile {
   private SnapshotFile() {}
@@ -124,7 +126,15 @@ public final class SnapshotFile {
   public static SnapshotReader open(Path file) throws StorageException {
     SnapshotReader reader;
     try {
-      reader = open(file.toString(), Files.newInputStream(file));
+      boolean standard = file.equals(NamedFiles.STANDARD);
+      InputStream in =
+          new FilterInputStream(standard ? System.in : Files.newInputStream(file)) {
+            @Override
+            public int available() {
+              return 1; // gzip asks whether to read on, which a pipe cannot tell
+            }
+          };
+      reader = open(standard ? "standard input" : file.toString(), in);
     } catch (IOException e) {
       throw new UnavailableException(file + " cannot be read: " + e, e);
     }

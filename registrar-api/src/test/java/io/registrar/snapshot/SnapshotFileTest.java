@@ -35,12 +35,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFileTest {
@@ -243,6 +245,31 @@ class SnapshotFileTest {
         new TeeInputStream(new ByteArrayInputStream(new byte[10]), full);
     assertThatThrownBy(teeInputStream::read).isInstanceOf(IOException.class);
     assertThatThrownBy(teeInputStream::requireWritten).hasMessage("No space left on device");
+  }
+
+  @Test
+  void aLinkIsFollowedEvenToAFileThatIsMissing() throws Exception {
+    Path link = Files.createSymbolicLink(directory.resolve("latest"), file().getFileName());
+    for (int save = 0; save < 2; save++) {
+      SnapshotHeader saved = SnapshotFile.save(registrar.snapshot(), link, Progress.NONE);
+      assertThat(link).isSymbolicLink();
+      assertThat(SnapshotFile.verify(file(), Progress.NONE)).isEqualTo(saved);
+    }
+    Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+    assertThatThrownBy(() -> SnapshotFile.save(registrar.snapshot(), loop, Progress.NONE))
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aPipeCarriesIt() throws Exception {
+    assertThat(new ProcessBuilder("mkfifo", file().toString()).start().waitFor()).isZero();
+    FutureTask<SnapshotHeader> read =
+        new FutureTask<>(() -> SnapshotFile.verify(file(), Progress.NONE));
+    new Thread(read).start();
+    SnapshotHeader saved = SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
+    assertThat(Files.isRegularFile(file())).isFalse();
+    assertThat(read.get()).isEqualTo(saved);
   }
 
   @Test

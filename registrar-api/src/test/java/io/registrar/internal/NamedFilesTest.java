@@ -1,0 +1,48 @@
+package io.registrar.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.SyncFailedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NamedFilesTest {
+  @TempDir private Path directory;
+  private int syncs;
+
+  @Test
+  void aDirectoryThatCannotBeSyncedTakesTheFile() throws IOException {
+    replace(0, "Invalid argument");
+    assertThat(directory.resolve("file")).hasContent("new");
+  }
+
+  @Test
+  void aBrokenDiskKeepsTheOldFile() {
+    assertThatThrownBy(() -> replace(0, "Input/output error"))
+        .isExactlyInstanceOf(IOException.class);
+    assertThat(directory.resolve("file")).hasContent("old");
+  }
+
+  @Test
+  void aFailureAfterTheRenameSaysThatTheFileIsWritten() {
+    assertThatThrownBy(() -> replace(1, "Input/output error"))
+        .isInstanceOf(SyncFailedException.class)
+        .hasMessageContaining("is written");
+    assertThat(directory.resolve("file")).hasContent("new");
+  }
+
+  private void replace(int goodSyncs, String error) throws IOException {
+    NamedFiles.replace(
+        Files.writeString(directory.resolve("next"), "new"),
+        Files.writeString(directory.resolve("file"), "old"),
+        synced -> {
+          if (syncs++ >= goodSyncs) {
+            throw new IOException(error);
+          }
+        });
+  }
+}
