@@ -31,14 +31,20 @@ public final class Main {
       err.println("registrar: " + e.getMessage());
       return ExitStatus.CANNOT_RUN.status();
     }
-    return line.setOut(out)
+    line.setOut(out)
         .setErr(err)
         .setExpandAtFiles(false)
         .registerConverter(Path.class, PathText::parse)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(Main::wrongUsage)
-        .setExecutionExceptionHandler(Main::failed)
-        .execute(Arrays.stream(arguments).map(Main::underscored).toArray(String[]::new));
+        .setExecutionExceptionHandler(Main::failed);
+    int status =
+        line.execute(Arrays.stream(arguments).map(Main::underscored).toArray(String[]::new));
+    if (out.checkError() && status != ExitStatus.CANNOT_RUN.status()) {
+      err.println("registrar: the verb has run, but standard output cannot be written");
+      return status == ExitStatus.OK.status() ? ExitStatus.CANNOT_RUN.status() : status;
+    }
+    return status;
   }
 
   private static int wrongUsage(ParameterException e, String[] arguments) {

@@ -8,14 +8,18 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.SyncFailedException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,15 +43,9 @@ import picocli.CommandLine.Spec;
     })
 public final class CredentialVerb implements Callable<Integer> {
   private static final String INPUT = "-";
+  private static final String FOR_OTHERS = " for-others";
   private static final int MAX_PASSWORD_BYTES = 72; // bcrypt's input limit
   private static final int MIN_PASSWORD_LENGTH = 8;
-
-  private enum Role {
-    AGENT,
-    READER,
-    OPERATOR,
-    ADMINISTRATOR
-  }
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -61,11 +59,10 @@ public final class CredentialVerb implements Callable<Integer> {
   @Option(
       names = "--role",
       paramLabel = "ROLE",
-      defaultValue = "agent",
       description =
           "agent (registers only itself), reader, operator (changes records) or"
-              + " administrator (also changes members). Default: ${DEFAULT-VALUE}")
-  private String role = "agent";
+              + " administrator (also changes members). Default: the rights that NAME has, or agent.")
+  private @Nullable String role;
 
   @Option(
       names = "--file",
@@ -102,7 +99,7 @@ public final class CredentialVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException {
-    String known = role();
+    requireKnownRole();
     if (password && certificate) {
       throw misused("--password and --certificate exclude each other");
     }
@@ -111,35 +108,61 @@ public final class CredentialVerb implements Callable<Integer> {
       if (password && all.size() != 1) {
         throw misused("--password is for one name");
       }
-      Map<String, String> lines = new LinkedHashMap<>();
-      List<String> secrets = new ArrayList<>();
-      for (String name : all) {
-        String encoded = Login.encoded(name);
-        lines.put(
-            encoded,
-            encoded
-                + " "
-                + known
-                + " "
-                + proof(encoded, secrets)
-                + (forOthers ? " for-others" : ""));
+      if (all.contains("")) {
+        throw misused("a NAME must not be empty");
       }
+      Map<String, String> proofs = new LinkedHashMap<>();
+      List<String> secrets = new ArrayList<>();
+      for (String name : new LinkedHashSet<>(all)) {
+        proofs.put(name, proof(Login.encoded(name), secrets));
+      }
+      PrintWriter out = spec.commandLine().getOut();
       new MastersFile(file)
-          .add(lines, replace ? MastersFile.ExistingLines.REMOVE : MastersFile.ExistingLines.KEEP);
-      secrets.forEach(line -> spec.commandLine().getOut().println(line));
+          .change(
+              lines -> with(lines, proofs),
+              () -> {
+                secrets.forEach(out::println);
+                return !out.checkError();
+              });
       return ExitStatus.OK.status();
-    } catch (IOException e) {
-      throw new CannotRunException("no credential was added: " + e, e);
+    } catch (SyncFailedException e) {
+      throw new CannotRunException(String.valueOf(e.getMessage()), e);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CannotRunException("no credential was added to " + file + ": " + e, e);
     }
   }
 
-  private String role() {
-    for (Role one : Role.values()) {
-      if (one.name().toLowerCase(Locale.ROOT).equals(role)) {
-        return role;
+  /** Adds a line for each name. Masters refuse a file that gives one name different rights. */
+  private List<String> with(List<String> lines, Map<String, String> proofs) {
+    List<String> all = new ArrayList<>();
+    Map<String, String> had = new HashMap<>();
+    for (String line : lines) {
+      String[] words = line.strip().split("\\s+");
+      String name = words.length < 3 || words[0].startsWith("#") ? "" : Login.decoded(words[0]);
+      if (proofs.containsKey(name)) {
+        had.putIfAbsent(name, words[1] + (words.length > 3 ? FOR_OTHERS : ""));
+      }
+      if (!replace || !proofs.containsKey(name)) {
+        all.add(line);
       }
     }
-    throw misused("--role must be agent, reader, operator or administrator; got '" + role + "'");
+    proofs.forEach(
+        (name, proof) -> {
+          String base = role == null ? had.getOrDefault(name, "agent") : role;
+          String plain = base.replace(FOR_OTHERS, "");
+          String suffix = forOthers || base.endsWith(FOR_OTHERS) ? FOR_OTHERS : "";
+          if (!replace && had.containsKey(name) && !had.get(name).equals(plain + suffix)) {
+            throw misused(name + " is '" + had.get(name) + "'; to change that, give --replace");
+          }
+          all.add(Login.encoded(name) + " " + plain + " " + proof + suffix);
+        });
+    return all;
+  }
+
+  private void requireKnownRole() {
+    if (role != null && !List.of("agent", "reader", "operator", "administrator").contains(role)) {
+      throw misused("--role must be agent, reader, operator or administrator; got '" + role + "'");
+    }
   }
 
   private String proof(String name, List<String> secrets) throws IOException {

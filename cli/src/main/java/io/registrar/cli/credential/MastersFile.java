@@ -1,56 +1,81 @@
 package io.registrar.cli.credential;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.registrar.disk.DurableNames;
 import io.registrar.disk.SavedText;
+import io.registrar.internal.NamedFiles;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** The masters' credentials file, with one credential per line. It is replaced atomically. */
 record MastersFile(Path path) {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
 
-  /** What to do with a name's existing lines. */
-  enum ExistingLines {
-    KEEP,
-    REMOVE
-  }
-
-  /**
-   * Adds lines at the end.
-   *
-   * @param lines keyed by login name
-   */
-  void add(Map<String, String> lines, ExistingLines existing) throws IOException {
-    Path real = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
-    List<String> all = new ArrayList<>();
-    boolean exists = Files.exists(real);
-    if (exists) {
-      for (String line : SavedText.lines(real)) {
-        String name = line.strip().split("\\s+", 2)[0];
-        if (existing == ExistingLines.KEEP || !lines.containsKey(name)) {
-          all.add(line);
+  /** Edits, one caller at a time. Takes effect only if the secrets could be {@code printed}. */
+  void change(UnaryOperator<List<String>> edit, BooleanSupplier printed) throws IOException {
+    if (NamedFiles.isStream(path)) {
+      throw new IOException("--file must be a regular file");
+    }
+    Path real = NamedFiles.followed(path);
+    Path lock = real.resolveSibling(real.getFileName() + ".lock");
+    Path next = real.resolveSibling(real.getFileName() + ".new");
+    // The lock file is deleted so as not to bar another user. Who waited on it must start again.
+    while (true) {
+      try (FileChannel held = FileChannel.open(lock, CREATE, WRITE, NOFOLLOW_LINKS);
+          FileLock turn = held.lock();
+          FileChannel named = FileChannel.open(lock, CREATE, WRITE, NOFOLLOW_LINKS)) {
+        if (isLockedHere(named)) {
+          try {
+            write(real, next, edit);
+            if (!printed.getAsBoolean()) {
+              throw new IOException("standard output cannot be written");
+            }
+            NamedFiles.replace(next, real, DurableNames::sync);
+            return;
+          } finally {
+            Files.deleteIfExists(next);
+            Files.delete(lock);
+          }
         }
       }
     }
-    all.addAll(lines.values());
-    Path next = real.resolveSibling(real.getFileName() + ".new");
+  }
+
+  private static boolean isLockedHere(FileChannel file) throws IOException {
+    try (FileLock other = file.tryLock()) {
+      return false;
+    } catch (OverlappingFileLockException e) {
+      return true;
+    }
+  }
+
+  private static void write(Path real, Path next, UnaryOperator<List<String>> edit)
+      throws IOException {
+    boolean exists = Files.exists(real);
+    List<String> lines = edit.apply(exists ? SavedText.lines(real) : List.of());
     Files.deleteIfExists(next);
     Files.createFile(next, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-    Files.write(next, all);
+    Files.writeString(next, String.join("\n", lines) + "\n", WRITE, SYNC);
     if (exists) {
       copyOwnership(real, next);
     }
-    Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Copies owner, group and permissions, because masters may run as a different user. */

@@ -64,7 +64,7 @@ public final class WatchVerb extends LookVerb {
           "--seconds and --times must be 1 or more; got " + seconds + ", " + times);
     }
     int status = super.call();
-    for (int polls = 1; polls < times; polls++) {
+    for (int polls = 1; polls < times && !out().checkError(); polls++) {
       TimeUnit.SECONDS.sleep(seconds);
       status = super.call();
     }

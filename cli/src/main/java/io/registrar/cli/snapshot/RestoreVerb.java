@@ -10,12 +10,17 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
+import io.registrar.internal.NamedFiles;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Capability;
+import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
@@ -41,7 +46,7 @@ final class RestoreVerb implements Callable<Integer> {
   private final CommandSpec spec;
   private final RegistryLocation place;
 
-  @Parameters(paramLabel = "FILE", description = "A snapshot.")
+  @Parameters(paramLabel = "FILE", description = "A snapshot; - is standard input.")
   private @Nullable Path file;
 
   @Option(
@@ -71,10 +76,9 @@ final class RestoreVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException {
-    Path from = Objects.requireNonNull(file);
     PrintWriter err = spec.commandLine().getErr();
     place.checkTarget();
-    verify(from, err);
+    Path from = verified(Objects.requireNonNull(file), err);
     try (FileOwnership owner = place.preserveOwnership();
         Storage target = place.make()) {
       if (!target.capabilities().contains(Capability.DURABLE)) {
@@ -102,9 +106,22 @@ final class RestoreVerb implements Callable<Integer> {
   }
 
   /** Runs first, so that a damaged file does not leave a new, empty storage behind. */
-  private static void verify(Path file, PrintWriter err) throws CannotRunException {
+  private static Path verified(Path file, PrintWriter err) throws CannotRunException {
+    ProgressReporter progress = new ProgressReporter(err, "verified");
     try {
-      SnapshotFile.verify(file, new ProgressReporter(err, "verified"));
+      if (!NamedFiles.isStream(file)) {
+        SnapshotFile.verify(file, progress);
+        return file;
+      }
+      Path copy = Files.createTempFile("registrar", ".snapshot"); // a stream is read only once
+      copy.toFile().deleteOnExit();
+      try (Snapshot sent = SnapshotFile.open(file);
+          OutputStream out = Files.newOutputStream(copy)) {
+        SnapshotFile.write(sent, out, progress);
+      }
+      return copy;
+    } catch (IOException e) {
+      throw new CannotRunException(file + " cannot be copied to java.io.tmpdir: " + e, e);
     } catch (StorageException e) {
       throw new CannotRunException(e.getMessage() + "; nothing was changed", e);
     }

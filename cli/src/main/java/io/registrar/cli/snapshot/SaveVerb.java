@@ -7,6 +7,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistrySource;
+import io.registrar.internal.NamedFiles;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;
@@ -14,11 +15,14 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.SyncFailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -36,7 +40,7 @@ final class SaveVerb implements Callable<Integer> {
   private final CommandSpec spec;
   private final RegistrySource source;
 
-  @Parameters(paramLabel = "FILE", description = "The file to write.")
+  @Parameters(paramLabel = "FILE", description = "The file or pipe; - is standard output.")
   private @Nullable Path file;
 
   SaveVerb(StorageCatalog catalog) {
@@ -57,11 +61,14 @@ final class SaveVerb implements Callable<Integer> {
     }
     Progress progress = new ProgressReporter(spec.commandLine().getErr(), "saved");
     try {
-      SnapshotHeader saved = save(target, progress);
-      spec.commandLine().getOut().println("saved " + SnapshotTable.sentence(saved) + " to " + file);
+      CommandLine line = spec.commandLine();
+      PrintWriter report = NamedFiles.isStandardOutput(target) ? line.getErr() : line.getOut();
+      report.println("saved " + SnapshotTable.sentence(save(target, progress)) + " to " + file);
       return ExitStatus.OK.status();
     } catch (StorageException e) {
       throw new CannotRunException(e.getMessage() + "; nothing was saved", e);
+    } catch (SyncFailedException e) {
+      throw new CannotRunException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw new CannotRunException(
           file + " cannot be written (" + e.getMessage() + "); nothing was saved", e);

@@ -42,7 +42,7 @@ public final class SnapshotVerb extends VerbGroup {
 
   @Command(name = "status", description = "Shows a snapshot's header without reading its records.")
   int status(
-      @Parameters(paramLabel = "FILE", description = "A snapshot.") Path file,
+      @Parameters(paramLabel = "FILE", description = "A snapshot, or -.") Path file,
       @Option(
               names = "--output",
               paramLabel = "FORM",
@@ -61,7 +61,7 @@ public final class SnapshotVerb extends VerbGroup {
   @Command(
       name = "verify",
       description = "Reads the whole file. Exits with status 4 if it is damaged or truncated.")
-  int verify(@Parameters(paramLabel = "FILE", description = "A snapshot.") Path file)
+  int verify(@Parameters(paramLabel = "FILE", description = "A snapshot, or -.") Path file)
       throws CannotRunException {
     try {
       SnapshotHeader header = SnapshotFile.verify(file, new ProgressReporter(err(), "verified"));

@@ -2,10 +2,13 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.internal.NamedFiles;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.report.TckReport;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +36,7 @@ public final class CompatibilityVerb implements Callable<Integer> {
       names = "--output",
       required = true,
       paramLabel = "FILE",
-      description = "The file to write; replaced if it exists.")
+      description = "The file to write; replaced if it exists. - is standard output.")
   private @Nullable Path output;
 
   @Option(
@@ -61,8 +64,10 @@ public final class CompatibilityVerb implements Callable<Integer> {
     List<String> known =
         StorageCatalog.discover().providers().stream().map(StorageProvider::name).toList();
     Path page = Objects.requireNonNull(output);
-    try {
-      Files.writeString(page, CompatibilityPage.of(read, known));
+    byte[] text = CompatibilityPage.of(read, known).getBytes(StandardCharsets.UTF_8);
+    try (OutputStream out =
+        NamedFiles.isStream(page) ? NamedFiles.append(page) : Files.newOutputStream(page)) {
+      out.write(text);
     } catch (IOException e) {
       throw new CannotRunException("--output=" + page + " cannot be written (" + e + ")", e);
     }

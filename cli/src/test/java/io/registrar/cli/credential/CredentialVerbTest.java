@@ -62,6 +62,26 @@ class CredentialVerbTest {
     assertThat(file).doesNotExist();
   }
 
+  @Test
+  void aRotationKeepsTheRightsAndOtherRightsNeedReplace() throws IOException {
+    Files.writeString(file, "a@b operator certificate for-others\n");
+    assertThat(run("a@b", "--role=reader")).isEqualTo(2);
+    assertThat(out.toString()).isEmpty();
+    assertThat(run("a@b")).isZero();
+    assertThat(Files.readAllLines(file))
+        .hasSize(2)
+        .allMatch(line -> line.matches(".* operator .* for-others"));
+    assertThat(run("a@b", "--replace", "--certificate")).isZero();
+    assertThat(file).hasContent("a%40b operator certificate for-others");
+  }
+
+  @Test
+  void aNameGivenTwiceGetsOneSecretAndAnEmptyOneNone() {
+    assertThat(run("")).isEqualTo(2);
+    assertThat(run("a", "a")).isZero();
+    assertThat(out.toString()).hasLineCount(1);
+  }
+
   private int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--file=" + file);
