@@ -1,5 +1,6 @@
 package io.registrar.example.fleet;
 
+import io.registrar.internal.NamedFiles;
 import io.registrar.login.MasterAccess;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.PathText;
@@ -150,7 +151,9 @@ public final class Main implements Callable<Integer> {
                 });
     line.getCommandSpec()
         .version("agent-fleet " + Main.class.getPackage().getImplementationVersion());
-    System.exit(line.execute(arguments));
+    int status = line.execute(arguments);
+    boolean unsaid = status == OK && System.out.checkError();
+    System.exit(unsaid ? cannot("standard output cannot be written") : status);
   }
 
   @Override
@@ -165,6 +168,7 @@ public final class Main implements Callable<Integer> {
     require(concurrency > 0, "--concurrency must be 1 or more");
     require(churn >= 0, "--churn must be 0 or more");
     try {
+      require(!NamedFiles.isStream(file), "--file=" + file + " must be a regular file");
       MasterAccess access =
           MasterAccess.open(
               masters, new MasterAccess.Files(credential, authority, null, null), System.getenv());

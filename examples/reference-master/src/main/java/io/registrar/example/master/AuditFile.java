@@ -1,24 +1,29 @@
 package io.registrar.example.master;
 
 import io.registrar.Registrar;
+import io.registrar.internal.NamedFiles;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Registry;
-import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Appends the history to a file, one entry per line, while this master leads. Resumes after the
- * file's last entry, so it also catches up on other leaders' terms. Commits never wait for it.
+ * file's last entry, so it also catches up on other leaders' terms. Commits never wait for it. A
+ * stream has no last entry, so each term writes the whole history to it.
  */
 final class AuditFile {
   private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
@@ -29,6 +34,7 @@ final class AuditFile {
   private final Registrar registrar;
   private final Path file;
   private long written = -1;
+  private @Nullable OutputStream stream; // kept open: closing it would end a pipe's reader
   private boolean failed;
 
   private AuditFile(Registrar registrar, Path file) {
@@ -52,6 +58,7 @@ final class AuditFile {
         .thenRun(
             () -> {
               timer.execute(follower::catchUp);
+              timer.execute(follower::closeStream);
               timer.shutdown();
             });
   }
@@ -73,32 +80,62 @@ final class AuditFile {
         && registry.after(AuditEntry.TYPE, AuditEntry.idOf(written)).findAny().isEmpty()) {
       return;
     }
-    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-      long last = lastEntry(out);
-      List<AuditEntry> history = AuditEntry.history(registry).toList();
-      long newest = history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
-      long after = newest < last ? 0 : last; // a new registry restarts the sequence
-      ByteArrayOutputStream lines = new ByteArrayOutputStream();
-      for (AuditEntry entry : history) {
-        if (entry.sequence() > after) {
-          lines.writeBytes(JSON.encode(entry, null));
-          lines.write('\n');
-        }
+    if (stream == null && NamedFiles.isStream(file)) {
+      stream = NamedFiles.append(file);
+    }
+    if (stream != null) {
+      written = write(registry, 0, stream);
+      return;
+    }
+    // Tells where a file that was rotated before this term had ended.
+    Path mark = file.resolveSibling("." + file.getFileName() + ".last");
+    try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+      long last = lastEntry(file, out);
+      if (last == 0 && Files.exists(mark)) {
+        last = lastEntry(mark, OutputStream.nullOutputStream());
       }
-      out.write(lines.toByteArray());
+      long newest = write(registry, last, out);
       out.getFD().sync();
       written = newest;
+    }
+    try {
+      Files.writeString(mark, "{\"sequence\":" + written + "}\n");
+    } catch (IOException e) {
+      LOG.debug("without {}, a new term repeats the history in a rotated file", mark, e);
+    }
+  }
+
+  private long write(Registry registry, long last, OutputStream out) throws IOException {
+    List<AuditEntry> history = AuditEntry.history(registry).toList();
+    long newest = history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
+    long after = Math.max(written, newest < last ? 0 : last); // a new registry restarts at 1
+    for (AuditEntry entry : history) {
+      if (entry.sequence() > after) {
+        String line = new String(JSON.encode(entry, null), StandardCharsets.UTF_8) + "\n";
+        out.write(line.getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    return newest;
+  }
+
+  private void closeStream() {
+    try (OutputStream open = stream) {
+      stream = null;
+    } catch (IOException e) {
+      LOG.warn("cannot close {}", file, e);
     }
   }
 
   /**
-   * Seeks to the end of the file and returns the last entry's sequence number. Existing content is
-   * never changed; a partial line left by a crash is only terminated.
+   * Returns the last entry's sequence number. Existing content is never changed; a partial line
+   * left by a crash is only terminated.
    */
-  private static long lastEntry(RandomAccessFile out) throws IOException {
-    byte[] end = new byte[(int) Math.min(out.length(), LONGEST_LINE)];
-    out.seek(out.length() - end.length);
-    out.readFully(end);
+  private static long lastEntry(Path file, OutputStream out) throws IOException {
+    byte[] end;
+    try (InputStream in = Files.newInputStream(file)) {
+      in.skipNBytes(Math.max(0, Files.size(file) - LONGEST_LINE));
+      end = in.readAllBytes();
+    }
     if (end.length > 0 && end[end.length - 1] != '\n') {
       out.write('\n');
     }

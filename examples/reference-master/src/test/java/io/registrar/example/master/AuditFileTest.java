@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.spi.StorageCatalog;
+import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -36,5 +37,41 @@ class AuditFileTest {
       await().until(() -> Files.readString(file).contains("agent deactivated"));
     }
     assertThat(Files.readAllLines(file)).hasSize(3);
+  }
+
+  @Test
+  void aRotationRepeatsNothingInThisTermOrTheNext(@TempDir Path directory) throws Exception {
+    Path file = Files.createFile(directory.resolve("audit.jsonl"));
+    StorageCatalog catalog = StorageCatalog.of(List.of(new ElectingProvider()));
+    for (List<String> term : List.of(List.of("a1", "a2"), List.of("a3"))) {
+      try (RunningMaster master =
+          RunningMaster.start(catalog, "--registry=electing", "--audit_file=" + file)
+              .awaitLeads()) {
+        for (String id : term) {
+          master.put("/agents/" + id, RunningMaster.AGENT);
+          master.post("/agents/" + id + "/deactivate");
+          await()
+              .until(() -> Files.exists(file) && Files.readString(file).contains('"' + id + '"'));
+          assertThat(Files.readAllLines(Files.move(file, directory.resolve(id)))).hasSize(1);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aPipeGetsEachEntry(@TempDir Path directory) throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    StorageCatalog catalog = StorageCatalog.of(List.of(new ElectingProvider()));
+    try (RunningMaster master =
+            RunningMaster.start(catalog, "--registry=electing", "--audit_file=" + pipe)
+                .awaitLeads();
+        BufferedReader lines = Files.newBufferedReader(pipe)) {
+      for (String id : List.of("a1", "a2")) {
+        master.put("/agents/" + id, RunningMaster.AGENT);
+        master.post("/agents/" + id + "/deactivate");
+        assertThat(lines.readLine()).contains('"' + id + '"');
+      }
+    }
   }
 }

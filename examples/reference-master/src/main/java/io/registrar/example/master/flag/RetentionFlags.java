@@ -50,7 +50,6 @@ public record RetentionFlags(
                         directory.toAbsolutePath(),
                         texts.get(BACKUP_INTERVAL),
                         texts.get(BACKUP_KEEP)));
-    return new RetentionFlags(
-        backups, texts.get(AUDIT_RETENTION), texts.find(AUDIT_FILE).map(Path::toAbsolutePath));
+    return new RetentionFlags(backups, texts.get(AUDIT_RETENTION), texts.find(AUDIT_FILE));
   }
 }
