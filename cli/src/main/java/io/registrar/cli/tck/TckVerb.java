@@ -137,7 +137,7 @@ public final class TckVerb implements Callable<Integer> {
           "the kit has no test " + only + "; give a test name or a rule number such as 2.3");
     }
     if (Files.notExists(directory.resolve("report.json"))) {
-      out.println("Proves nothing: no test has opened the storage.");
+      out.println("Proves nothing: no test has opened the storage, or no report could be written.");
       return ExitStatus.NOT_KEPT.status();
     }
     TckReport result = read(directory);
