@@ -1,6 +1,5 @@
 package io.registrar.disk;
 
-import io.registrar.internal.NamedFiles;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -78,7 +77,7 @@ public final class PendingFile implements AutoCloseable {
     if (written != null) {
       channel.force(true);
       target.close();
-      NamedFiles.replace(written, name, DurableNames::sync);
+      NamedFiles.replace(written, name);
     } else if (Files.isRegularFile(name.equals(NamedFiles.STANDARD) ? STDOUT : name)) {
       channel.force(true);
     }

@@ -5,9 +5,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.registrar.disk.DurableNames;
+import io.registrar.disk.NamedFiles;
 import io.registrar.disk.SavedText;
-import io.registrar.internal.NamedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -47,7 +46,7 @@ record MastersFile(Path path) {
             if (!printed.getAsBoolean()) {
               throw new IOException("standard output cannot be written");
             }
-            NamedFiles.replace(next, real, DurableNames::sync);
+            NamedFiles.replace(next, real);
             return;
           } finally {
             Files.deleteIfExists(next);

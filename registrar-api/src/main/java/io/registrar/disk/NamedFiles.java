@@ -1,4 +1,4 @@
-package io.registrar.internal;
+package io.registrar.disk;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
@@ -61,13 +61,16 @@ public final class NamedFiles {
     return new FileOutputStream(stream.toFile(), true);
   }
 
-  /** Syncs a directory. */
-  public interface Sync {
+  interface Sync {
     void of(Path directory) throws IOException;
   }
 
   /** Renames a file over its sibling; durably, unless the directory cannot be synced at all. */
-  public static void replace(Path written, Path name, Sync sync) throws IOException {
+  public static void replace(Path written, Path name) throws IOException {
+    replace(written, name, DurableNames::sync);
+  }
+
+  static void replace(Path written, Path name, Sync sync) throws IOException {
     Path directory = name.resolveSibling(".");
     boolean syncs = true;
     try {

@@ -1,4 +1,4 @@
-package io.registrar.internal;
+package io.registrar.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
