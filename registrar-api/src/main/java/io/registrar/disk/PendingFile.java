@@ -1,5 +1,6 @@
 package io.registrar.disk;
 
+import io.registrar.disk.internal.NamedFiles;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;

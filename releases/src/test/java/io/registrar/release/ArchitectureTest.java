@@ -52,10 +52,11 @@ class ArchitectureTest {
   static final ArchRule filesOnADiskKnowNothingOfRegistries =
       noClasses()
           .that()
-          .resideInAPackage("io.registrar.disk")
+          .resideInAPackage("io.registrar.disk..")
           .should()
           .dependOnClassesThat(
-              resideInAPackage("io.registrar..").and(resideOutsideOfPackage("io.registrar.disk")));
+              resideInAPackage("io.registrar..")
+                  .and(resideOutsideOfPackage("io.registrar.disk..")));
 
   @ArchTest
   static final ArchRule recordsKnowNoRegistrar =

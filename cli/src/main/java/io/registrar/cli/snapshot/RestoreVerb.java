@@ -10,7 +10,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
-import io.registrar.disk.NamedFiles;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;

@@ -7,7 +7,7 @@ import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistrySource;
-import io.registrar.disk.NamedFiles;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.snapshot.Selection;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.snapshot.SnapshotHeader;

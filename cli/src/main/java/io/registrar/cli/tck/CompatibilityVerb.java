@@ -2,7 +2,7 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.disk.NamedFiles;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.report.TckReport;

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** The promised signatures of all releases, sorted, one a line. It only grows. */
 final class Listing {
-  private static final String INTERNAL = "io.registrar.internal.";
+  private static final Pattern INTERNAL = Pattern.compile("io\\.registrar\\.(disk\\.)?internal\\.");
 
   private final Set<String> lines;
 
@@ -34,7 +35,7 @@ final class Listing {
     types.stream()
         .flatMap(type -> new TypeSignatures(type).promised().stream())
         .map(Signature::toString)
-        .filter(line -> !line.contains(INTERNAL))
+        .filter(line -> !INTERNAL.matcher(line).find())
         .forEach(all::add);
     return new Listing(all);
   }

@@ -1,6 +1,6 @@
 package io.registrar.example.fleet;
 
-import io.registrar.disk.NamedFiles;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.login.MasterAccess;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.PathText;

@@ -1,7 +1,7 @@
 package io.registrar.example.master;
 
 import io.registrar.Registrar;
-import io.registrar.disk.NamedFiles;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Registry;

@@ -1,8 +1,9 @@
-package io.registrar.disk;
+package io.registrar.disk.internal;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
+import io.registrar.disk.DurableNames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
