@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's credentials and TLS settings. A standby can redirect to any address, so the secret is
- * sent only to configured addresses, or to servers verified by the configured CA.
+ * sent only to configured addresses and below their paths, or to servers verified by the configured
+ * CA.
  */
 public final class MasterAccess {
   private final Set<String> given;
@@ -79,7 +80,7 @@ public final class MasterAccess {
             ? Optional.empty()
             : Optional.of(Pem.identity(certificate, key));
     return new MasterAccess(
-        masters.stream().map(MasterAccess::origin).collect(Collectors.toUnmodifiableSet()),
+        masters.stream().map(MasterAccess::folder).collect(Collectors.toUnmodifiableSet()),
         Login.read(Optional.ofNullable(files.credential()), environment),
         files.authority() != null,
         Pem.client(Optional.ofNullable(files.authority()), own));
@@ -106,10 +107,12 @@ public final class MasterAccess {
   }
 
   private boolean isTrusted(URI at) {
-    return given.contains(origin(at)) || certified && "https".equalsIgnoreCase(at.getScheme());
+    return given.stream().anyMatch(folder(at)::startsWith)
+        || certified && "https".equalsIgnoreCase(at.getScheme());
   }
 
-  private static String origin(URI address) {
-    return address.getScheme() + "://" + address.getAuthority();
+  private static String folder(URI address) {
+    String path = address.normalize().getRawPath() + "/";
+    return address.getScheme() + "://" + address.getAuthority() + path.replaceFirst("/+$", "/");
   }
 }

@@ -2,6 +2,7 @@ package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.MasterUrls;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
@@ -58,8 +59,9 @@ final class ClusterProbe {
         Set<URI> discovered = new LinkedHashSet<>();
         for (Future<MasterReport> each : asked) {
           MasterReport answer = each.get();
-          answers.put(authority(answer.asked()), answer);
-          discovered.addAll(others(answer.status()));
+          answers.put(key(answer.asked()), answer);
+          others(answer.status())
+              .forEach(other -> discovered.add(MasterUrls.withPath(other, answer.asked(), given)));
         }
         discovered.removeIf(master -> isKnown(master, answers));
         next = discovered;
@@ -76,7 +78,9 @@ final class ClusterProbe {
     Instant sent = Instant.now();
     try {
       JsonNode status = client.at(master).ask("GET", "/status", BodyPublishers.noBody());
-      return MasterReport.of(master, status, sent, Instant.now());
+      return status.has("state")
+          ? MasterReport.of(master, status, sent, Instant.now())
+          : MasterReport.none(master, "the server at " + master + " is not a master");
     } catch (CannotRunException e) {
       return MasterReport.none(master, String.valueOf(e.getMessage()));
     }
@@ -93,7 +97,7 @@ final class ClusterProbe {
   private static void add(String address, Set<URI> others) {
     try {
       URI uri = URI.create(address);
-      if (uri.getHost() != null && String.valueOf(uri.getScheme()).matches("https?")) {
+      if (MasterUrls.isValid(uri)) {
         others.add(uri);
       }
     } catch (IllegalArgumentException e) {
@@ -103,13 +107,13 @@ final class ClusterProbe {
 
   /** Matches both the address that was queried and the one that the master advertises. */
   private static boolean isKnown(URI master, Map<String, MasterReport> answers) {
-    return answers.containsKey(authority(master))
+    return answers.containsKey(key(master))
         || answers.values().stream()
-            .anyMatch(answer -> authority(URI.create(answer.address())).equals(authority(master)));
+            .anyMatch(answer -> key(URI.create(answer.address())).equals(key(master)));
   }
 
-  private static String authority(URI master) {
-    return String.valueOf(master.getAuthority());
+  private static String key(URI master) {
+    return master.getAuthority() + String.valueOf(master.getRawPath()).replaceFirst("/+$", "");
   }
 
   private static Thread daemon(Runnable task) {

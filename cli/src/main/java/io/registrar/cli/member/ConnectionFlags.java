@@ -1,6 +1,7 @@
 package io.registrar.cli.member;
 
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -82,10 +83,10 @@ public final class ConnectionFlags {
 
   MasterClient client(CommandLine verb, String checkCommand, Duration timeLimit)
       throws CannotRunException {
+    MasterUrls.allowHostHeader();
     List<URI> given = given();
     for (URI master : given) {
-      String scheme = String.valueOf(master.getScheme());
-      if (!scheme.equals("http") && !scheme.equals("https") || master.getHost() == null) {
+      if (!MasterUrls.isValid(master)) {
         throw new ParameterException(
             verb, "--master must be a URL such as " + DEFAULT_MASTER + "; got " + master);
       }

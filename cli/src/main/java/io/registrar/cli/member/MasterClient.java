@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -162,8 +163,7 @@ public final class MasterClient {
       if (response.statusCode() != 200) {
         try (InputStream body = response.body()) {
           String errorBody = new String(body.readAllBytes(), StandardCharsets.UTF_8);
-          throw new CannotRunException(
-              refusal(response.statusCode(), errorBody) + hint(response), null);
+          throw refusal(response, errorBody);
         }
       }
       return new IdleTimeoutStream(response.body(), timeLimit);
@@ -230,8 +230,7 @@ public final class MasterClient {
     CompletableFuture.delayedExecutor(within.toMillis(), TimeUnit.MILLISECONDS)
         .execute(response.body()::close);
     if (response.statusCode() != 200) {
-      String refusal = refusal(response.statusCode(), readBody(response));
-      throw new CannotRunException(refusal + hint(response), null);
+      throw refusal(response, readBody(response));
     }
     return response;
   }
@@ -255,29 +254,27 @@ public final class MasterClient {
   private <T> HttpResponse<T> follow(
       URI first, Call call, BodyHandler<T> form, BodyCloser<T> closer)
       throws IOException, InterruptedException {
-    URI at = first.resolve(call.path());
+    URI base = first;
     for (int sent = 0; ; sent++) {
+      URI at = MasterUrls.at(base, call.path());
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(at).timeout(call.within()).method(call.method(), call.body());
+          MasterUrls.request(at).timeout(call.within()).method(call.method(), call.body());
       call.headers().forEach(request::header);
       access.authorization(at).ifPresent(header -> request.header("Authorization", header));
       HttpResponse<T> response = http.send(request.build(), form);
-      Optional<String> location = response.headers().firstValue("Location");
-      if (response.statusCode() != TEMPORARY_REDIRECT
-          || location.isEmpty()
-          || sent == MAX_REDIRECTS) {
+      String location = response.headers().firstValue("Location").orElse("/");
+      Optional<URI> next = MasterUrls.redirected(base, call.path(), location, masters);
+      if (response.statusCode() != TEMPORARY_REDIRECT || next.isEmpty() || sent == MAX_REDIRECTS) {
         return response;
       }
       closer.close(response.body());
-      at = at.resolve(location.get());
+      base = next.get();
     }
   }
 
   private String hint(HttpResponse<?> response) {
-    return response.statusCode() == UNAUTHORIZED && access.keepsBack(response.uri())
-        ? "; no secret was sent to "
-            + response.uri().resolve("/")
-            + ", because that address was not given: add it to --master, or give --tls_ca"
+    return response.statusCode() == UNAUTHORIZED && access.keepsBack(MasterUrls.asked(response))
+        ? "; no secret was sent to that URL, because its address was not given: add it to --master, or give --tls_ca"
         : "";
   }
 
@@ -289,29 +286,31 @@ public final class MasterClient {
     }
   }
 
-  private String refusal(int status, String body) {
-    try {
-      JsonNode errorBody = JSON.readTree(body).path("error");
-      if (errorBody.isTextual()) {
-        return errorBody.asText();
-      }
-    } catch (JsonProcessingException e) {
-      return "the server at "
-          + master
-          + " answers "
-          + status
-          + ", and is not a master: "
-          + e.getOriginalMessage();
-    }
-    return "the server at " + master + " answers " + status + ", and is not a master";
+  /** Always names the URL: a proxy's errors can look like a master's. */
+  private CannotRunException refusal(HttpResponse<?> response, String body) {
+    String answer = MasterUrls.asked(response) + " answers " + response.statusCode();
+    JsonNode error = parse(body).path("error");
+    return new CannotRunException(
+        error.isTextual()
+            ? error.asText() + " (" + answer + ")" + hint(response)
+            : "the server at " + answer + ", and is not a master",
+        null);
   }
 
   private JsonNode read(String text) throws CannotRunException {
+    JsonNode read = parse(text);
+    if (!read.isContainerNode()) {
+      throw new CannotRunException(
+          "the server at " + master + " is not a master: its response is not JSON", null);
+    }
+    return read;
+  }
+
+  private static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new CannotRunException(
-          "the server at " + master + " is not a master: its response is not JSON", e);
+      return JSON.missingNode(); // the callers say whose answer it was
     }
   }
 }

@@ -53,6 +53,19 @@ class LeaderVerbTest {
   }
 
   @Test
+  void thePathOfAProxyIsKeptAndNamedInErrors() throws Exception {
+    String proxy =
+        masters.start(
+            new Answers()
+                .to("GET /a/logging", "{'level':'info'}")
+                .to("GET /b/logging", "{'error':'Not Found'}"));
+    assertThat(masters.run(new LoggingVerb(), "--master=" + proxy + "/a/")).isZero();
+    assertThat(masters.run(new LoggingVerb(), "--master=" + proxy + "/b")).isNotZero();
+    assertThat(masters.printed()).contains("Not Found", proxy + "/b/logging");
+    assertThat(masters.asked).containsExactly("GET /a/logging", "GET /b/logging");
+  }
+
+  @Test
   void howMuchAMasterLogs() throws Exception {
     String now = "{'level':'info','loggers':{'io.registrar.log':'debug'}}";
     String master = masters.start(new Answers().to("GET /logging", now).to("PUT /logging", now));

@@ -1,5 +1,6 @@
 package io.registrar.example.fleet;
 
+import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.net.URI;
@@ -143,13 +144,14 @@ final class AgentClient implements AutoCloseable {
   /** The leader's whole registry, as JSON. */
   byte[] registry() throws IOException, InterruptedException {
     URI master = leader.find().address();
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(master.resolve("/registry")).timeout(REQUEST_TIMEOUT);
+    URI url = MasterUrls.at(master, "/registry");
+    HttpRequest.Builder request = MasterUrls.request(url).timeout(REQUEST_TIMEOUT);
     access.authorization(master).ifPresent(header -> request.header("Authorization", header));
     HttpResponse<byte[]> response = http.send(request.build(), BodyHandlers.ofByteArray());
     if (response.statusCode() != 200) {
       throw new IOException(
-          "the master answers /registry with "
+          url
+              + " answers with "
               + response.statusCode()
               + " "
               + new String(response.body(), StandardCharsets.UTF_8));

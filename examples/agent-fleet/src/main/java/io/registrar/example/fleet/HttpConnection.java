@@ -1,5 +1,6 @@
 package io.registrar.example.fleet;
 
+import io.registrar.internal.MasterUrls;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,11 +30,13 @@ final class HttpConnection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private final String host;
+  private final String prefix;
   private volatile boolean reusable = true;
 
-  private HttpConnection(Socket socket, String host) throws IOException {
+  private HttpConnection(Socket socket, URI master) throws IOException {
     this.socket = socket;
-    this.host = host;
+    this.host = master.getAuthority();
+    this.prefix = MasterUrls.at(master, "").getRawPath();
     this.in = new BufferedInputStream(socket.getInputStream());
   }
 
@@ -44,14 +47,15 @@ final class HttpConnection implements AutoCloseable {
   static HttpConnection to(URI master, SSLContext tls, Duration connect, Duration timeout)
       throws IOException {
     boolean secured = master.getScheme().equals("https");
-    int port = master.getPort() < 0 ? (secured ? 443 : 80) : master.getPort();
+    URI dialed = MasterUrls.dialed(master);
+    int port = dialed.getPort() < 0 ? (secured ? 443 : 80) : dialed.getPort();
     Socket socket = new Socket();
     try {
-      socket.connect(new InetSocketAddress(master.getHost(), port), (int) connect.toMillis());
+      socket.connect(new InetSocketAddress(dialed.getHost(), port), (int) connect.toMillis());
       socket.setTcpNoDelay(true);
       socket.setSoTimeout((int) timeout.toMillis());
       return new HttpConnection(
-          secured ? secured(socket, tls, master.getHost(), port) : socket, master.getAuthority());
+          secured ? secured(socket, tls, dialed.getHost(), port) : socket, master);
     } catch (IOException e) {
       socket.close();
       throw e;
@@ -79,6 +83,7 @@ final class HttpConnection implements AutoCloseable {
     byte[] head =
         (method
                 + " "
+                + prefix
                 + path
                 + " HTTP/1.1\r\nHost: "
                 + host

@@ -2,6 +2,7 @@ package io.registrar.example.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.internal.MasterUrls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -76,22 +77,23 @@ final class LeaderSearch {
   }
 
   private Found ask(URI master) throws IOException, InterruptedException {
-    HttpResponse<String> ready = get(master.resolve("/health/ready"));
+    HttpResponse<String> ready = get(master, "/health/ready");
     if (ready.statusCode() == 200) {
       return found(master, ready.body());
     }
     Optional<URI> leader = redirected(master);
     if (leader.isPresent() && !leader.get().equals(master)) {
-      HttpResponse<String> there = get(leader.get().resolve("/health/ready"));
+      HttpResponse<String> there = get(leader.get(), "/health/ready");
       if (there.statusCode() == 200) {
         return found(leader.get(), there.body());
       }
     }
-    throw new IOException("the master returned " + ready.statusCode() + " " + ready.body());
+    throw new IOException(
+        MasterUrls.asked(ready) + " returned " + ready.statusCode() + " " + ready.body());
   }
 
   private Found found(URI master, String health) throws IOException {
-    JsonNode epoch = JSON.readTree(health).get("epoch");
+    JsonNode epoch = health.startsWith("{") ? JSON.readTree(health).get("epoch") : null;
     if (epoch == null) {
       throw new IOException(master + " is not a master: its /health/ready reports no epoch");
     }
@@ -104,20 +106,16 @@ final class LeaderSearch {
 
   /** The leader's base URL, if this master redirects to it. */
   private Optional<URI> redirected(URI master) throws IOException, InterruptedException {
-    HttpResponse<String> answer = get(master.resolve("/redirect"));
+    HttpResponse<String> answer = get(master, "/redirect");
     Optional<String> location = answer.headers().firstValue("Location");
-    if (answer.statusCode() != 307 || location.isEmpty()) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(master.resolve(location.get()).resolve("/"));
-    } catch (IllegalArgumentException e) {
-      throw new IOException(
-          master + " redirects to '" + location.get() + "', which is not a URL", e);
-    }
+    return location
+        .filter(any -> answer.statusCode() == 307)
+        .flatMap(leader -> MasterUrls.redirected(master, "/", leader, given));
   }
 
-  private HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
-    return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), BodyHandlers.ofString());
+  private HttpResponse<String> get(URI master, String route)
+      throws IOException, InterruptedException {
+    HttpRequest request = MasterUrls.request(MasterUrls.at(master, route)).timeout(TIMEOUT).build();
+    return http.send(request, BodyHandlers.ofString());
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.example.fleet;
 
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.PathText;
@@ -158,10 +159,10 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    MasterUrls.allowHostHeader();
     for (URI master : masters) {
       require(
-          ("http".equals(master.getScheme()) || "https".equals(master.getScheme()))
-              && master.getHost() != null,
+          MasterUrls.isValid(master),
           "--master must be a URL such as http://127.0.0.1:5050; got '" + master + "'");
     }
     require(check || agents > 0, "--agents=N is needed: how many agents register, 1 or more");
@@ -178,7 +179,8 @@ public final class Main implements Callable<Integer> {
       return cannot(
           "there is no master at "
               + masters.stream().map(URI::toString).collect(Collectors.joining(", "))
-              + "; is it running?");
+              + "; is it running?"
+              + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")"));
     } catch (IOException | TimeoutException e) {
       return cannot(String.valueOf(e.getMessage()));
     }

@@ -35,7 +35,7 @@ final class LoginResource implements Resource {
       throw new RequestException(401, "log in with a name and a password")
           .with("WWW-Authenticate", AccessFilter.CHALLENGE);
     }
-    ctx.header("Location", "/");
+    ctx.header("Location", "./"); // relative, so that a proxy's path is kept
     JsonResponses.send(
         ctx,
         SEE_OTHER,
