@@ -29,9 +29,12 @@ public final class SocketLogClient implements LogClient {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new ConnectionThreads.Factory("log-client-timer"));
   private final Set<SocketResponse> answers = ConcurrentHashMap.newKeySet();
+  private final Transport transport;
   private final Connector connector;
 
   private SocketLogClient(Transport transport) {
+    this.transport = transport;
+    timer.scheduleWithFixedDelay(transport::recheck, 1, 1, TimeUnit.SECONDS);
     connector = new Connector(transport, NetworkTiming.DEFAULT);
     long pulse = ClientHandler.PULSE.toMillis();
     timer.scheduleWithFixedDelay(
@@ -64,6 +67,7 @@ public final class SocketLogClient implements LogClient {
   /** Closes all open responses. Idempotent. */
   @Override
   public void close() {
+    transport.close();
     threads.close();
     timer.shutdownNow();
     answers.forEach(SocketResponse::close);

@@ -83,8 +83,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
       throw new IllegalStateException("the network is already started or closed");
     }
     Transport secured = Transport.of(options.security(), Optional.of(options.self()));
-    secured.checkListen(options.listen());
     transport = secured;
+    secured.checkListen(options.listen());
     PeerConnections peerConnections =
         new PeerConnections(options, book, meter, self, receiver, threads);
     ClientHandler answering = requests;
@@ -122,6 +122,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     long beat = Math.max(1, options.timing().pulse().toMillis() / 2);
     timer.scheduleWithFixedDelay(
         OutOfMemory.retrying(this::beatOrLog), beat, beat, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(OutOfMemory.retrying(secured::recheck), 1, 1, TimeUnit.SECONDS);
     newDialers.dialKnown();
   }
 
@@ -198,6 +199,9 @@ public final class SocketPeerNetwork implements PeerNetwork {
       }
     } catch (IOException e) {
       LOG.warn("The log's port could not be closed: {}", e.toString());
+    }
+    if (transport != null) {
+      transport.close();
     }
     limiter.close();
     timer.shutdownNow();

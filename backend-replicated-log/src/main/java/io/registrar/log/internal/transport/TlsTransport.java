@@ -1,14 +1,25 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.WatchedFiles;
+import io.registrar.log.net.Security;
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -26,13 +37,73 @@ final class TlsTransport implements Transport {
   /** The JDK's message when the peer aborts a handshake. */
   private static final String REFUSED_THERE = "Received fatal alert";
 
-  private final ThrottledLog log = new ThrottledLog();
-  private final PemFiles files;
-  private final ReloadingKey key;
+  private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
-  TlsTransport(PemFiles files) {
-    this.files = files;
-    this.key = new ReloadingKey(files::current);
+  private final ThrottledLog log = new ThrottledLog();
+  private final Path certificate;
+  private final WatchedFiles<TlsMaterial> files;
+  private final Map<Socket, Verified> open = new ConcurrentHashMap<>();
+
+  /** A connection, and the files that its peer was last checked against. */
+  private record Verified(boolean dialed, X509Certificate[] peer, TlsMaterial against) {}
+
+  /**
+   * @param self the member id that the certificate must name; empty for a client
+   */
+  TlsTransport(Security.MutualTls paths, Optional<MemberId> self) throws IOException {
+    this.certificate = paths.certificate();
+    this.files =
+        new WatchedFiles<>(
+            List.of(certificate, paths.key(), paths.authority()), () -> read(paths, self));
+  }
+
+  private TlsMaterial read(Security.MutualTls paths, Optional<MemberId> self) throws IOException {
+    TlsMaterial read = TlsMaterial.read(certificate, paths.key(), Optional.of(paths.authority()));
+    if (read.until().isBefore(Instant.now().plus(EXPIRY_WARNING))) {
+      log.warn(
+          "expiry",
+          "The certificate in {} has expired, or soon will: {}; put a new one into the file, which is"
+              + " read again",
+          certificate,
+          describe(read));
+    }
+    if (self.isPresent() && !MemberNames.of(read.chain().get(0)).contains(self.get())) {
+      throw new IOException(
+          "the certificate in %s is not for member %s: it needs the DNS name %s among its subject alternative names"
+              .formatted(certificate, self.get().value(), MemberNames.nameOf(self.get())));
+    }
+    return read;
+  }
+
+  private static String describe(TlsMaterial own) {
+    return own.describe() + (own.until().isBefore(Instant.now()) ? ": IT HAS EXPIRED" : "");
+  }
+
+  @Override
+  public void recheck() {
+    open.keySet().removeIf(Socket::isClosed);
+    open.replaceAll(this::recheck);
+  }
+
+  private Verified recheck(Socket raw, Verified before) {
+    TlsMaterial now = files.current();
+    try {
+      if (now != before.against() && before.dialed()) {
+        now.trust().checkServerTrusted(before.peer(), "UNKNOWN");
+      } else if (now != before.against()) {
+        now.trust().checkClientTrusted(before.peer(), "UNKNOWN");
+      }
+    } catch (CertificateException e) {
+      log.warn(
+          "revoked", "{} is no longer trusted: {}", raw.getRemoteSocketAddress(), e.toString());
+      Connection.close(raw);
+    }
+    return new Verified(before.dialed(), before.peer(), now);
+  }
+
+  @Override
+  public void close() {
+    files.close();
   }
 
   @Override
@@ -47,7 +118,7 @@ final class TlsTransport implements Transport {
 
   @Override
   public Optional<Instant> validUntil() {
-    return Optional.of(files.current().chain().get(0).getNotAfter().toInstant());
+    return Optional.of(files.current().until());
   }
 
   private static void checkResolved(InetSocketAddress address) throws IOException {
@@ -58,28 +129,23 @@ final class TlsTransport implements Transport {
 
   @Override
   public Socket dialed(Socket connected, Optional<MemberId> to) throws IOException {
-    SSLSocket socket = over(connected, to);
-    socket.setUseClientMode(true);
-    socket.startHandshake();
-    return socket;
+    return secure(connected, to, true);
   }
 
   @Override
   public Socket accepted(Socket connected) throws IOException {
-    SSLSocket socket = over(connected, Optional.empty());
-    socket.setUseClientMode(false);
-    socket.setNeedClientAuth(true);
-    socket.startHandshake();
-    return socket;
+    return secure(connected, Optional.empty(), false);
   }
 
-  private SSLSocket over(Socket connected, Optional<MemberId> to) throws IOException {
+  private SSLSocket secure(Socket connected, Optional<MemberId> to, boolean dialed)
+      throws IOException {
+    TlsMaterial now = files.current();
     SSLSocketFactory factory;
     try {
       SSLContext context = SSLContext.getInstance(VERSIONS[0]);
       context.init(
-          new KeyManager[] {key},
-          new TrustManager[] {new ReloadingTrust(files::current, to)},
+          new KeyManager[] {new PresentedKey(now)},
+          new TrustManager[] {new MemberTrust(now.trust(), to)},
           null);
       factory = context.getSocketFactory();
     } catch (GeneralSecurityException e) {
@@ -90,6 +156,13 @@ final class TlsTransport implements Transport {
             factory.createSocket(
                 connected, connected.getInetAddress().getHostAddress(), connected.getPort(), true);
     socket.setEnabledProtocols(VERSIONS);
+    socket.setUseClientMode(dialed);
+    socket.setNeedClientAuth(!dialed);
+    socket.startHandshake();
+    Certificate[] peer = socket.getSession().getPeerCertificates();
+    open.put(
+        connected,
+        new Verified(dialed, Arrays.copyOf(peer, peer.length, X509Certificate[].class), now));
     return socket;
   }
 
@@ -109,10 +182,11 @@ final class TlsTransport implements Transport {
     if (failure instanceof SSLException && why.contains(REFUSED_THERE)) {
       log.warn(
           "refused there",
-          "{} rejects this member's certificate ({}): {}",
+          "{} rejects this member's certificate ({}): {} ({})",
           whom,
           why,
-          files.describe(Instant.now()));
+          certificate,
+          describe(files.current()));
     }
   }
 }

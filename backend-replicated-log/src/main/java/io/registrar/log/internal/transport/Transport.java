@@ -50,6 +50,12 @@ interface Transport {
     return Optional.empty();
   }
 
+  /** Closes the connections whose peers the authorities no longer certify. Call regularly. */
+  default void recheck() {}
+
+  /** Stops watching files. */
+  default void close() {}
+
   /**
    * The transport that a {@link Security} asks for.
    *
@@ -58,7 +64,7 @@ interface Transport {
    */
   static Transport of(Security security, Optional<MemberId> self) throws IOException {
     if (security instanceof Security.MutualTls files) {
-      return new TlsTransport(new PemFiles(files, self));
+      return new TlsTransport(files, self);
     }
     return new PlainTransport(
         security instanceof Security.Insecure

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.registrar.internal.TlsMaterial;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.net.Security;
 import io.registrar.log.paxos.Incarnation;
@@ -180,12 +181,12 @@ class MutualTlsTest {
 
   @Test
   void aClientThatPlaysAMemberIsNotTrusted() throws IOException {
-    X509Certificate[] shown = PemMaterial.read(client).chain().toArray(new X509Certificate[0]);
-    PemFiles own = new PemFiles(client, Optional.empty());
+    TlsMaterial own =
+        TlsMaterial.read(client.certificate(), client.key(), Optional.of(client.authority()));
+    X509Certificate[] shown = own.chain().toArray(new X509Certificate[0]);
     assertThatThrownBy(
             () ->
-                new ReloadingTrust(own::current, Optional.empty())
-                    .checkServerTrusted(shown, "UNKNOWN"))
+                new MemberTrust(own.trust(), Optional.empty()).checkServerTrusted(shown, "UNKNOWN"))
         .isInstanceOf(CertificateException.class)
         .hasMessageContaining("not a member's");
   }
@@ -235,6 +236,26 @@ class MutualTlsTest {
         two.knows(one);
         awaitBoth(one, two);
         awaitDelivery(one, two, "under the next authority");
+      }
+    }
+  }
+
+  @Test
+  void aConnectedMemberIsLockedOutWithItsAuthority() throws IOException {
+    for (boolean dials : new boolean[] {true, false}) {
+      Path authority = Files.copy(first.authority(), directory.resolve("authority-" + dials));
+      try (TestPeer one =
+              start(1, new Security.MutualTls(first.certificate(), first.key(), authority));
+          TestPeer two = start(2, second)) {
+        (dials ? one : two).knows(dials ? two : one);
+        awaitBoth(one, two);
+        Files.copy(firstOfOthers.authority(), authority, StandardCopyOption.REPLACE_EXISTING);
+        Deadline.after(LONG)
+            .await(
+                "the connection is closed",
+                () ->
+                    one.network.counters().peers().get(new MemberId(2)).reach()
+                        == PeerState.Reach.NONE);
       }
     }
   }

@@ -32,7 +32,7 @@ final class LeaderStartup {
     MasterInfo self =
         new MasterInfo(
             UUID.randomUUID().toString(),
-            ProgramInfo.hostname(),
+            flags.election().hostname().orElseGet(ProgramInfo::hostname),
             address.toString(),
             ProgramInfo.version());
     RegistrarOptions options =

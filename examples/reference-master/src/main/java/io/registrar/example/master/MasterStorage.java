@@ -80,7 +80,7 @@ final class MasterStorage implements StorageSource {
     }
     if (capabilities.contains(Capability.ELECTION) && !flags.election().canBeFound(flags.ip())) {
       throw new UnfitStorageException(
-          "--advertise_ip=ADDRESS is needed with --ip="
+          "--hostname=NAME or --advertise_ip=ADDRESS is needed with --ip="
               + flags.ip().getHostAddress()
               + ": the masters of --registry="
               + name

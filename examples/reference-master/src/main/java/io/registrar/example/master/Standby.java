@@ -58,7 +58,7 @@ public final class Standby {
     String address = leader.address();
     try {
       URI uri = URI.create(address);
-      if (uri.getHost() != null) {
+      if (uri.getAuthority() != null) {
         return uri;
       }
     } catch (IllegalArgumentException e) {

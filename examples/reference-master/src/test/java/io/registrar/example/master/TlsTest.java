@@ -111,6 +111,72 @@ class TlsTest {
     }
   }
 
+  @Test
+  void replacedFilesHoldOnAnOpenConnection() throws Exception {
+    Path own = Files.writeString(work.resolve("own.pem"), both("master-1"));
+    Path authority = Files.copy(certificates.file("http-authority.pem"), work.resolve("ca.pem"));
+    try (RunningMaster master =
+        RunningMaster.start(
+            StorageCatalog.discover(),
+            "--registry=in_memory",
+            "--authenticate_agents=true",
+            "--tls_cert=" + own,
+            "--tls_key=" + own,
+            "--tls_ca=" + authority)) {
+      HttpClient agent = client("agent-17");
+      String record = master.address() + "/agents/agent-17";
+      assertThat(put(agent, record)).isEqualTo(201);
+      Files.copy(
+          certificates.file("log-authority.pem"), authority, StandardCopyOption.REPLACE_EXISTING);
+      await().atMost(Duration.ofSeconds(20)).until(() -> put(agent, record) == 401);
+
+      HttpClient kept = client("");
+      assertThat(subject(kept, master.address().toString())).isEqualTo("CN=master-1");
+      Files.writeString(own, both("master-2"));
+      await()
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> subject(kept, master.address().toString()).equals("CN=master-2"));
+    }
+  }
+
+  @Test
+  void theMostSpecificCommonNameLogsIn() throws Exception {
+    String issue =
+        "openssl req -new -newkey rsa:2048 -nodes -keyout alice.key -subj /DC=example/CN=Users/CN=alice"
+            + " | openssl x509 -req -CA http-authority.pem -CAkey http-authority.key -out alice.pem";
+    assertThat(
+            new ProcessBuilder("sh", "-c", issue).directory(directory.toFile()).start().waitFor())
+        .isZero();
+    try (RunningMaster master =
+        RunningMaster.start(
+            StorageCatalog.discover(),
+            "--registry=in_memory",
+            "--authenticate_agents=true",
+            certificates.flag("tls_cert", "master-1.pem"),
+            certificates.flag("tls_key", "master-1.key"),
+            certificates.flag("tls_ca", "http-authority.pem"))) {
+      assertThat(put(client("alice"), master.address() + "/agents/alice")).isEqualTo(201);
+      assertThat(put(client("alice"), master.address() + "/agents/Users")).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void aMasterAdvertisesAndServesItsHostname() throws Exception {
+    String[] flags = {
+      "--registry=in_memory", "--ip=0.0.0.0", "--hostname=m1.example", "--http_hosts=proxy"
+    };
+    MasterFlags read =
+        new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
+    assertThat(read.election().canBeFound(read.ip())).isTrue();
+    assertThat(read.election().advertised(read.ip(), 5050)).hasToString("http://m1.example:5050");
+    assertThat(read.access().hosts()).containsOnly("proxy", "m1.example");
+  }
+
+  private static String both(String name) throws IOException {
+    return Files.readString(certificates.file(name + ".key"))
+        + Files.readString(certificates.file(name + ".pem"));
+  }
+
   /** Before it has to lead, a standby plays it, with agents that know no certificates. */
   @Test
   void aMasterInPlayTakesPlainHttp() throws Exception {
@@ -130,9 +196,13 @@ class TlsTest {
   }
 
   private static String subject(String master) throws Exception {
+    return subject(client(""), master);
+  }
+
+  private static String subject(HttpClient client, String master) throws Exception {
     X509Certificate shown =
         (X509Certificate)
-            get(client(""), master + "/health/live")
+            get(client, master + "/health/live")
                 .sslSession()
                 .orElseThrow()
                 .getPeerCertificates()[0];

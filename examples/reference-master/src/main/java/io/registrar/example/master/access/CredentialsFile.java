@@ -1,5 +1,6 @@
 package io.registrar.example.master.access;
 
+import io.registrar.internal.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

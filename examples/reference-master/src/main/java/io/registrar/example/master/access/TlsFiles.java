@@ -1,37 +1,29 @@
 package io.registrar.example.master.access;
 
-import io.registrar.login.Pem;
+import io.registrar.internal.TlsMaterial;
+import io.registrar.internal.WatchedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /** The server certificate, its key and the client CA, reloaded on change. Thread-safe. */
 public final class TlsFiles {
   private final Path certificate;
   private final boolean hasClientCa;
-  private final WatchedFiles<Material> watched;
+  private final WatchedFiles<TlsMaterial> watched;
 
-  private TlsFiles(Path certificate, boolean hasClientCa, WatchedFiles<Material> watched) {
+  private TlsFiles(Path certificate, boolean hasClientCa, WatchedFiles<TlsMaterial> watched) {
     this.certificate = certificate;
     this.hasClientCa = hasClientCa;
     this.watched = watched;
   }
-
-  /**
-   * The loaded key material.
-   *
-   * @param own certificate and key
-   * @param until when the certificate expires
-   * @param trusted the client CAs; empty if client certificates are not accepted
-   */
-  public record Material(KeyStore own, Instant until, Optional<KeyStore> trusted) {}
 
   /**
    * Reads the files.
@@ -46,17 +38,7 @@ public final class TlsFiles {
     return new TlsFiles(
         certificate,
         authority.isPresent(),
-        new WatchedFiles<>(files, () -> read(certificate, key, authority)));
-  }
-
-  private static Material read(Path certificate, Path key, Optional<Path> authority)
-      throws IOException {
-    KeyStore own = Pem.identity(certificate, key);
-    X509Certificate first = Pem.certificates(certificate).get(0);
-    return new Material(
-        own,
-        first.getNotAfter().toInstant(),
-        authority.isPresent() ? Optional.of(Pem.authorities(authority.get())) : Optional.empty());
+        new WatchedFiles<>(files, () -> TlsMaterial.read(certificate, key, authority)));
   }
 
   void readAgain() {
@@ -64,7 +46,7 @@ public final class TlsFiles {
   }
 
   /** The current key material. */
-  public Material current() {
+  public TlsMaterial current() {
     return watched.current();
   }
 
@@ -80,19 +62,20 @@ public final class TlsFiles {
 
   /** The certificate's path, subject and expiry, for messages. */
   public String describe() {
+    return "the certificate in " + certificate + " (of " + current().describe() + ")";
+  }
+
+  /** Whether the authorities certify a client now; its connection may be older than they are. */
+  public boolean certifies(SSLSession session, X509Certificate[] chain) {
+    TlsMaterial now = current();
     try {
-      Material now = current();
-      X509Certificate shown =
-          (X509Certificate) now.own().getCertificate(now.own().aliases().nextElement());
-      return "the certificate in "
-          + certificate
-          + " (of "
-          + shown.getSubjectX500Principal()
-          + ", valid until "
-          + now.until()
-          + ")";
-    } catch (GeneralSecurityException e) {
-      return "the certificate in " + certificate;
+      if (session.getValue(TlsFiles.class.getName()) != now) {
+        now.trust().checkClientTrusted(chain, "UNKNOWN");
+        session.putValue(TlsFiles.class.getName(), now);
+      }
+      return true;
+    } catch (CertificateException e) {
+      return false;
     }
   }
 }

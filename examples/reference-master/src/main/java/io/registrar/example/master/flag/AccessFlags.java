@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,11 +86,15 @@ final class AccessFlags {
       throw new IllegalArgumentException(
           "nobody could log in: --authenticate_... needs --credentials=PATH, or --tls_ca=PATH");
     }
+    Set<String> hosts = new HashSet<>(texts.find(HOSTS).orElse(Set.of()));
+    if (!hosts.isEmpty()) {
+      texts.find(ElectionFlags.HOSTNAME).ifPresent(hosts::add); // where standbys send clients
+    }
     return new AccessRules(
         credentials,
         enforced,
         texts.get(LOCAL) ? AccessRules.Administration.LOCAL : AccessRules.Administration.ANYWHERE,
-        texts.find(HOSTS).orElse(Set.of()),
+        Set.copyOf(hosts),
         tls,
         scheme(texts).equals("https") ? AccessRules.Plain.REFUSED : AccessRules.Plain.TAKEN);
   }

@@ -7,11 +7,13 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
  * The flags for leader election.
  *
+ * @param hostname the name that clients are redirected to, in place of an address
  * @param advertiseIp the address that clients are redirected to, if not the listening address
  * @param advertisePort the port that clients are redirected to
  * @param copyAge the age at which a standby refreshes its copy of the records
@@ -19,11 +21,18 @@ import java.util.Optional;
  * @param afterLostLead what the master does after losing leadership
  */
 public record ElectionFlags(
+    Optional<String> hostname,
     Optional<InetAddress> advertiseIp,
     Optional<Integer> advertisePort,
     Duration copyAge,
     String scheme,
     AfterLostLead afterLostLead) {
+  static final StorageOption<String> HOSTNAME =
+      StorageOption.of(
+          "hostname",
+          "NAME",
+          "Name that clients are redirected to, in place of an address.",
+          ElectionFlags::readName);
   static final StorageOption<InetAddress> ADVERTISE_IP =
       StorageOption.of(
           "advertise_ip",
@@ -50,15 +59,24 @@ public record ElectionFlags(
           .orElse("exit");
 
   static final List<StorageOption<?>> OPTIONS =
-      List.of(ADVERTISE_IP, ADVERTISE_PORT, COPY_AGE, AFTER_LOST_LEAD);
+      List.of(HOSTNAME, ADVERTISE_IP, ADVERTISE_PORT, COPY_AGE, AFTER_LOST_LEAD);
 
   static ElectionFlags read(FlagTexts texts) {
     return new ElectionFlags(
+        texts.find(HOSTNAME),
         texts.find(ADVERTISE_IP),
         texts.find(ADVERTISE_PORT),
         texts.get(COPY_AGE),
         AccessFlags.scheme(texts),
         texts.get(AFTER_LOST_LEAD));
+  }
+
+  private static String readName(String text) {
+    if (!text.matches("\\w[\\w-]*(\\.\\w[\\w-]*)*\\.?")) {
+      throw new IllegalArgumentException(
+          "a host name without scheme or port is needed; got '" + text + "'");
+    }
+    return text.toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -73,13 +91,13 @@ public record ElectionFlags(
     return URI.create(
         scheme
             + "://"
-            + (address instanceof Inet6Address ? "[" + host + "]" : host)
+            + hostname.orElse(address instanceof Inet6Address ? "[" + host + "]" : host)
             + ":"
             + advertisePort.orElse(port));
   }
 
   /** Whether {@link #advertised} is usable by others, that is, not a wildcard address. */
   public boolean canBeFound(InetAddress ip) {
-    return !advertiseIp.orElse(ip).isAnyLocalAddress();
+    return hostname.isPresent() || !advertiseIp.orElse(ip).isAnyLocalAddress();
   }
 }

@@ -1,12 +1,14 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
+import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.Authenticator;
 import io.registrar.example.master.access.Authenticator.Shown;
 import io.registrar.example.master.access.Authorizer;
 import io.registrar.example.master.access.Authorizer.Decision;
 import io.registrar.example.master.access.Identity;
 import io.registrar.example.master.access.Permission;
+import io.registrar.example.master.access.TlsFiles;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
@@ -15,8 +17,10 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.naming.InvalidNameException;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -29,9 +33,11 @@ final class AccessFilter {
 
   private final Authenticator authenticator;
   private final Authorizer authorizer;
+  private final Optional<TlsFiles> tls;
 
   @Inject
-  AccessFilter(Authenticator authenticator, Authorizer authorizer) {
+  AccessFilter(Authenticator authenticator, Authorizer authorizer, AccessRules rules) {
+    this.tls = rules.tls();
     this.authenticator = authenticator;
     this.authorizer = authorizer;
   }
@@ -74,32 +80,36 @@ final class AccessFilter {
     throw new IllegalStateException("unknown decision: " + decision);
   }
 
-  private static Shown presented(Request request) {
+  private Shown presented(Request request) {
     return new Shown(
         Optional.ofNullable(request.getHeaders().get("Authorization")),
         certificateName(request),
         Request.getRemoteAddr(request));
   }
 
-  /** The common name of the client certificate. */
-  private static Optional<String> certificateName(Request request) {
-    X509Certificate[] presented =
-        request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
-                instanceof EndPoint.SslSessionData tls
-            ? tls.peerCertificates()
-            : null;
-    if (presented != null && presented.length > 0) {
-      try {
-        return new LdapName(presented[0].getSubjectX500Principal().getName())
-            .getRdns().stream()
-                .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                .map(part -> part.getValue().toString())
-                .findFirst();
-      } catch (InvalidNameException e) {
-        return Optional.empty(); // a malformed name is not an identity
-      }
+  /** The most specific common name of the client certificate. */
+  private Optional<String> certificateName(Request request) {
+    if (!(request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
+        instanceof EndPoint.SslSessionData data)) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    X509Certificate[] chain = data.peerCertificates();
+    if (chain == null
+        || chain.length == 0
+        || !tls.orElseThrow().certifies(data.sslSession(), chain)) {
+      return Optional.empty();
+    }
+    try {
+      Attribute name = null;
+      // The parts come from the root down, and each may have several attributes.
+      for (Rdn part : new LdapName(chain[0].getSubjectX500Principal().getName()).getRdns()) {
+        Attribute common = part.toAttributes().get("CN");
+        name = common == null ? name : common;
+      }
+      return name == null ? Optional.empty() : Optional.of(name.get().toString());
+    } catch (NamingException e) {
+      return Optional.empty(); // a malformed name is not an identity
+    }
   }
 
   /** A proxied request counts as remote, even if the proxy is local. */

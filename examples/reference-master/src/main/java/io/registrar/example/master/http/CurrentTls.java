@@ -1,14 +1,16 @@
 package io.registrar.example.master.http;
 
 import io.registrar.example.master.access.TlsFiles;
+import io.registrar.internal.TlsMaterial;
 import io.registrar.login.Pem;
+import java.security.KeyStore;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-/** Uses the current TLS files for each new connection. Established connections are unaffected. */
+/** Uses the current TLS files for each new connection. */
 final class CurrentTls extends SslContextFactory.Server {
   private final TlsFiles files;
-  private volatile TlsFiles.Material used;
+  private volatile TlsMaterial used;
 
   CurrentTls(TlsFiles files) {
     this.files = files;
@@ -19,9 +21,10 @@ final class CurrentTls extends SslContextFactory.Server {
     take(used);
   }
 
-  private void take(TlsFiles.Material material) {
-    setKeyStore(material.own());
-    setTrustStore(material.trusted().orElse(material.own()));
+  private void take(TlsMaterial material) {
+    KeyStore own = material.own();
+    setKeyStore(own);
+    setTrustStore(material.trusted().orElse(own));
   }
 
   @Override
@@ -37,13 +40,13 @@ final class CurrentTls extends SslContextFactory.Server {
   }
 
   private void renew() {
-    TlsFiles.Material now = files.current();
+    TlsMaterial now = files.current();
     if (now != used) {
       renew(now);
     }
   }
 
-  private synchronized void renew(TlsFiles.Material now) {
+  private synchronized void renew(TlsMaterial now) {
     if (now == used) {
       return;
     }

@@ -52,7 +52,7 @@ final class RegistrationShortcut extends Handler.Wrapper {
     this.access = access;
     this.agents = agents;
     this.pool = threads.pool();
-    // A login may read the credentials file or hash a password.
+    // A login may hash a password.
     this.logins = rules.credentials().isPresent() ? pool : Runnable::run;
   }
 

@@ -3,6 +3,8 @@ package io.registrar.example.master.http;
 import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
 import java.time.Instant;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.EndPoint.SslSessionData;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -23,6 +25,18 @@ final class TlsPort {
       Server server, HttpConfiguration http, TlsFiles files, AccessRules.Plain plain) {
     // Clients may use names that are not in the certificate; host verification is up to them.
     http.addCustomizer(new SecureRequestCustomizer(false));
+    http.addCustomizer(
+        (request, headers) -> {
+          // A client that keeps its connection sees a replaced certificate only on the next one.
+          if (request.getAttribute(SslSessionData.ATTRIBUTE) instanceof SslSessionData data
+              && data.sslSession().getLocalCertificates() != null
+              && !data.sslSession()
+                  .getLocalCertificates()[0]
+                  .equals(files.current().chain().get(0))) {
+            headers.put(HttpHeader.CONNECTION, "close");
+          }
+          return request;
+        });
     HttpConnectionFactory httpFactory = new HttpConnectionFactory(http);
     SslConnectionFactory tls =
         new SslConnectionFactory(new CurrentTls(files), httpFactory.getProtocol());
