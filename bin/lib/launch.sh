@@ -47,9 +47,13 @@ launch() {
 
 # In a checkout -----------------------------------------------------------------------------------------------------
 
+checkout_version() {
+  sed -n '/^  <version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$root/pom.xml"
+}
+
 build_if_missing() {
   target=$root/$folder/target
-  version=$(sed -n '/^  <version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$root/pom.xml")
+  version=$(checkout_version)
   jar=$target/$module-$version.jar
   if [ ! -f "$jar" ] || [ ! -d "$target/lib" ]; then
     build

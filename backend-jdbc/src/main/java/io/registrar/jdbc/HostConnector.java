@@ -4,11 +4,14 @@ import io.registrar.disk.SavedText;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * defaults. Thread-safe.
  */
 final class HostConnector {
+  /** What pipes have given as passwords: they cannot be read again for the next login. */
+  private static final Map<Path, List<String>> PIPED = new HashMap<>();
+
   private static final Logger LOG = LoggerFactory.getLogger(HostConnector.class);
   private static final Driver DRIVER = new Driver();
 
@@ -118,13 +124,24 @@ final class HostConnector {
 
   private static String readPassword(Path file) throws SQLException {
     try {
-      List<String> lines = SavedText.lines(file);
+      List<String> lines = Files.isRegularFile(file) ? SavedText.lines(file) : readOnce(file);
       return lines.isEmpty() ? "" : lines.get(0);
     } catch (IOException e) {
       throw new SQLException(
           "--jdbc_password_file=" + file + " cannot be read: " + e.getClass().getSimpleName(),
           "28000",
           e);
+    }
+  }
+
+  private static List<String> readOnce(Path pipe) throws IOException {
+    synchronized (PIPED) {
+      List<String> lines = PIPED.get(pipe);
+      if (lines == null) {
+        lines = SavedText.lines(pipe);
+        PIPED.put(pipe, lines);
+      }
+      return lines;
     }
   }
 }

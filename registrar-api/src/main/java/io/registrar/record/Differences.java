@@ -44,7 +44,7 @@ final class Differences {
       String remedy =
           back == null
               ? "serialize it (@JsonInclude or @JsonProperty omits it), or have the constructor"
-                  + " substitute that value for null"
+                  + " substitute that value for null; mark a cache transient"
               : "make its constructor, accessor and annotations agree, so that the value"
                   + " survives a round trip (isX() needs @JsonProperty), or use @JsonIgnore";
       return where
@@ -113,13 +113,19 @@ final class Differences {
     if (!seen.add(put)) {
       return null;
     }
-    for (AnnotatedField field : FIELDS.get(put.getClass())) {
+    for (MeantFields.Meant meant : FIELDS.get(put.getClass())) {
+      AnnotatedField field = meant.field();
       Object before = field.getValue(put);
-      Object after = Array.get(Array.newInstance(field.getRawType(), 1), 0); // null, 0 or false
+      Object unset = Array.get(Array.newInstance(field.getRawType(), 1), 0); // null, 0 or false
+      Object after = unset;
       if (field.getDeclaringClass().isInstance(back)) {
         after = field.getValue(back);
       } else if (isWritten(field, json(put), put.getClass())) {
         continue; // written, and read as a scalar or a map because no class is declared
+      }
+      boolean setAnew = !meant.exposed() && !Objects.equals(after, unset);
+      if (setAnew || (after == null && isEmpty(before))) {
+        continue; // by the constructor, as a time of loading is; or omitted by @JsonInclude
       }
       Lost lost = find((path.isEmpty() ? "" : path + ".") + field.getName(), before, after);
       if (lost != null) {
@@ -128,6 +134,11 @@ final class Differences {
     }
     seen.remove(put);
     return null;
+  }
+
+  private static boolean isEmpty(@Nullable Object value) {
+    return (value instanceof Collection<?> some && some.isEmpty())
+        || (value instanceof Map<?, ?> map && map.isEmpty());
   }
 
   /** A renamed field is recognized only by the count. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,14 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The fields of an embedder's class that it does not leave out of its JSON on purpose. */
-final class MeantFields extends ClassValue<List<AnnotatedField>> {
+final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
+  /**
+   * @param exposed whether it is public or has an accessor of its name
+   */
+  record Meant(AnnotatedField field, boolean exposed) {}
+
   @Override
-  protected List<AnnotatedField> computeValue(Class<?> type) {
+  protected List<Meant> computeValue(Class<?> type) {
     SerializationConfig config = JacksonCodec.MAPPER.getSerializationConfig();
     AnnotationIntrospector marks = config.getAnnotationIntrospector();
     AnnotatedClass owner = config.introspectClassAnnotations(type).getClassInfo();
@@ -38,12 +44,20 @@ final class MeantFields extends ClassValue<List<AnnotatedField>> {
         ignored.add(stem(member.getName()));
       }
     }
+    Set<String> accessors = new HashSet<>();
+    owner.memberMethods().forEach(method -> accessors.add(stem(method.getName())));
+    accessors.removeAll(Set.of("hashcode", "tostring"));
     return fields.stream()
         .filter(field -> !field.isTransient() && !ignored.contains(stem(field.getName())))
         .filter(field -> only == null || only.contains(field.getName()))
         .filter(field -> !field.getName().contains("$")) // as Kotlin's for "by lazy"
         .filter(field -> !field.getDeclaringClass().getName().matches("(java|com.fasterxml)\\..*"))
         .filter(field -> field.getAnnotated().trySetAccessible())
+        .map(
+            field ->
+                new Meant(field, field.isPublic() || accessors.contains(stem(field.getName()))))
+        // A hidden field that can change is a cache or a flag, as far as anybody can tell.
+        .filter(meant -> meant.exposed() || Modifier.isFinal(meant.field().getModifiers()))
         .toList();
   }
 

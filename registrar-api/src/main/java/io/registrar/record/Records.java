@@ -257,6 +257,14 @@ public final class Records {
    * @throws IllegalArgumentException if the value cannot be encoded, or its id is malformed
    */
   public <V> Records with(RecordType<V> type, V value) {
+    try {
+      return withChecked(type, value);
+    } catch (StackOverflowError e) { // the checks recurse, and must not end the writer
+      throw new IllegalArgumentException("it is nested too deeply, or contains itself", e);
+    }
+  }
+
+  private <V> Records withChecked(RecordType<V> type, V value) {
     RecordKey key = type.keyOf(value);
     RecordEntry before = find(key);
     if (before != null && decodeOnce(before, type).equals(value)) {

@@ -145,11 +145,10 @@ final class RoundTripShapes {
       return number.bitLength() < BITS;
     }
     if (value instanceof List<?> list) {
-      return list.stream().allMatch(RoundTripShapes::isPlain);
+      return arePlain(list);
     }
     if (value instanceof Map<?, ?> map) {
-      return map.keySet().stream().allMatch(String.class::isInstance)
-          && map.values().stream().allMatch(RoundTripShapes::isPlain);
+      return map.keySet().stream().allMatch(String.class::isInstance) && arePlain(map.values());
     }
     return value == null
         || value instanceof String
@@ -157,6 +156,16 @@ final class RoundTripShapes {
         || value instanceof Long
         || value instanceof Boolean
         || value instanceof Double;
+  }
+
+  /** Streams would exhaust the stack before the parser's limit on depth. */
+  private static boolean arePlain(Iterable<?> values) {
+    for (Object value : values) {
+      if (!isPlain(value)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private @Nullable RoundTripShape ofRecord(Class<?> type) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.registrar.RegistryEdit;
 import io.registrar.spi.StoredRecord;
@@ -154,6 +155,31 @@ class ReadsBackTest {
     assertThat(Records.EMPTY.with(type, value).bytes(type.key("a")).orElseThrow())
         .asString(UTF_8)
         .isEqualTo("{\"isLive\":true}");
+  }
+
+  static final class Cached {
+    public String name = "n";
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<String> tags;
+
+    private final long loadedAt = System.nanoTime();
+    private String text;
+
+    @Override
+    public String toString() {
+      text = text == null ? name + loadedAt : text;
+      return text;
+    }
+  }
+
+  @Test
+  void hiddenCachesAndOmittedEmptyListsAreNoLoss() {
+    RecordType<Cached> type = RecordType.json("cached", Cached.class, value -> "a");
+    Cached value = new Cached();
+    value.tags = List.of();
+    assertThat(value.toString()).startsWith("n");
+    assertThat(Records.EMPTY.with(type, value).size()).isOne();
   }
 
   private record Team(String id, List<String> members) {}

@@ -3,6 +3,7 @@ package io.registrar.cli.tck;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.StorageFlags;
+import io.registrar.disk.internal.NamedFiles;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
@@ -221,7 +222,7 @@ public final class TckVerb implements Callable<Integer> {
     try {
       Files.createDirectories(directory);
       // An earlier run's report must not be mistaken for this run's.
-      Files.deleteIfExists(directory.resolve("report.json"));
+      Files.deleteIfExists(NamedFiles.followed(directory.resolve("report.json")));
       Files.delete(Files.createTempFile(directory, "report", ".tmp"));
     } catch (IOException e) {
       throw new CannotRunException(

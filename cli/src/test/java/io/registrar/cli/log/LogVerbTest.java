@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,16 @@ class LogVerbTest {
       assertThat(err.toString()).contains("member 1 is its only member already; just start it");
     }
     assertThat(run("verify", log())).isEqualTo(ExitStatus.OK.status());
+  }
+
+  @Test
+  void recoveringFollowsALink() throws Exception {
+    open().close();
+    Path link = Files.createSymbolicLink(work.resolve("link"), Path.of(log()));
+    Files.write(segment(), new byte[] {'x'}, StandardOpenOption.WRITE);
+
+    assertThat(run("recover", "--dry_run", link.toString())).isNotZero();
+    assertThat(err.toString()).contains("registry.log").doesNotContain(link.toString());
   }
 
   /** A storage of one member, after two commits. */

@@ -49,7 +49,8 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
    *     message says which
    */
   public static SurvivingLog read(Path directory) throws IOException {
-    Path home = directory.toAbsolutePath().normalize();
+    // The log itself is replaced, not a link to it.
+    Path home = Files.exists(directory) ? directory.toRealPath() : directory.toAbsolutePath();
     List<DurableRecord> records = new ArrayList<>();
     List<DamagedRegion> damaged = new ArrayList<>();
     try (LogInspector inspector = LogInspector.open(home)) {

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -84,38 +85,59 @@ final class AuditFile {
       stream = NamedFiles.append(file);
     }
     if (stream != null) {
-      written = write(registry, 0, stream);
+      written = numberOf(write(registry, Optional.empty(), stream));
       return;
     }
     // Tells where a file that was rotated before this term had ended.
     Path mark = file.resolveSibling("." + file.getFileName() + ".last");
+    Optional<AuditEntry> newest;
     try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
-      long last = lastEntry(file, out);
-      if (last == 0 && Files.exists(mark)) {
+      Optional<AuditEntry> last = lastEntry(file, out);
+      if (last.isEmpty() && Files.exists(mark)) {
         last = lastEntry(mark, OutputStream.nullOutputStream());
       }
-      long newest = write(registry, last, out);
+      newest = write(registry, last, out);
       out.getFD().sync();
-      written = newest;
     }
+    written = numberOf(newest);
     try {
-      Files.writeString(mark, "{\"sequence\":" + written + "}\n");
+      if (newest.isPresent()) {
+        Files.write(mark, line(newest.get()));
+      }
     } catch (IOException e) {
       LOG.debug("without {}, a new term repeats the history in a rotated file", mark, e);
     }
   }
 
-  private long write(Registry registry, long last, OutputStream out) throws IOException {
+  private static long numberOf(Optional<AuditEntry> entry) {
+    return entry.map(AuditEntry::sequence).orElse(0L);
+  }
+
+  /** Appends what follows the last entry, and returns the history's newest. */
+  private Optional<AuditEntry> write(Registry registry, Optional<AuditEntry> last, OutputStream out)
+      throws IOException {
     List<AuditEntry> history = AuditEntry.history(registry).toList();
-    long newest = history.isEmpty() ? 0 : history.get(history.size() - 1).sequence();
-    long after = Math.max(written, newest < last ? 0 : last); // a new registry restarts at 1
+    long after = Math.max(written, numberOf(last.filter(it -> isOf(history, it))));
     for (AuditEntry entry : history) {
       if (entry.sequence() > after) {
-        String line = new String(JSON.encode(entry, null), StandardCharsets.UTF_8) + "\n";
-        out.write(line.getBytes(StandardCharsets.UTF_8));
+        out.write(line(entry));
       }
     }
-    return newest;
+    return history.stream().reduce((earlier, later) -> later);
+  }
+
+  /** Another registry, or this one before a rollback, has other entries of the same numbers. */
+  private static boolean isOf(List<AuditEntry> history, AuditEntry entry) {
+    return history.stream()
+        .filter(ours -> ours.sequence() >= entry.sequence())
+        .findFirst()
+        .filter(ours -> ours.sequence() > entry.sequence() || ours.equals(entry))
+        .isPresent();
+  }
+
+  private static byte[] line(AuditEntry entry) {
+    String json = new String(JSON.encode(entry, null), StandardCharsets.UTF_8);
+    return (json + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   private void closeStream() {
@@ -127,10 +149,10 @@ final class AuditFile {
   }
 
   /**
-   * Returns the last entry's sequence number. Existing content is never changed; a partial line
-   * left by a crash is only terminated.
+   * Returns the last entry. Existing content is never changed; a partial line left by a crash is
+   * only terminated.
    */
-  private static long lastEntry(Path file, OutputStream out) throws IOException {
+  private static Optional<AuditEntry> lastEntry(Path file, OutputStream out) throws IOException {
     byte[] end;
     try (InputStream in = Files.newInputStream(file)) {
       in.skipNBytes(Math.max(0, Files.size(file) - LONGEST_LINE));
@@ -142,7 +164,7 @@ final class AuditFile {
     List<String> lines = new String(end, StandardCharsets.UTF_8).lines().toList();
     for (int i = lines.size() - 1; i >= 0; i--) {
       try {
-        return JSON.decode(lines.get(i).getBytes(StandardCharsets.UTF_8)).sequence();
+        return Optional.of(JSON.decode(lines.get(i).getBytes(StandardCharsets.UTF_8)));
       } catch (IllegalArgumentException e) {
         LOG.debug("line {} from the end of the history is not an entry", lines.size() - i, e);
       }
@@ -150,6 +172,6 @@ final class AuditFile {
     if (lines.size() > 1) {
       throw new IOException("the file is not an audit history; give another --audit_file");
     }
-    return 0;
+    return Optional.empty();
   }
 }

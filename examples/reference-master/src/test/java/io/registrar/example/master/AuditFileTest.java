@@ -59,6 +59,21 @@ class AuditFileTest {
   }
 
   @Test
+  void entriesOfAnotherRegistryHideNone(@TempDir Path directory) throws Exception {
+    Path file = Files.createFile(directory.resolve("audit.jsonl"));
+    for (String id : List.of("a1", "a2")) {
+      StorageCatalog another = StorageCatalog.of(List.of(new ElectingProvider()));
+      try (RunningMaster master =
+          RunningMaster.start(another, "--registry=electing", "--audit_file=" + file)
+              .awaitLeads()) {
+        master.put("/agents/" + id, RunningMaster.AGENT);
+        master.post("/agents/" + id + "/deactivate");
+        await().until(() -> Files.readString(file).contains('"' + id + '"'));
+      }
+    }
+  }
+
+  @Test
   void aPipeGetsEachEntry(@TempDir Path directory) throws Exception {
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();

@@ -30,10 +30,6 @@ final class Main implements LeaderListener, FailoverListener {
   private volatile CompletableFuture<Console> console = new CompletableFuture<>();
 
   public static void main(String[] given) throws Exception {
-    if (List.of(given).contains("--version")) {
-      System.out.println("scheduler " + Main.class.getPackage().getImplementationVersion());
-      return;
-    }
     if (given.length < 2) {
       System.err.println("usage: scheduler STORAGE WORK_DIR [OPTION=VALUE...]");
       System.exit(2);
