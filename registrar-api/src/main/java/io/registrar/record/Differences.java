@@ -120,6 +120,9 @@ final class Differences {
       Object after = unset;
       if (field.getDeclaringClass().isInstance(back)) {
         after = field.getValue(back);
+        if (Objects.equals(after, unset) && !Objects.equals(before, unset)) {
+          after = meant.afterGetter(back);
+        }
       } else if (isWritten(field, json(put), put.getClass())) {
         continue; // written, and read as a scalar or a map because no class is declared
       }

@@ -9,19 +9,41 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of an embedder's class that it does not leave out of its JSON on purpose. */
 final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
   /**
    * @param exposed whether it is public or has an accessor of its name
    */
-  record Meant(AnnotatedField field, boolean exposed) {}
+  record Meant(AnnotatedField field, boolean exposed) {
+    /**
+     * The field's value in a private copy, once its getter could fill it, as that of a cache does.
+     */
+    @Nullable Object afterGetter(Object copy) {
+      for (Method method : field.getDeclaringClass().getDeclaredMethods()) {
+        if (stem(method.getName()).equals(stem(field.getName()))
+            && method.getParameterCount() == 0
+            && method.getReturnType() != void.class
+            && method.getReturnType() != field.getDeclaringClass() // a fluent setter
+            && method.trySetAccessible()) {
+          try {
+            method.invoke(copy);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(method + " fails on the decoded value", e);
+          }
+        }
+      }
+      return field.getValue(copy);
+    }
+  }
 
   @Override
   protected List<Meant> computeValue(Class<?> type) {

@@ -165,6 +165,12 @@ class ReadsBackTest {
 
     private final long loadedAt = System.nanoTime();
     private String text;
+    private Integer length;
+
+    int length() {
+      length = length == null ? name.length() : length;
+      return length;
+    }
 
     @Override
     public String toString() {
@@ -178,6 +184,7 @@ class ReadsBackTest {
     RecordType<Cached> type = RecordType.json("cached", Cached.class, value -> "a");
     Cached value = new Cached();
     value.tags = List.of();
+    assertThat(value.length()).isOne();
     assertThat(value.toString()).startsWith("n");
     assertThat(Records.EMPTY.with(type, value).size()).isOne();
   }
