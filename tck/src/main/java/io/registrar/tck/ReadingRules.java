@@ -56,21 +56,22 @@ interface ReadingRules extends RuleGroup {
 
   @Rule(
       value = "4.2",
-      expects = "a registry of more records than any page holds is read whole, each record once",
-      lookAt = "listings that end at the engine's page size, and cursors at the page's edge")
+      expects = "read() and a session's snapshot (4.1) give each record once, across pages",
+      lookAt =
+          "the cursor between pages, which is kind and id together, whole and in the engine's order;"
+              + " pages that are exactly full, end with a kind, or hold only deleted records")
   default void rule_4_2_manyRecordsAreReadWhole() throws Exception {
-    Storage storage = underTest().open();
-    StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryContents expected = RegistryContents.EMPTY;
-    for (int first = 0; first < 12_288; first += 2_048) {
-      Batch.Builder builder = Batch.of(Samples.HEADER);
-      for (int i = first; i < first + 2_048; i++) {
-        builder.put(Samples.key("record-" + i), Samples.text("value " + i));
-      }
-      Batch batch = builder.build();
-      expected = expected.after(batch, RegistryUnderTest.commit(session, batch));
-    }
-    RegistryUnderTest.read(storage).mustBe(expected, "of 12,288 records");
+    new PageEdges(underTest()).byCount();
+  }
+
+  @Rule(
+      value = "4.2",
+      expects = "read() and a session's snapshot (4.1) give each record of 17 MiB once",
+      lookAt =
+          "pages that are limited by bytes: a short page is not the last, and the record that"
+              + " reaches or crosses the limit belongs to exactly one page")
+  default void rule_4_2_manyMegabytesAreReadWhole() throws Exception {
+    new PageEdges(underTest()).byBytes();
   }
 
   @Rule(

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Assertions;
 record RegistryContents(long version, Header header, SortedMap<RecordKey, StoredRecord> records) {
   static final RegistryContents EMPTY = new RegistryContents(0, Header.EMPTY, new TreeMap<>());
   private static final int SHOWN = 5;
+  private static final int LEAST_PAGE = 10;
   private static final int SHOWN_OF_A_KEY = 80;
 
   /** Reads a snapshot to its end, and closes it. */
@@ -44,7 +45,8 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
 
   static void take(StoredRecord next, Map<RecordKey, StoredRecord> into) {
     if (into.put(next.key(), next) != null) {
-      Assertions.fail("a snapshot gave the record " + shown(next) + " twice");
+      Assertions.fail(
+          "a snapshot gave the record " + shown(next) + " twice: do its pages overlap?");
     }
   }
 
@@ -60,6 +62,11 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
 
   /** Fails unless this is exactly the expected state; names the first records that differ. */
   void mustBe(RegistryContents expected, String when) {
+    if (version == expected.version
+        && header.equals(expected.header)
+        && List.copyOf(records.values()).equals(List.copyOf(expected.records.values()))) {
+      return;
+    }
     List<String> differences = new ArrayList<>();
     if (version != expected.version) {
       differences.add("version " + version + " instead of " + expected.version);
@@ -72,16 +79,23 @@ record RegistryContents(long version, Header header, SortedMap<RecordKey, Stored
     for (RecordKey key : keys) {
       difference(key, expected).ifPresent(differences::add);
     }
-    if (!differences.isEmpty()) {
-      Assertions.fail(
-          when
-              + ": "
-              + differences.size()
-              + " differences in "
-              + records.size()
-              + " records: "
-              + String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size()))));
-    }
+    Assertions.fail(
+        when
+            + ": "
+            + differences.size()
+            + " differences in "
+            + records.size()
+            + " records: "
+            + String.join("; ", differences.subList(0, Math.min(SHOWN, differences.size())))
+            + gap(expected));
+  }
+
+  /** A fault in paging fails any rule that reads enough; where the gap begins gives it away. */
+  private String gap(RegistryContents expected) {
+    long whole = expected.records.keySet().stream().takeWhile(records::containsKey).count();
+    return version != expected.version || whole < LEAST_PAGE || whole == expected.records.size()
+        ? ""
+        : ". The first gap follows " + whole + " records: if a page ends there, see rule 4.2";
   }
 
   private Optional<String> difference(RecordKey key, RegistryContents expected) {

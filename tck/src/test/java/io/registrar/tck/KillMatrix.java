@@ -82,6 +82,43 @@ final class KillMatrix {
     add("4.2", BrokenSessions.ReadFences.class, "read raises the epoch");
     add("4.2", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("4.2", BrokenRecords.ListsOnePage.class, "listings end at 10,000 records");
+    add(
+        "4.2",
+        BrokenPages.SessionComparesKindAndIdApart.class,
+        "`kind >= ? and id > ?`, in sessions only");
+    add(
+        "4.2",
+        BrokenPages.SessionTakesAShortPageForTheLast.class,
+        "a page cut at 16 MiB ends a session's snapshot");
+    add(
+        "4.2",
+        BrokenPages.KeepsTheIdForTheNextKind.class,
+        "the cursor's id survives a page that ends with its kind");
+    add(
+        "4.2",
+        BrokenPages.DropsTheRecordThatLooksAhead.class,
+        "the record fetched to see if more follow is lost");
+    add(
+        "4.2",
+        BrokenPages.LosesAFullLastPage.class,
+        "a last page of exactly 4,096 records is lost");
+    add(
+        "4.2",
+        BrokenPages.SkipsIdsThatExtendTheCursor.class,
+        "the next page begins after the cursor's prefix");
+    add(
+        "4.2",
+        BrokenPages.EndsAtAPageOfTombstones.class,
+        "a page of deleted records ends the listing");
+    add(
+        "4.2",
+        BrokenPages.EndsAtAnExactlyFullPage.class,
+        "a page of exactly 4,000,000 bytes is the last");
+    add(
+        "4.2",
+        BrokenPages.DropsTheRecordAcrossTheLimit.class,
+        "the record that crosses 16 MiB is lost");
+    add("4.2", BrokenPages.PinsOnlyTheFirstPage.class, "pages after 5,000 records are live");
     add("4.2", BrokenOutcomes.ReadsUntilNobodyCommits.class, "read waits until nobody commits");
     add("4.3", BrokenRecords.SnapshotsAreLive.class, "a snapshot shows later commits");
     add(
