@@ -6,6 +6,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This process's recent commits to a registry and their reported outcomes. Lets a failure name a
- * late or duplicated commit as its cause. Such a commit can fail any rule, whose message would
- * otherwise mislead. Thread-safe.
+ * late, duplicated or unfenced commit as its cause. Such a commit can fail any rule, whose message
+ * would otherwise mislead. Thread-safe.
  */
 final class CommitTrail {
   /** Where such a cause is to be found, whatever the rule is about. */
@@ -24,6 +25,7 @@ final class CommitTrail {
       "what becomes of a commit after its answer, or its failure: queues, repetitions, threads that"
           + " write later";
 
+  private static final String UNFENCED = "that commit passed the fence (rule 3.2)";
   private static final String ONE_TOO_MANY =
       "a commit came late, or twice, unless something else uses up versions";
 
@@ -35,6 +37,8 @@ final class CommitTrail {
   private final Deque<Told> commits = new ArrayDeque<>();
   private @Nullable String behind;
   private @Nullable String between;
+  private @Nullable String unfenced;
+  private long epoch;
   private boolean mayJump;
   private boolean othersCommit;
 
@@ -81,7 +85,21 @@ final class CommitTrail {
     mayJump = true;
   }
 
-  synchronized void acknowledged(Batch batch, long version) {
+  /** Where in a backend to look for what {@link #cause} answered. */
+  static String lookAt(String cause) {
+    return cause.contains(UNFENCED) ? "the epoch's check, even if no record changes" : LOOK_AT;
+  }
+
+  /** Records an epoch that an acquire returned, and answers the greatest so far. */
+  synchronized long greatestEpoch(long seen) {
+    epoch = Math.max(epoch, seen);
+    return epoch;
+  }
+
+  synchronized void acknowledged(Batch batch, long version, boolean beganFenced) {
+    if (beganFenced) {
+      unfenced = batch + " began after a later acquire, and was acknowledged: " + UNFENCED;
+    }
     long before = latest();
     if (version == before + 2 && before > 0 && !mayJump && !othersCommit && between == null) {
       between =
@@ -121,7 +139,7 @@ final class CommitTrail {
               + version
               + " after version "
               + acknowledged
-              + " had been acknowledged: that commit came late, or the read is an old one";
+              + " had been acknowledged: that commit came late or was lost, or the read is old";
     }
   }
 
@@ -132,12 +150,14 @@ final class CommitTrail {
    */
   synchronized Optional<String> cause(RegistryContents now) {
     List<Told> known = new ArrayList<>(commits);
+    Collections.reverse(known); // of commits with the same contents, the newest is the likeliest
     Optional<String> cause =
         known.stream()
             .filter(told -> told.version == now.version())
             .findFirst()
             .flatMap(last -> overwritten(now, last, known));
-    return cause
+    return Optional.ofNullable(unfenced)
+        .or(() -> cause)
         .or(() -> unknownVersion(now))
         .or(() -> Optional.ofNullable(between))
         .or(() -> Optional.ofNullable(behind));
@@ -180,6 +200,7 @@ final class CommitTrail {
         + other.end
         + ", though version "
         + last.version
-        + " is there, which has it otherwise: that commit came late, or twice";
+        + " is there, which has it otherwise: "
+        + (other.end.endsWith("FencedException") ? UNFENCED : "that commit came late, or twice");
   }
 }

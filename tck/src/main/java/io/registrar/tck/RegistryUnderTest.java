@@ -211,8 +211,8 @@ final class RegistryUnderTest {
   }
 
   /**
-   * Why a rule has failed, if a commit that came late or twice is the cause; looks at the registry
-   * that was opened last.
+   * Why a rule has failed, if a commit that came late, twice or past the fence is the cause; looks
+   * at the registry that was opened last.
    */
   Optional<String> causeAmongCommits() {
     StorageTarget known = target;

@@ -42,15 +42,19 @@ final class RetryingStorage extends ForwardingStorage {
   }
 
   private final class Session extends ForwardingSession {
+    private final long greatestAtFirst;
+
     Session(StorageSession session) {
       super(session);
+      greatestAtFirst = trail.greatestEpoch(session.epoch());
     }
 
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
+      boolean fenced = trail.greatestEpoch(0) > greatestAtFirst;
       try {
         long version = super.commit(batch, timeout);
-        trail.acknowledged(batch, version);
+        trail.acknowledged(batch, version, fenced);
         return version;
       } catch (StorageException e) {
         trail.failed(batch, e);

@@ -8,7 +8,7 @@ public final class RuleBroken extends AssertionError {
 
   private final String rule;
 
-  RuleBroken(Rule rule, String test, String repeat, Throwable cause, Optional<String> lateCommit) {
+  RuleBroken(Rule rule, String test, String repeat, Throwable cause, Optional<String> because) {
     super(
         "rule "
             + rule.value()
@@ -18,9 +18,9 @@ public final class RuleBroken extends AssertionError {
             + rule.expects()
             + "\n  happened: "
             + cause
-            + lateCommit.map(late -> "\n  because:  " + late).orElse("")
+            + because.map(text -> "\n  because:  " + text).orElse("")
             + "\n  look at:  "
-            + lateCommit.map(late -> CommitTrail.LOOK_AT + "; else: ").orElse("")
+            + because.map(text -> CommitTrail.lookAt(text) + "; else: ").orElse("")
             + rule.lookAt()
             + "\n  repeat:   "
             + repeat,

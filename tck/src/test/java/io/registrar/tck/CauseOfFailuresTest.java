@@ -103,6 +103,34 @@ class CauseOfFailuresTest {
                     .hasMessageContaining("look at:  " + CommitTrail.LOOK_AT));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        BrokenFences.AcknowledgesWhatChangesNothing.class,
+        BrokenFences.WritesTheHeaderUnfenced.class
+      })
+  void aCommitPastTheFenceIsNotCalledLate(Class<? extends PlainStorageProvider> provider) {
+    assertThat(failuresOf(provider, "3.2"))
+        .isNotEmpty()
+        .allSatisfy(
+            failure ->
+                assertThat(failure)
+                    .hasMessageNotContaining("came late")
+                    .hasMessageContaining("passed the fence")
+                    .hasMessageContaining("look at:  the epoch's check"));
+  }
+
+  @Test
+  void aGapAtTheEndOfAPageIsNamedByAnotherRule() {
+    assertThat(failuresOf(BrokenPages.DropsTheRecordThatLooksAhead.class, "2.4"))
+        .isNotEmpty()
+        .allSatisfy(
+            failure ->
+                assertThat(failure)
+                    .hasMessageContaining("follows 1000 records")
+                    .hasMessageContaining("if a page ends there"));
+  }
+
   @Test
   void anotherCauseIsLeftToItsRule() {
     assertThat(failuresOf(BrokenRecords.HandsOutItsOwnArrays.class, "1.4"))
