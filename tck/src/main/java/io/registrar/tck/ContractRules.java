@@ -49,6 +49,7 @@ public final class ContractRules {
           "9.1",
           "9.2",
           "10",
+          "11",
           HistoryRules.NUMBER);
 
   /** The rules, or parts of rules, that the kit does not test, with the reason. */
@@ -75,6 +76,15 @@ public final class ContractRules {
 
   private static Map<String, String> untested() {
     Map<String, String> reasons = new TreeMap<>();
+    reasons.put("11 MembershipAdmin", "needs control over the storage's members");
+    reasons.put("11 without blocking", "needs an engine that hangs");
+    reasons.put("2.2 and 5.4 documentation", "needs a reader of the backend's manual");
+    reasons.put("4.3 a stalled snapshot", "needs an engine that hangs");
+    reasons.put("5.3 after damage", "needs damage while a session is open");
+    reasons.put("5.4 wording and prompt interrupts", "only a message and the flag are checked");
+    reasons.put("6.1 within 10 seconds", "needs an engine that hangs");
+    reasons.put("7.1 repair, stale copies", "needs control over the engine's copies");
+    reasons.put("7.2 levels, foreign and inactive registries", "the registrar checks these");
     reasons.put("2.2 loss of a minority", "needs control over the storage's members");
     reasons.put("7.4", "only the backend knows which engine settings are unsafe");
     reasons.put("8.2 in the configured time", "only the backend knows the length of its lease");

@@ -142,6 +142,25 @@ interface RecordRules extends RuleGroup {
     Assertions.assertEquals(Samples.HEADER, again.header());
   }
 
+  @Rule(
+      value = "1.4",
+      expects = "the methods of SharedArrays keep the ordinary ones' rules, and change no array",
+      lookAt = "commitShared() and nextShared(): checks that they skip, arrays that are reused")
+  default void rule_1_4_sharingMethodsKeepTheRulesAndChangeNoArray() throws Throwable {
+    SharingView view = new SharingView();
+    for (int i = 0; i < SharingView.TESTS.size() && (i < 2 || view.sawSharing()); i++) {
+      RegistryUnderTest fresh = underTest().another("shared" + i, view);
+      try {
+        SharingView.TESTS.get(i).accept(fresh);
+      } catch (NotApplicable undeclared) {
+        // The report has this from that test's own run.
+      } finally {
+        fresh.close();
+        view.arraysMustBeUnchanged();
+      }
+    }
+  }
+
   private static int[] sizesUpTo(int most) {
     List<Integer> sizes = new ArrayList<>(List.of(0, 1, most - 1, most));
     for (int power = 2; power > 0 && power <= most; power *= 2) {

@@ -47,6 +47,7 @@ final class RegistryUnderTest {
   private final List<ChildJvm> children = new ArrayList<>();
   private final Map<String, String> findings = new ConcurrentSkipListMap<>();
   private @org.jspecify.annotations.Nullable StorageTarget target;
+  private Function<Storage, Object> view = storage -> storage;
 
   RegistryUnderTest(Function<Path, StorageTarget> targets, Faults faults, Path directory) {
     this.targets = targets;
@@ -88,12 +89,23 @@ final class RegistryUnderTest {
   }
 
   Storage open(StorageTarget which) throws StorageException {
-    return keep(which.openSteadily());
+    return keep(new SteadyStorage(viewed(which)));
   }
 
   /** Opens the registry for rules about failed commits; commits are not retried. */
   Storage openBare() throws StorageException {
-    return keep(target().openPatiently());
+    return keep(viewed(target()));
+  }
+
+  private RetryingStorage viewed(StorageTarget which) throws StorageException {
+    return new RetryingStorage((Storage) view.apply(which.open()), CommitTrail.of(which));
+  }
+
+  /** A fresh registry that is called through a view; the caller closes it. */
+  RegistryUnderTest another(String name, SharingView through) {
+    RegistryUnderTest another = new RegistryUnderTest(targets, faults, directory(name));
+    another.view = storage -> through.of(Storage.class, storage);
+    return another;
   }
 
   /** Opens the provider's own storage, with its optional interfaces and without retries. */

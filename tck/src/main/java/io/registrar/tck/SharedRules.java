@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
 
-/** Rules 3 and 4 between processes. Apply to storages that declare SHARED. */
+/** Rules 3 and 4 between processes. Most apply only to storages that declare SHARED. */
 interface SharedRules extends RuleGroup {
   @Rule(
       value = "3.2",
@@ -118,11 +118,30 @@ interface SharedRules extends RuleGroup {
         writer.send("commit " + n);
         writer.await("committed " + n);
         if (n % 5 == 0 && unwrapped instanceof HeadLookup lookup) {
-          headMustBeCurrent(lookup, storage);
+          headMustBeCurrent(lookup, storage, "another process's commit");
         }
         RegistryContents state = RegistryUnderTest.read(storage);
         Assertions.assertTrue(Markers.has(state, n), "commit " + n + " was acknowledged before");
       }
+    }
+  }
+
+  @Rule(
+      value = "4.2",
+      expects = "readHead() is as current as read(), also after an acquire alone; it fences nobody",
+      lookAt = "a head that is cached, or refreshed only when the version changes")
+  default void rule_4_2_readHeadFollowsEveryAcquireAndCommit() throws Exception {
+    Storage own = underTest().openUnwrapped();
+    if (!(own instanceof HeadLookup lookup)) {
+      throw new NotApplicable("HeadLookup is not implemented");
+    }
+    Storage storage = new SteadyStorage(own);
+    Storage other = own.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
+    for (Storage writer : List.of(other, other, storage, other)) {
+      StorageSession session = RegistryUnderTest.lead(writer);
+      headMustBeCurrent(lookup, storage, "an acquire without a commit");
+      RegistryUnderTest.commit(session, Samples.puts(0, "epoch " + session.epoch()));
+      headMustBeCurrent(lookup, storage, "a commit of a header alone");
     }
   }
 
@@ -197,7 +216,7 @@ interface SharedRules extends RuleGroup {
   }
 
   /** The head is read first, because a full read might refresh a cache. */
-  private static void headMustBeCurrent(HeadLookup lookup, Storage storage)
+  private static void headMustBeCurrent(HeadLookup lookup, Storage storage, String after)
       throws StorageException {
     Duration timeout = RegistryUnderTest.timeout();
     HeadLookup.Head head = RetryBudget.with("read", timeout, () -> lookup.readHead(timeout));
@@ -205,7 +224,7 @@ interface SharedRules extends RuleGroup {
       Assertions.assertEquals(
           new HeadLookup.Head(current.version(), current.epoch(), current.header()),
           head,
-          "readHead() after another process's commit");
+          "readHead() after " + after);
     }
   }
 }

@@ -51,6 +51,7 @@ public abstract class StorageTck
         DamageRules,
         FullDiskRules,
         CapabilityRules,
+        OptionalRules,
         ElectionRules,
         ChangeRules,
         HistoryRules {

@@ -30,6 +30,10 @@ final class KillMatrix {
     add("1.3", BrokenOutcomes.BurnsAVersionOnARefusal.class, "a refused batch uses up a version");
     add("1.4", BrokenRecords.KeepsTheCallersArray.class, "the caller's array is stored uncopied");
     add("1.4", BrokenRecords.HandsOutItsOwnArrays.class, "the stored array is handed out");
+    add("1.4", BrokenShortcuts.SharesPastTheFence.class, "commitShared is not fenced");
+    add("1.4", BrokenShortcuts.OverwritesASharedArray.class, "a put writes into the old array");
+    add("1.4", BrokenShortcuts.SharesOneReadBuffer.class, "nextShared reuses its buffer");
+    add("1.4", BrokenShortcuts.SharesChangesWithoutDeletes.class, "nextShared drops deletes");
     add("2.1", BrokenRecords.AppliesKeyByKey.class, "a batch is applied key by key");
     add("2.1", BrokenRecords.MislabelsTheHeader.class, "long headers are cut");
     add("2.1", BrokenBatches.SplitsLargeBatches.class, "more than 1,000 keys are two transactions");
@@ -79,6 +83,7 @@ final class KillMatrix {
     add("4.1", BrokenOutcomes.AcquiresOneCommitBehind.class, "the snapshot lacks the last commit");
     add("4.2", BrokenRecords.ReadsFromItsOwnMemory.class, "a cache, stale after another process");
     add("4.2", BrokenRecords.CachesTheHead.class, "readHead is stale after another process");
+    add("4.2", BrokenShortcuts.RefreshesTheHeadByVersion.class, "readHead misses an acquire");
     add("4.2", BrokenSessions.ReadFences.class, "read raises the epoch");
     add("4.2", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("4.2", BrokenRecords.ListsOnePage.class, "listings end at 10,000 records");
@@ -167,6 +172,20 @@ final class KillMatrix {
         "10",
         BrokenLives.LetsItsCapabilitiesBeChanged.class,
         "callers may change what it declares");
+    add("11", BrokenOptions.UpgradesUnderANewEpoch.class, "upgrade fences the leader");
+    add("11", BrokenOptions.UpgradesOnePage.class, "upgrade copies 1,000 records");
+    add("11", BrokenOptions.UpgradesWithoutEmptyValues.class, "upgrade drops empty values");
+    add("11", BrokenOptions.RecallsOnlyTheLatest.class, "an older memory counts as stale");
+    add("11", BrokenOptions.RecallsOnlyItsOwnNames.class, "recall needs its own names");
+    add("11", BrokenOptions.RemembersOnlyWhileOpen.class, "toRemember fails after close");
+    add("11", BrokenOptions.TellsItsOwnClock.class, "the clock is this machine's");
+    add("11", BrokenOptions.TellsTheClockOfATimeZone.class, "local time is taken for UTC");
+    add("11", BrokenOptions.TellsTheClockOfItsLogin.class, "the clock is read once");
+    add("11", BrokenOptions.AddsGaugesLater.class, "a gauge appears with a commit");
+    add("11", BrokenOptions.KeysCertificatesByFile.class, "certificates are keyed by file");
+    add("11", BrokenOptions.CountsItselfAsOlder.class, "olderMembers is never empty");
+    add("11", BrokenOptions.CreatesWhatItLooksFor.class, "mayHoldRegistry creates a directory");
+    add("11", BrokenOptions.LooksInTheWrongPlace.class, "mayHoldRegistry denies a registry");
     add("H", BrokenSessions.LetsTheFencedCommit.class, "the epoch is never checked");
     add("H", BrokenRecords.ReadsOneCommitBehind.class, "read is one commit behind");
     add("H", BrokenOutcomes.LandsAfterTheFence.class, "a commit in doubt passes the fence");
