@@ -152,12 +152,18 @@ interface RecordRules extends RuleGroup {
       RegistryUnderTest fresh = underTest().another("shared" + i, view);
       try {
         SharingView.TESTS.get(i).accept(fresh);
-      } catch (NotApplicable undeclared) {
-        // The report has this from that test's own run.
+      } catch (Exception | AssertionError e) {
+        // Otherwise sharing is not the cause, and that test's own run reports it.
+        if (view.sawSharing() && !(e instanceof NotApplicable)) {
+          throw e;
+        }
       } finally {
         fresh.close();
         view.arraysMustBeUnchanged();
       }
+    }
+    if (!view.sawSharing()) {
+      throw new NotApplicable("no interface of SharedArrays is implemented");
     }
   }
 

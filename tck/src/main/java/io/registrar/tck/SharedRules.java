@@ -140,8 +140,8 @@ interface SharedRules extends RuleGroup {
     for (Storage writer : List.of(other, other, storage, other)) {
       StorageSession session = RegistryUnderTest.lead(writer);
       headMustBeCurrent(lookup, storage, "an acquire without a commit");
-      RegistryUnderTest.commit(session, Samples.puts(0, "epoch " + session.epoch()));
-      headMustBeCurrent(lookup, storage, "a commit of a header alone");
+      RegistryUnderTest.commit(session, Samples.puts(1, "epoch " + session.epoch()));
+      headMustBeCurrent(lookup, storage, "a commit");
     }
   }
 

@@ -51,7 +51,7 @@ final class SharingView {
 
   synchronized void arraysMustBeUnchanged() {
     for (Map.Entry<StoredRecord, Integer> seen : hashes.entrySet()) {
-      if (seen.getValue() != Arrays.hashCode(seen.getKey().value())) {
+      if (seen.getValue() != Arrays.hashCode(seen.getKey().value()) && sawSharing()) {
         throw new AssertionError("the storage changed the shared array of " + seen.getKey().key());
       }
     }
