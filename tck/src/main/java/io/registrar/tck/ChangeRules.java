@@ -37,38 +37,31 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_1_eachCommitIsToldOnceAndInOrder() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
-    try (FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
-      SteadySession session = RegistryUnderTest.leadSteadily(storage);
+    FeedReplay replay = new FeedReplay();
+    try (ChangeFeed feed = underTest().beside(storage).changes(0)) {
+      StorageSession session = RegistryUnderTest.lead(storage);
       for (int n = 1; n <= 40; n += 2) {
         if (n % 8 == 1) {
           // A takeover; the first commit after one of them jumps to a greater version (2.3).
           Floor floor = new Floor(0, n == 25 ? 1_000 : 0);
-          session = (SteadySession) storage.acquire("tck", floor, RegistryUnderTest.timeout());
+          session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
           session.snapshot().close();
         }
-        // Commit in pairs, so that a missing event is detected by the next one and not by a
-        // timeout.
-        long epoch = session.epoch();
-        long version = RegistryUnderTest.commit(session, ofEachKind(n));
-        RegistryUnderTest.commit(session, ofEachKind(n + 1));
-        feedChecker.mustBeTold(version, ofEachKind(n));
-        feedChecker.mustBeTold(version + 1, ofEachKind(n + 1));
-        Assertions.assertTrue(
-            session.epoch() != epoch || feedChecker.epoch() == epoch,
-            () -> "epoch " + feedChecker.epoch() + " was told of a commit of epoch " + epoch);
-      }
-      feedChecker.mustBeQuiet();
-      RegistryContents end = RegistryUnderTest.read(storage);
-      feedChecker.state().mustBe(end, "what was told, one after the other");
-      // A feed that starts in the middle has several commits pending.
-      for (long version : List.of(end.version() - 3, end.version() - 12)) {
-        List<Long> told = FeedChecker.versionsAfter(version, end.version(), followed(storage));
-        for (int i = 0; i < told.size(); i++) {
-          long expected = version + 1 + i;
-          Assertions.assertEquals(expected, told.get(i), "told after version " + version);
+        // Commit in pairs, so that the next event shows a missing one, and not a timeout.
+        long before = replay.version();
+        replay.commit(session, ofEachKind(n), ofEachKind(n + 1));
+        for (int i = 0; i < 2; i++) {
+          Batch told = replay.mustTellNext(feed, i == 0 ? before : replay.version() - 1);
+          Assertions.assertEquals(ofEachKind(n + i).puts(), told.puts(), "the puts in the change");
+          Assertions.assertEquals(ofEachKind(n + i).deletes(), told.deletes(), "its deletes");
         }
       }
+      mustBeQuiet(feed);
     }
+    replay.latest().mustBe(RegistryUnderTest.read(storage), "what was told, one after the other");
+    // A feed that starts in the middle has several commits pending.
+    replay.mustTellAll(underTest().beside(storage), replay.version() - 3);
+    replay.mustTellAll(underTest().beside(storage), replay.version() - 12);
   }
 
   /** Puts and deletes, headers and values of several sizes. */
@@ -86,32 +79,27 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_1_whoFollowsBesideCommitsMissesNone() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
-    Markers markers = new Markers(5);
-    int batches = 150;
-    try (Workers workers = new Workers();
-        FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
-      Future<Long> writer =
-          workers.start(
-              () -> {
-                StorageSession session = RegistryUnderTest.lead(storage);
-                long version = 0;
-                for (int n = 1; n <= batches; n++) {
-                  version = RegistryUnderTest.commit(session, markers.batch(n));
-                }
-                return version;
-              });
-      while (feedChecker.state().version() < batches && !(writer.isDone() && failed(writer))) {
-        feedChecker.follow();
-        markers.last(feedChecker.state(), "a follower");
+    FeedReplay replay = new FeedReplay();
+    try (ChangeFeed feed = underTest().beside(storage).changes(0)) {
+      try (AutoCloseable follower = replay.collect(feed)) {
+        StorageSession session = RegistryUnderTest.lead(storage);
+        for (int n = 1; n <= 150; n++) {
+          replay.commit(session, new Markers(5).batch(n));
+        }
       }
-      Assertions.assertEquals(batches, Workers.result(writer), "the last version");
-      feedChecker.mustBeQuiet();
-      feedChecker.state().mustBe(RegistryUnderTest.read(storage), "what was told");
+      long told = replay.mustMatchCollected("a follower");
+      if (replay.mustFollow(feed, told, "a follower") == told) {
+        mustBeQuiet(feed);
+      }
     }
+    replay.latest().mustBe(RegistryUnderTest.read(storage), "what was told");
   }
 
-  private static boolean failed(Future<Long> writer) throws Exception {
-    return Workers.result(writer) < 0;
+  private static void mustBeQuiet(ChangeFeed feed) throws StorageException {
+    Duration timeout = Duration.ofMillis(200);
+    long began = System.nanoTime();
+    Assertions.assertInstanceOf(ChangeEvent.Quiet.class, feed.next(timeout), "after the last");
+    OutcomeRules.mustBeInTime("next", timeout, began);
   }
 
   @Rule(
@@ -121,7 +109,8 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_1_whatTookNoEffectIsNotTold() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
-    try (FeedChecker feedChecker = FeedChecker.of(followed(storage), RegistryContents.EMPTY)) {
+    FeedReplay replay = new FeedReplay();
+    try (ChangeFeed feed = underTest().beside(storage).changes(0)) {
       StorageSession fenced = RegistryUnderTest.lead(storage);
       StorageSession session = RegistryUnderTest.lead(storage);
       for (int n = 1; n <= 5; n++) {
@@ -129,10 +118,10 @@ interface ChangeRules extends RuleGroup {
             FencedException.class,
             "a commit of a fenced session",
             () -> RegistryUnderTest.commit(fenced, Samples.put("a", "fenced")));
-        Batch batch = Samples.put("a", "value " + n);
-        feedChecker.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
+        replay.commit(session, Samples.put("a", "value " + n));
+        replay.mustTellNext(feed, n - 1);
       }
-      feedChecker.mustBeQuiet();
+      mustBeQuiet(feed);
     }
   }
 
@@ -179,22 +168,22 @@ interface ChangeRules extends RuleGroup {
   default void rule_9_2_aVersionBeyondIsRefused() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
+    FeedReplay replay = new FeedReplay();
     StorageSession session = RegistryUnderTest.lead(storage);
-    long version = RegistryUnderTest.commit(session, Samples.put("a", "1"));
-    try (ChangeFeed beyond = followed(storage).changes(version + 1)) {
+    replay.commit(session, Samples.put("a", "1"));
+    try (ChangeFeed beyond = underTest().beside(storage).changes(2)) {
       for (int n = 2; n <= 4; n++) {
-        long current = version;
+        long current = replay.version();
         ChangeEvent told = beyond.next(Deadline.scaled(OutcomeRules.GRACE));
         Assertions.assertTrue(
             told instanceof ChangeEvent.StartFromSnapshot from && from.oldestVersion() <= current,
             () -> "after a version beyond " + current + " was told: " + told);
-        version = RegistryUnderTest.commit(session, Samples.put("a", "value " + n));
+        replay.commit(session, Samples.put("a", "value " + n));
       }
     }
-    try (FeedChecker feedChecker =
-        FeedChecker.of(followed(storage), RegistryUnderTest.read(followed(storage)))) {
-      Batch batch = Samples.put("a", "followed");
-      feedChecker.mustBeTold(RegistryUnderTest.commit(session, batch), batch);
+    try (ChangeFeed feed = underTest().beside(storage).changes(4)) {
+      replay.commit(session, Samples.put("a", "followed"));
+      replay.mustTellNext(feed, 4);
     }
   }
 
@@ -204,23 +193,22 @@ interface ChangeRules extends RuleGroup {
       lookAt = "what is kept of old commits, after many and after a restart")
   default void rule_9_2_whoIsBehindIsNeverLeftAGap() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
-    long last = 0;
+    FeedReplay replay = new FeedReplay();
     try (Storage storage = underTest().target().openSteadily()) {
       StorageSession session = RegistryUnderTest.lead(storage);
-      try (ChangeFeed behind = followed(storage).changes(0)) {
+      try (ChangeFeed behind = underTest().beside(storage).changes(0)) {
         for (int n = 1; n <= LARGE_BATCHES; n++) {
-          last = RegistryUnderTest.commit(session, large(n));
+          replay.commit(session, large(n));
         }
-        FeedChecker.mustTellAllOrNothing(behind, 0, last);
+        replay.mustFollow(behind, 0, "a feed that fell behind");
       }
-      FeedChecker.mustTellAllOrNothing(followed(storage), 0, last);
+      replay.mustCatchUp(underTest().beside(storage), 0, "a new feed");
     }
     Storage again = underTest().open();
     if (again.capabilities().contains(Capability.DURABLE)) {
-      long next =
-          RegistryUnderTest.commit(RegistryUnderTest.lead(again), Samples.put("a", "again"));
-      for (long after : List.of(0L, last - 2, last)) {
-        FeedChecker.mustTellAllOrNothing(followed(again), after, next);
+      replay.commit(RegistryUnderTest.lead(again), Samples.put("a", "again"));
+      for (long after : List.of(0, LARGE_BATCHES - 2, LARGE_BATCHES)) {
+        replay.mustCatchUp(underTest().beside(again), after, "a feed after reopening");
       }
     }
   }
@@ -257,7 +245,9 @@ interface ChangeRules extends RuleGroup {
       }
       feed.close();
       ExpectedFailures.refused(
-          ClosedException.class, "next, after a close", () -> FeedChecker.next(feed));
+          ClosedException.class,
+          "next, after a close",
+          () -> feed.next(RegistryUnderTest.timeout()));
     }
     ExpectedFailures.refused(
         ClosedException.class, "changes, after close", () -> storage.changes(0));
@@ -267,7 +257,7 @@ interface ChangeRules extends RuleGroup {
   private static void untilItFails(ChangeFeed feed) throws StorageException {
     Assertions.assertInstanceOf(
         ChangeEvent.Quiet.class, feed.next(Deadline.scaled(Workers.WAIT)), "of no commit");
-    FeedChecker.next(feed);
+    feed.next(RegistryUnderTest.timeout());
   }
 
   private static Batch large(int n) {
@@ -276,10 +266,5 @@ interface ChangeRules extends RuleGroup {
       batch.put(Samples.key("large" + i), Samples.bytes(LARGE_VALUE, n + i));
     }
     return batch.build();
-  }
-
-  /** A second instance if the storage is shared, so that the feed reports another's commits. */
-  private Storage followed(Storage storage) throws Exception {
-    return storage.capabilities().contains(Capability.SHARED) ? underTest().open() : storage;
   }
 }

@@ -27,7 +27,7 @@ interface ConnectionRules extends RuleGroup {
       lookAt =
           "a lost answer that is called a failure, and a repetition that meets its own first try")
   default void rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly() throws Exception {
-    Faults.Connection connection = offeredConnection();
+    Faults.Connection connection = underTest().offeredConnection();
     Storage direct = underTest().open();
     Markers markers = new Markers(10);
     try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
@@ -88,7 +88,7 @@ interface ConnectionRules extends RuleGroup {
               + " changes nothing: where nobody else commits, either",
       lookAt = "the condition that the engine itself checks with the write: the epoch, or the head")
   default void rule_5_3_aCommitThatArrivesLateChangesNothing() throws Exception {
-    Faults.Connection connection = offeredConnection();
+    Faults.Connection connection = underTest().offeredConnection();
     Duration timeout = Deadline.scaled(Duration.ofSeconds(1));
     Storage direct = underTest().open();
     try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
@@ -128,7 +128,7 @@ interface ConnectionRules extends RuleGroup {
           "reconnecting without a deadline, pools that keep dead connections, and what is sent once"
               + " more after it was called a failure")
   default void rule_7_3_aLostConnectionFailsCommitsCleanly() throws Exception {
-    Faults.Connection connection = offeredConnection();
+    Faults.Connection connection = underTest().offeredConnection();
     Duration timeout = Deadline.scaled(Duration.ofSeconds(2));
     ReportedOutcomes told = new ReportedOutcomes();
     try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
@@ -152,12 +152,5 @@ interface ConnectionRules extends RuleGroup {
         RegistryUnderTest.commit(session, Samples.put("b", "works again"));
       }
     }
-  }
-
-  private Faults.Connection offeredConnection() {
-    return underTest()
-        .faults()
-        .connection()
-        .orElseThrow(() -> new NotApplicable("the backend offers no connection to cut"));
   }
 }

@@ -88,7 +88,6 @@ public final class ContractRules {
     reasons.put("2.2 loss of a minority", "needs control over the storage's members");
     reasons.put("7.4", "only the backend knows which engine settings are unsafe");
     reasons.put("8.2 in the configured time", "only the backend knows the length of its lease");
-    reasons.put("8.2 cut off", "needs a partition between the leader and its engine");
     return Collections.unmodifiableMap(reasons);
   }
 }

@@ -4,7 +4,9 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
+import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
@@ -23,25 +25,35 @@ interface ElectionRules extends RuleGroup {
   /** How long a losing candidate waits: long enough for a storage on a busy machine to answer. */
   Duration IN_VAIN = Duration.ofSeconds(3);
 
+  /** Longer than the usual lease of ten seconds. */
+  Duration HELD = Duration.ofSeconds(12);
+
+  /** Long enough for a release that is sent in the background to arrive. */
+  Duration A_MOMENT = Duration.ofMillis(300);
+
   Candidate FIRST = new Candidate("first", "http://127.0.0.1:1");
   Candidate SECOND = new Candidate("second", "http://127.0.0.1:2");
 
   @Rule(
       value = "8.1",
-      expects = "while one candidate leads, another waits in vain, and all are told who leads",
-      lookAt = "the condition under which a lease is taken")
+      expects =
+          "a leader keeps the lead beyond its lease, another waits in vain, and all are told who leads",
+      lookAt = "the condition under which a lease is taken, and its renewal")
   default void rule_8_1_atMostOneCandidateLeads() throws Exception {
     underTest().requires(Capability.ELECTION, "there are no candidates");
     Election here = underTest().open().election();
     Election there = underTest().open().election();
     Assertions.assertEquals(Optional.empty(), here.leader(RegistryUnderTest.timeout()));
-    try (Leadership first = lead(here, FIRST)) {
-      mustLead(FIRST, first, there);
-      Optional<Leadership> second = there.campaign(SECOND, Deadline.scaled(IN_VAIN));
-      Assertions.assertTrue(
-          second.isEmpty() || first.awaitEnd(Duration.ZERO), "two candidates lead at once");
-      second.ifPresent(Leadership::close);
-    }
+    ElectedCandidate.mustKeepTheLead(
+        "within " + HELD + " although nothing hindered its renewal",
+        () -> {
+          // A short timeout first: it bounds the campaign, and must not bound the renewals.
+          Optional<ElectedCandidate> won = ElectedCandidate.within(IN_VAIN, here, FIRST);
+          try (ElectedCandidate first =
+              won.isPresent() ? won.get() : ElectedCandidate.of(here, FIRST)) {
+            return first.outlasts(there, HELD);
+          }
+        });
   }
 
   @Rule(
@@ -56,8 +68,8 @@ interface ElectionRules extends RuleGroup {
       TargetProcess.tell(child, "campaign", "leads");
       child.kill();
     }
-    try (Leadership next = lead(here, SECOND)) {
-      mustLead(SECOND, next, here);
+    try (ElectedCandidate next = ElectedCandidate.of(here, SECOND)) {
+      next.mustBeKnownTo(here);
     }
   }
 
@@ -69,30 +81,75 @@ interface ElectionRules extends RuleGroup {
     underTest().requires(Capability.ELECTION, "there are no candidates");
     Election here = underTest().open().election();
     Election there = underTest().open().election();
-    Leadership first = lead(here, FIRST);
+    Leadership first = ElectedCandidate.of(here, FIRST).leadership();
     try (Workers workers = new Workers()) {
-      Future<Leadership> waiting = workers.start(() -> lead(there, SECOND));
+      Future<ElectedCandidate> waiting = workers.start(() -> ElectedCandidate.of(there, SECOND));
       first.resign();
       first.resign();
       Assertions.assertTrue(first.awaitEnd(Duration.ZERO), "a resigned leadership has ended");
-      try (Leadership second = Workers.result(waiting)) {
-        mustLead(SECOND, second, here);
+      try (ElectedCandidate second = Workers.result(waiting)) {
+        second.mustBeKnownTo(here);
       }
     }
   }
 
-  private static void mustLead(Candidate candidate, Leadership leadership, Election asked)
-      throws Exception {
-    Optional<Candidate> told = asked.leader(RegistryUnderTest.timeout());
-    Assertions.assertTrue(
-        told.equals(Optional.of(candidate)) || leadership.awaitEnd(Duration.ZERO),
-        () -> candidate.id() + " leads, and the leader is told as " + told);
+  @Rule(
+      value = "8.3",
+      expects = "closing an old leadership leaves its successor alone, even the same candidate",
+      lookAt = "resign(): it must release the term that it won, and only once")
+  default void rule_8_3_closingAnOldLeadershipHarmsNobody() throws Exception {
+    underTest().requires(Capability.ELECTION, "there are no candidates");
+    Election here = underTest().open().election();
+    Election there = underTest().open().election();
+    for (boolean same : new boolean[] {false, true}) {
+      ElectedCandidate.mustKeepTheLead(
+          "when an old leadership was closed",
+          () -> {
+            ElectedCandidate old = ElectedCandidate.of(here, FIRST);
+            old.leadership().resign();
+            try (ElectedCandidate next =
+                same ? ElectedCandidate.of(here, FIRST) : ElectedCandidate.of(there, SECOND)) {
+              old.close();
+              Assertions.assertTrue(old.leadership().awaitEnd(Duration.ZERO), "the old has ended");
+              return next.outlasts(same ? there : here, A_MOMENT);
+            }
+          });
+    }
   }
 
-  private static Leadership lead(Election election, Candidate candidate) throws StorageException {
-    return election
-        .campaign(candidate, Deadline.scaled(LONGEST_LEASE))
-        .orElseThrow(
-            () -> new AssertionError(candidate.id() + " has not led within " + LONGEST_LEASE));
+  @Rule(
+      value = "8.3",
+      expects = "a standby that is announced, or named as successor, and never comes blocks nobody",
+      lookAt = "announce() and nameSuccessor(): a preference must end after a few seconds")
+  default void rule_8_3_aSuccessorThatNeverComesBlocksNobody() throws Exception {
+    underTest().requires(Capability.ELECTION, "there are no candidates");
+    Election here = underTest().open().election();
+    Election absent = underTest().open().election();
+    Election there = underTest().open().election();
+    absent.announce(SECOND);
+    try (ElectedCandidate first = ElectedCandidate.of(here, FIRST)) {
+      first.mustBeKnownTo(there);
+      name(here, absent);
+    }
+    ElectedCandidate.of(there, new Candidate("third", "http://127.0.0.1:3")).close();
+  }
+
+  private void name(Election leaders, Election absent) throws StorageException {
+    for (Deadline end = Deadline.after(IN_VAIN.multipliedBy(3)); ; ) {
+      try {
+        Assertions.assertEquals(
+            SECOND.address(), leaders.nameSuccessor(SECOND.address()), "the successor's address");
+        return;
+      } catch (NotSupportedException allowed) {
+        return;
+      } catch (UnavailableException unknownSoFar) {
+        if (end.hasPassed()) {
+          throw new NotApplicable("no successor can be named: " + unknownSoFar.getMessage());
+        }
+        // An election may know only those standbys that have campaigned.
+        ElectedCandidate.within(Duration.ofSeconds(1), absent, SECOND)
+            .ifPresent(ElectedCandidate::close);
+      }
+    }
   }
 }

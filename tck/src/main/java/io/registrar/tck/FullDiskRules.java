@@ -33,11 +33,7 @@ interface FullDiskRules extends RuleGroup {
           "what a failed write leaves behind, in memory and at the end of a file, where the next"
               + " one follows it; writes through a memory map (SIGBUS); the reserve")
   default void rule_7_3_aFullDiskFailsCommitsCleanly() throws Exception {
-    long bytes =
-        underTest()
-            .faults()
-            .diskBytes()
-            .orElseThrow(() -> new NotApplicable("the backend offers no disk that can run full"));
+    long bytes = underTest().offeredDiskBytes();
     Path asKilled = underTest().directory("as-killed");
     Path asClosed = underTest().directory("disk");
     try (SmallDisk disk = SmallDisk.mount(asClosed, bytes)) {

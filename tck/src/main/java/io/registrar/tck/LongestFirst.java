@@ -22,10 +22,12 @@ final class LongestFirst implements MethodOrderer {
   private static final List<Class<?>> LONG =
       List.of(
           HistoryRules.class,
+          CutOffRules.class,
+          ElectionRules.class,
           ConnectionRules.class,
           DurabilityRules.class,
           LifeCycleRules.class,
-          ElectionRules.class,
+          ReplayRules.class,
           SharedRules.class);
 
   @Override

@@ -83,6 +83,23 @@ final class RegistryUnderTest {
     return faults;
   }
 
+  Faults.Connection offeredConnection() {
+    return faults
+        .connection()
+        .orElseThrow(() -> new NotApplicable("the backend offers no connection to cut"));
+  }
+
+  long offeredDiskBytes() {
+    return faults
+        .diskBytes()
+        .orElseThrow(() -> new NotApplicable("the backend offers no disk that can run full"));
+  }
+
+  /** A second instance if the storage is shared, so that a feed reports another's commits. */
+  Storage beside(Storage storage) throws StorageException {
+    return storage.capabilities().contains(Capability.SHARED) ? open() : storage;
+  }
+
   /** Opens the registry in this JVM. */
   Storage open() throws StorageException {
     return open(target());

@@ -53,7 +53,10 @@ public abstract class StorageTck
         CapabilityRules,
         OptionalRules,
         ElectionRules,
+        CutOffRules,
         ChangeRules,
+        ReplayRules,
+        FailedWriteRules,
         HistoryRules {
 
   private RegistryUnderTest underTest = RegistryUnderTest.NONE;

@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * {@code commit N}, {@code stream N} (N, N+1, ... until one fails), {@code hold N} (the same, and
  * no new acquire after an unknown outcome), {@code race N COUNT} (acquire before each of N, N+2,
  * ..., and again where another was faster), {@code follow N} (stream, and print change events
- * instead of acknowledgements), {@code confirm}, {@code campaign}, {@code read}, {@code release}
- * (closes the session), {@code close}. Each call is answered by a line, a failed one by {@code
- * failed}, the exception's simple name and its message. Exits at the end of its input.
+ * instead of acknowledgements), {@code confirm}, {@code campaign}, {@code await-end MILLIS}, {@code
+ * resign} (unanswered), {@code read}, {@code release} (closes the session), {@code close}. Each
+ * call is answered by a line, a failed one by {@code failed}, the exception's simple name and its
+ * message. Exits at the end of its input.
  */
 public final class TargetProcess {
   /** How many shared records its batches write. */
@@ -44,6 +45,7 @@ public final class TargetProcess {
   private final PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
   private @Nullable SteadyStorage storage;
   private @Nullable SteadySession session;
+  private Optional<Leadership> won = Optional.empty();
 
   private TargetProcess(StorageTarget target) {
     this.target = target;
@@ -90,7 +92,7 @@ public final class TargetProcess {
     return line;
   }
 
-  private void obey(String[] command) throws IOException {
+  private void obey(String[] command) throws IOException, InterruptedException {
     try {
       switch (command[0]) {
         case "open" -> open();
@@ -103,6 +105,9 @@ public final class TargetProcess {
         case "confirm" -> confirm();
         case "read" -> read();
         case "campaign" -> campaign();
+        case "await-end" ->
+            out.println("ended " + led().awaitEnd(Duration.ofMillis(Long.parseLong(command[1]))));
+        case "resign" -> led().close();
         case "release" -> release();
         case "close" -> close();
         default -> throw new IllegalArgumentException("no command: " + command[0]);
@@ -221,11 +226,15 @@ public final class TargetProcess {
     out.println("state " + state.version() + " " + markers.last(state, "a child's read"));
   }
 
-  /** Leads until it is killed: its lease is renewed by the storage, and never resigned. */
+  /** The storage renews the lease until the process resigns or is killed. */
   private void campaign() throws StorageException {
     Candidate candidate = new Candidate("child", "http://127.0.0.1:1");
-    Optional<Leadership> won = opened().election().campaign(candidate, RegistryUnderTest.timeout());
+    won = opened().election().campaign(candidate, RegistryUnderTest.timeout());
     out.println(won.isPresent() ? "leads" : "does not lead");
+  }
+
+  private Leadership led() {
+    return won.orElseThrow(() -> new IllegalStateException("not elected yet"));
   }
 
   private void release() {

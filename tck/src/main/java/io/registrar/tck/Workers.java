@@ -35,7 +35,7 @@ final class Workers implements AutoCloseable {
       if (e.getCause() instanceof Exception cause) {
         throw cause;
       }
-      throw new AssertionError("a thread beside the test failed", e.getCause());
+      throw new AssertionError("beside the test: " + e.getCause(), e.getCause());
     } catch (TimeoutException e) {
       throw new AssertionError("a call beside the test has not ended within " + WAIT, e);
     }

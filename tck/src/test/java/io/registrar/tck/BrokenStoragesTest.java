@@ -55,7 +55,7 @@ class BrokenStoragesTest {
         .contains(KillMatrix.markdown());
   }
 
-  /** Runs one rule's tests on a storage, and answers how they failed. */
+  /** Runs one rule's tests, or one test by its name, on a storage, and answers how they failed. */
   static List<Throwable> run(
       Class<? extends StorageTck> kit,
       Class<? extends PlainStorageProvider> provider,
@@ -68,7 +68,7 @@ class BrokenStoragesTest {
     for (Method test : ContractRules.tests()) {
       Rule marked = test.getAnnotation(Rule.class);
       boolean aboutTheCatalog = test.getName().endsWith("theProviderIsFoundByItsName");
-      if (marked.value().equals(rule) && !aboutTheCatalog) {
+      if ((marked.value().equals(rule) && !aboutTheCatalog) || test.getName().equals(rule)) {
         request.selectors(selectMethod(kit, test));
       }
     }

@@ -11,8 +11,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules about elections accept a storage that keeps them, and reject it broken. */
 class ElectionRulesTest {
+  /** A lock outlasts every wait for its suspended holder. */
+  @Tag("full")
   @ParameterizedTest
-  @ValueSource(strings = {"8.1", "8.2", "8.3"})
+  @ValueSource(strings = {"8.1", "8.2"})
+  void anElectionThatWorksIsAcceptedOverTime(String rule) {
+    anElectionThatWorksIsAccepted(rule);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rule_8_2_aLeaderThatDiesIsReplaced", "8.3"})
   void anElectionThatWorksIsAccepted(String rule) {
     assertThat(run(ElectingPlainStorageProvider.class, rule)).isEmpty();
   }

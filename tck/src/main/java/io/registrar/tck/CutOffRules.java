@@ -1,0 +1,88 @@
+package io.registrar.tck;
+
+import static io.registrar.tck.ElectionRules.FIRST;
+import static io.registrar.tck.ElectionRules.LONGEST_LEASE;
+import static io.registrar.tck.ElectionRules.SECOND;
+
+import io.registrar.spi.Capability;
+import io.registrar.spi.Election;
+import io.registrar.spi.Storage;
+import io.registrar.tck.fault.ChildJvm;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
+import io.registrar.tck.fault.TcpProxy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Assertions;
+
+/** Rule 8.2: a leader that is suspended, or cannot reach its engine, while another is elected. */
+interface CutOffRules extends RuleGroup {
+  @Rule(
+      value = "8.2",
+      expects =
+          "a leader that was suspended or cut off while another was elected finds out, and neither"
+              + " its renewal nor its close harms the successor",
+      lookAt =
+          "renewals and releases that do not check whose lease it is, or how many rows they"
+              + " changed; a lease that never ends while the engine is silent")
+  default void rule_8_2_aLeaderThatIsCutOffFindsOut() throws Exception {
+    underTest().requires(Capability.ELECTION, "there are no candidates");
+    // Both wait for a lease to run out, so they do it at the same time, in two registries.
+    try (Workers workers = new Workers()) {
+      StorageTarget other = underTest().targetIn(underTest().directory("cut-off"));
+      boolean uncut = underTest().faults().connection().isEmpty();
+      Future<?> cut = workers.start(() -> uncut || cutOff(other));
+      Election here = underTest().open().election();
+      Election there = underTest().open().election();
+      ElectedCandidate.mustKeepTheLead("after its predecessor woke", () -> suspend(here, there));
+      Deadline.after(LONGEST_LEASE.multipliedBy(4)).await("the cut", cut::isDone);
+      Workers.result(cut);
+    }
+  }
+
+  private boolean suspend(Election here, Election there) throws Exception {
+    try (ChildJvm child = underTest().child()) {
+      TargetProcess.tell(child, "open", "opened");
+      TargetProcess.tell(child, "campaign", "leads");
+      child.stop();
+      long began = System.nanoTime();
+      Optional<ElectedCandidate> won = ElectedCandidate.within(LONGEST_LEASE, here, SECOND);
+      Duration lease = Duration.ofNanos(System.nanoTime() - began);
+      child.resume();
+      if (won.isEmpty()) {
+        // A lock that lasts as long as its process keeps the contract.
+        underTest().found("a suspended leader", "is not replaced within " + LONGEST_LEASE);
+        return true;
+      }
+      try (ElectedCandidate next = won.get()) {
+        long millis = lease.plus(Deadline.scaled(OutcomeRules.GRACE)).toMillis();
+        String ended = TargetProcess.tell(child, "await-end " + millis, "ended ");
+        Assertions.assertEquals("ended true", ended, "a leader that was replaced while suspended");
+        child.send("resign");
+        TargetProcess.tell(child, "close", "closed");
+        // Only here is the lease's length known; rule 8.1 does not outlast a long one.
+        boolean isLong = lease.compareTo(Deadline.scaled(ElectionRules.HELD)) > 0;
+        return next.outlasts(there, isLong ? lease.plusSeconds(2) : ElectionRules.A_MOMENT);
+      }
+    }
+  }
+
+  private boolean cutOff(StorageTarget target) throws Exception {
+    Faults.Connection connection = underTest().offeredConnection();
+    Election direct = underTest().open(target).election();
+    try (TcpProxy proxy = TcpProxy.to(connection.engine());
+        Storage far = connection.detour().through(target, proxy.address()).open();
+        ElectedCandidate first = ElectedCandidate.of(far.election(), FIRST)) {
+      // Silence, and not an error: only its own clock can tell the leader.
+      proxy.hold(Direction.TO_SERVER);
+      proxy.hold(Direction.TO_CLIENT);
+      Optional<ElectedCandidate> won = ElectedCandidate.within(LONGEST_LEASE, direct, SECOND);
+      boolean knows = won.isEmpty() || first.leadership().awaitEnd(Deadline.scaled(LONGEST_LEASE));
+      proxy.heal();
+      won.ifPresent(ElectedCandidate::close);
+      Assertions.assertTrue(knows, "a leader whose engine is silent was replaced, and leads on");
+      return true;
+    }
+  }
+}

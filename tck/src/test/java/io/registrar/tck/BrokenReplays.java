@@ -1,0 +1,197 @@
+package io.registrar.tck;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.tck.plain.FollowedPlainStorage;
+import io.registrar.tck.plain.FollowedPlainStorageProvider;
+import io.registrar.tck.plain.PlainSession;
+import io.registrar.tck.plain.PlainStore;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Feeds whose versions look right in a short test, and whose replay is wrong. */
+final class BrokenReplays {
+  private BrokenReplays() {}
+
+  private static ChangeEvent rebuilt(ChangeEvent event, BiConsumer<Batch, Batch.Builder> fill) {
+    if (!(event instanceof ChangeEvent.Committed commit)) {
+      return event;
+    }
+    Batch.Builder batch = Batch.of(commit.batch().header()).delete(Samples.key("never there"));
+    fill.accept(commit.batch(), batch);
+    return new ChangeEvent.Committed(commit.version(), commit.epoch(), batch.build());
+  }
+
+  /** Only the latest commit is told with its deletes. */
+  public static class CatchesUpWithoutDeletes extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          return super.after(told)
+              .map(
+                  event ->
+                      told + 1 == version
+                          ? event
+                          : rebuilt(
+                              event,
+                              (was, is) ->
+                                  was.puts().forEach(put -> is.put(put.key(), put.value()))));
+        }
+      };
+    }
+  }
+
+  /** The history holds keys; their values are looked up when it is read. */
+  public static class JoinsWithTheCurrentValues extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          return super.after(told)
+              .map(
+                  event ->
+                      rebuilt(
+                          event,
+                          (was, is) -> {
+                            was.puts()
+                                .forEach(
+                                    put ->
+                                        is.put(
+                                            put.key(),
+                                            records.getOrDefault(put.key(), put.value())));
+                            was.deletes().forEach(is::delete);
+                          }));
+        }
+      };
+    }
+  }
+
+  /** The rows of a commit are read with a limit of 1,000. */
+  public static class TellsAPageOfACommit extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          return super.after(told)
+              .map(
+                  event ->
+                      rebuilt(
+                          event,
+                          (was, is) -> {
+                            was.puts().forEach(put -> is.put(put.key(), put.value()));
+                            was.deletes().stream().limit(1_000).forEach(is::delete);
+                          }));
+        }
+      };
+    }
+  }
+
+  /** An empty value is the mark of a delete. */
+  public static class TellsEmptyAsDeleted extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          return super.after(told)
+              .map(
+                  event ->
+                      rebuilt(
+                          event,
+                          (was, is) -> {
+                            was.puts()
+                                .forEach(
+                                    put -> {
+                                      if (put.value().length == 0) {
+                                        is.delete(put.key());
+                                      } else {
+                                        is.put(put.key(), put.value());
+                                      }
+                                    });
+                            was.deletes().forEach(is::delete);
+                          }));
+        }
+      };
+    }
+  }
+
+  /** The history has no column for the epoch. */
+  public static class CatchesUpWithTheCurrentEpoch extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          return super.after(told)
+              .map(
+                  event ->
+                      event instanceof ChangeEvent.Committed commit
+                          ? new ChangeEvent.Committed(commit.version(), epoch, commit.batch())
+                          : event);
+        }
+      };
+    }
+  }
+
+  /** A watch that saw nothing for five seconds is replaced by one that begins at the head. */
+  public static class ResumesFromNowWhenIdle extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        private long lastEvent = System.nanoTime();
+
+        @Override
+        protected synchronized Optional<ChangeEvent> after(long told) {
+          boolean expired = System.nanoTime() - lastEvent > Duration.ofSeconds(5).toNanos();
+          Optional<ChangeEvent> next = super.after(expired ? Math.max(told, version - 1) : told);
+          lastEvent = next.isPresent() ? System.nanoTime() : lastEvent;
+          return next;
+        }
+      };
+    }
+  }
+
+  /** A commit is published, and then finds that its time has run out. */
+  public static class TellsWhatTimedOut extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized long commit(PlainSession by, Duration timeout, Batch batch)
+            throws StorageException {
+          if (timeout.toMillis() == 0) {
+            keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
+            throw new UnavailableException("no time was left for the write");
+          }
+          return super.commit(by, timeout, batch);
+        }
+      };
+    }
+  }
+
+  /** A commit is published in a finally block of the write. */
+  public static class TellsWhatTheDiskRefused extends FollowedPlainStorageProvider {
+    @Override
+    protected Storage storage(PlainStore file) throws StorageException {
+      return new FollowedPlainStorage(file) {
+        @Override
+        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+          try {
+            return super.commit(by, batch);
+          } catch (UnavailableException e) {
+            keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
+            throw e;
+          }
+        }
+      };
+    }
+  }
+}
