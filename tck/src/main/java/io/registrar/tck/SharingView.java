@@ -60,9 +60,8 @@ final class SharingView {
   private Object call(Object real, Method method, Object[] arguments) throws Throwable {
     boolean next = method.getName().equals("next");
     if (method.getName().equals("commit")) {
-      ((Batch) arguments[0]).puts().forEach(this::watch);
-      return SharedArrays.commit(
-          (StorageSession) real, (Batch) arguments[0], (Duration) arguments[1]);
+      Batch given = watchedCopy((Batch) arguments[0]);
+      return SharedArrays.commit((StorageSession) real, given, (Duration) arguments[1]);
     } else if (next && real instanceof Snapshot snapshot) {
       return SharedArrays.next(snapshot).map(this::watch);
     } else if (next) {
@@ -79,6 +78,16 @@ final class SharingView {
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
+  }
+
+  /** Tests overwrite their arrays after a commit, which a caller that shares must not do. */
+  private Batch watchedCopy(Batch batch) {
+    Batch.Builder builder = Batch.of(batch.header());
+    batch.puts().forEach(put -> builder.put(put.key(), put.value().clone()));
+    batch.deletes().forEach(builder::delete);
+    Batch copy = builder.build();
+    copy.puts().forEach(this::watch);
+    return copy;
   }
 
   private synchronized StoredRecord watch(StoredRecord record) {
