@@ -55,7 +55,20 @@ class ServerFailureTest {
       }
       committing.stop.set(true);
       Map<String, String> acknowledged = call.get(60, TimeUnit.SECONDS);
-      assertThat(TestDatabase.records(storage)).isEqualTo(acknowledged);
+      assertThat(recordsAfterDeaths(storage)).isEqualTo(acknowledged);
+    }
+  }
+
+  /** Each pooled connection that died with its server may make one read unavailable. */
+  private static Map<String, String> recordsAfterDeaths(Storage storage) throws StorageException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return TestDatabase.records(storage);
+      } catch (UnavailableException e) {
+        if (attempt == 10) {
+          throw e;
+        }
+      }
     }
   }
 
