@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * lagging replica. Masters refuse to lead, naming the loss in {@link RecoveryException#loss()},
  * until an operator accepts it.
  *
- * <p>The name that any one master reports covers all others, which may have seen a little more.
- * Commits made after the acceptance are not covered: losing those is a new loss, with a new name.
+ * <p>The name that any one master reports covers all others that know the same registry, even if
+ * they have seen more. Commits made after the acceptance are not covered: losing those is a new
+ * loss, with a new name.
  *
  * @param registry the id of the registry that the master has seen
  * @param epoch the latest epoch that it has seen

@@ -86,6 +86,11 @@ public final class AcceptLossVerb implements Callable<Integer> {
       } else {
         requireReported(loss, refusal);
         loss.acceptIn(storage, RegistryLocation.TIMEOUT);
+        Optional<RecoveryException> still = place.refusal(storage);
+        if (still.isPresent()) {
+          throw new CannotRunException(
+              "the master still refuses: " + still.get().getMessage(), null);
+        }
         out.println("the loss " + loss + " is accepted; start the masters again");
       }
       return ExitStatus.OK.status();
