@@ -28,7 +28,7 @@ record MoveCommit(String note, RegistrySuccessor successor, Activation activatio
    *
    * @param version of the last commit
    */
-  Termination activateTarget(long version, CommitLoop.Owner owner) {
+  Termination activateTarget(long version, Committer.Owner owner) {
     String moved = "the registry has moved " + note;
     try {
       activation.at(version);

@@ -16,14 +16,29 @@ import org.jspecify.annotations.Nullable;
 final class OutcomeFuture<T> extends CompletableFuture<T> {
   private final Patience patience;
   private volatile @Nullable T early;
+  private boolean cancelled; // guarded by this
 
   OutcomeFuture(Patience patience) {
     this.patience = patience;
   }
 
   /** Publishes the value without waking any thread; {@link #complete} follows on another thread. */
-  void settle(T value) {
-    early = value;
+  synchronized void settle(T value) {
+    if (!cancelled) {
+      early = value;
+    }
+  }
+
+  /** Fails once the value is visible, as it does on any future that is done. */
+  @Override
+  public boolean cancel(boolean mayInterruptIfRunning) {
+    synchronized (this) {
+      if (early != null) {
+        return false;
+      }
+      cancelled = true;
+    }
+    return super.cancel(mayInterruptIfRunning); // runs dependent stages, so outside the monitor
   }
 
   @Override

@@ -8,14 +8,37 @@ import java.util.List;
 
 /**
  * Dequeued submissions that have no final outcome yet: operations in order, and leadership
- * confirmations. Guarded by the writer lock, except for {@link #leftOver}.
+ * confirmations. Used by one thread at a time, except for {@link #leftOver}.
  */
 final class PendingOperations {
   private final Deque<Submission.OfOperation<?>> operations = new ArrayDeque<>();
   private final List<Submission.OfConfirmation> confirmations = new ArrayList<>();
+  private final SubmissionQueue queue;
+  private final int capacity;
   private boolean oneByOne;
   private int lastBatchSize;
   private volatile int leftOver;
+
+  PendingOperations(SubmissionQueue queue, int capacity) {
+    this.queue = queue;
+    this.capacity = capacity;
+  }
+
+  /** Where submissions wait before they get here. Thread-safe. */
+  SubmissionQueue queue() {
+    return queue;
+  }
+
+  /**
+   * Takes what is queued. The callers of one batch submit again almost simultaneously, so it waits
+   * briefly for them: committing the first alone would make every round cost two commits.
+   */
+  void dequeue(long waitNanos) {
+    if (lastBatchSize > 1 && operations.isEmpty()) {
+      queue.awaitAtLeast(lastBatchSize, waitNanos);
+    }
+    add(queue.drain(capacity - operations.size()));
+  }
 
   void add(List<Submission> waiting) {
     for (Submission submission : waiting) {
@@ -38,11 +61,6 @@ final class PendingOperations {
   /** The number of pending operations. */
   int operations() {
     return operations.size();
-  }
-
-  /** How many operations the latest batch had. */
-  int lastBatchSize() {
-    return lastBatchSize;
   }
 
   /** How many operations the latest batch had no room for; 0 once the registrar has ended. */
@@ -79,8 +97,9 @@ final class PendingOperations {
     return asked;
   }
 
-  /** Returns all pending submissions so that they can be failed on termination. */
+  /** Returns all pending and queued submissions so that they can be failed on termination. */
   List<Submission> end() {
+    add(queue.drain());
     leftOver = 0;
     List<Submission> all = new ArrayList<>(confirmations);
     all.addAll(operations);

@@ -62,6 +62,8 @@ public final class Registrar implements AutoCloseable {
   private final Patience patience = new Patience();
   private final Thread writer;
   private final ExecutorService outcomes;
+  private final CommittedState state;
+  private final PendingOperations pending;
   private final CommitLoop loop;
   private final ScheduledExecutorService timer;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -90,17 +92,12 @@ public final class Registrar implements AutoCloseable {
     TwoClocks clocks =
         new TwoClocks(options.clock(), System::nanoTime, ClockLags.of(registry.records(), this));
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
-    loop =
-        new CommitLoop(
-            recovered,
-            storage.limits(),
-            storage.usualBatch(),
-            options,
-            ages,
-            queue,
-            patience,
-            new OutcomeNotifier(outcomes, options.observer()),
-            new View());
+    state = new CommittedState(recovered, storage, options, ages);
+    pending = new PendingOperations(queue, options.queueCapacity());
+    var session = new WatchedSession(recovered.session(), options.storeTimeout(), patience);
+    var notifier = new OutcomeNotifier(outcomes, options.observer());
+    var committer = new Committer(state, session, pending, notifier, new View());
+    loop = new CommitLoop(committer, session, pending, options.clock());
     writer = daemon(loop, "registrar-writer");
     writer.start();
     timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
@@ -215,7 +212,7 @@ public final class Registrar implements AutoCloseable {
    */
   public Snapshot snapshot() {
     Registry now = registry;
-    return new InMemorySnapshot(now, loop.headerFor(now));
+    return new InMemorySnapshot(now, state.headerFor(now));
   }
 
   /** The master that this registrar leads for. */
@@ -255,7 +252,7 @@ public final class Registrar implements AutoCloseable {
   /** The registry's feature level, and the highest one this program supports. */
   public UpgradeStatus upgradeStatus() {
     return new UpgradeStatus(
-        loop.level(), options.newestLevel(), storage.olderMembers(), formats.waitsFor());
+        state.level(), options.newestLevel(), storage.olderMembers(), formats.waitsFor());
   }
 
   /**
@@ -275,11 +272,11 @@ public final class Registrar implements AutoCloseable {
       throws RegistrarException, InterruptedException {
     Outcome<Integer> raised =
         applyAndWait(
-            edit -> formats.raiseLevel(edit, loop.level(), options.newestLevel()), principal);
+            edit -> formats.raiseLevel(edit, state.level(), options.newestLevel()), principal);
     if (raised instanceof Outcome.Refused<Integer> refused) {
       return new Outcome.Refused<>(refused.cause(), refused.reason());
     }
-    formats.follow(loop.level(), timeout);
+    formats.follow(state.level(), timeout);
     return raised instanceof Outcome.Applied<Integer> applied
         ? new Outcome.Applied<>(upgradeStatus(), applied.version())
         : new Outcome.Unchanged<>(upgradeStatus(), registry.version());
@@ -292,7 +289,7 @@ public final class Registrar implements AutoCloseable {
 
   /** How many operations wait for a commit now. */
   public int queued() {
-    return queue.size() + loop.leftOver();
+    return queue.size() + pending.leftOver();
   }
 
   /**
@@ -354,7 +351,7 @@ public final class Registrar implements AutoCloseable {
     return thread;
   }
 
-  private final class View implements CommitLoop.Owner {
+  private final class View implements Committer.Owner {
     @Override
     public void published(Registry now) {
       registry = now;

@@ -73,4 +73,12 @@ class OutcomeFutureTest {
     future.settle("too late");
     assertThatThrownBy(future::get).isInstanceOf(CancellationException.class);
   }
+
+  @Test
+  void cancelFailsOnceTheValueIsVisible() throws Exception {
+    future.settle("done");
+    assertThat(future.cancel(true)).isFalse();
+    assertThat(future).isNotCancelled();
+    assertThat(future.get()).isEqualTo("done");
+  }
 }

@@ -1,0 +1,118 @@
+package io.registrar;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.Patience;
+import io.registrar.spi.SharedArrays;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The storage session, with a way out of a call that overruns its timeout against the contract.
+ *
+ * <p>Each call has exactly one ending. Either it returns to the writer, or the timer abandons it
+ * first; then the writer gets {@link Abandoned}, whatever the storage answers later.
+ */
+final class WatchedSession implements AutoCloseable {
+  /** How long a call may exceed its timeout before the storage is abandoned. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
+  private static final Call ABANDONED = new Call(false, 0);
+
+  private final StorageSession session;
+  private final Duration timeout;
+  private final Duration overdueAfter;
+  private final Patience patience;
+  private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
+
+  /** The timer has given up on the call, and answers all callers itself. */
+  static final class Abandoned extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** A commit that is durable. */
+  record Durable(long version, Duration took) {}
+
+  private record Call(boolean isCommit, long startNanos) {
+    Duration age() {
+      return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+  }
+
+  /**
+   * @param patience is told how long commits take
+   */
+  WatchedSession(StorageSession session, Duration timeout, Patience patience) {
+    this.session = session;
+    this.timeout = timeout;
+    this.overdueAfter = timeout.plus(GRACE);
+    this.patience = patience;
+  }
+
+  Durable commit(Batch batch) throws StorageException, Abandoned {
+    Call call = begin(true);
+    long version;
+    try {
+      version = SharedArrays.commit(session, batch, timeout);
+    } finally {
+      end(call);
+    }
+    Duration took = call.age();
+    patience.took(took.toNanos());
+    return new Durable(version, took);
+  }
+
+  void confirm() throws StorageException, Abandoned {
+    Call call = begin(false);
+    try {
+      session.confirm(timeout);
+    } finally {
+      end(call);
+    }
+  }
+
+  /** Abandons the call in flight if it is overdue, and returns the failure to report. */
+  @Nullable SessionFailure abandonIfOverdue() {
+    Call call = inFlight.get();
+    if (call == null || call == ABANDONED || call.age().compareTo(overdueAfter) < 0) {
+      return null;
+    }
+    SessionFailure failure =
+        call.isCommit
+            ? SessionFailure.overdueCommit(overdueAfter, timeout)
+            : SessionFailure.overdueConfirmation(overdueAfter, timeout);
+    return inFlight.compareAndSet(call, ABANDONED) ? failure : null;
+  }
+
+  boolean isAbandoned() {
+    return inFlight.get() == ABANDONED;
+  }
+
+  boolean ignoresInterrupts() {
+    return session.ignoresInterrupts();
+  }
+
+  /** A wait that is short compared with a commit, in nanoseconds. */
+  long shortWait() {
+    return patience.moment();
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+
+  private Call begin(boolean isCommit) {
+    Call call = new Call(isCommit, System.nanoTime());
+    inFlight.set(call);
+    return call;
+  }
+
+  private void end(Call call) throws Abandoned {
+    if (!inFlight.compareAndSet(call, null)) {
+      throw new Abandoned();
+    }
+  }
+}
