@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
@@ -23,12 +24,7 @@ final class ClockReader {
   private final Duration timeout;
   private final TwoClocks clocks;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "registrar-clock");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Daemons.scheduler("registrar-clock");
 
   private ClockReader(Storage storage, Duration timeout, TwoClocks clocks) {
     this.storage = storage;

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -51,9 +52,7 @@ final class HangGuard<E extends Exception> {
    */
   <T> T run(String thread, Call<T, E> task, Consumer<T> release) throws E {
     CompletableFuture<T> result = new CompletableFuture<>();
-    Thread worker = new Thread(() -> work(task, result, release), thread);
-    worker.setDaemon(true);
-    worker.start();
+    Thread worker = Daemons.start(thread, () -> work(task, result, release));
     boolean interrupted = false;
     try {
       while (true) {

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import io.registrar.record.Records;
 import io.registrar.record.RecordsFollower;
 import io.registrar.record.Registry;
@@ -76,9 +77,7 @@ public final class WarmRegistry implements AutoCloseable {
   private static WarmRegistry follow(
       Storage storage, RegistrarOptions options, Optional<Registry> known) {
     WarmRegistry warm = new WarmRegistry(storage, options);
-    Thread thread = new Thread(() -> warm.run(known), "registrar-warm-copy");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("registrar-warm-copy", () -> warm.run(known));
     return warm;
   }
 

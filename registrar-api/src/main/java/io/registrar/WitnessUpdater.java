@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Storage;
@@ -24,12 +25,7 @@ final class WitnessUpdater {
   private final Storage storage;
 
   private final ScheduledExecutorService writer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "registrar-witness");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Daemons.scheduler("registrar-witness");
 
   private volatile Registry latest;
   private volatile @Nullable RegistrySuccessor successor;

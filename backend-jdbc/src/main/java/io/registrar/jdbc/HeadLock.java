@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -65,17 +66,11 @@ final class HeadLock {
     Watchdog.Guard start =
         watchdog.after(
             deadline.atMost(IDLE_GRACE),
-            () -> startBreaker(() -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
+            () -> Daemons.start("registrar-jdbc-head-lock", () -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
     return () -> {
       start.close();
       done.countDown();
     };
-  }
-
-  private static void startBreaker(Runnable task) {
-    Thread breaker = new Thread(task, "registrar-jdbc-head-lock");
-    breaker.setDaemon(true);
-    breaker.start();
   }
 
   private void terminateBlockers(int pid, Deadline deadline, Deadline work, CountDownLatch done) {

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -78,10 +79,7 @@ final class HostSearch {
   }
 
   private void startProbe(DatabaseAddress host, Deadline deadline) {
-    Thread thread =
-        new Thread(() -> deliver(answer(host, deadline)), "registrar-jdbc-login-" + host);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("registrar-jdbc-login-" + host, () -> deliver(answer(host, deadline)));
   }
 
   private ProbeResult answer(DatabaseAddress host, Deadline deadline) {

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,9 +14,7 @@ final class KeepAlive {
    * @param probe the periodic task; returns the delay until its next run
    */
   KeepAlive(String name, Supplier<Duration> probe) {
-    Thread thread = new Thread(() -> run(probe), "registrar-jdbc-keep-alive-" + name);
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("registrar-jdbc-keep-alive-" + name, () -> run(probe));
   }
 
   private void run(Supplier<Duration> probe) {

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
@@ -43,15 +44,10 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   }
 
   void start(Consumer<JdbcStorage.Resource> onEnd) {
-    Thread thread =
-        new Thread(
-            () -> {
+    Daemons.start("registrar-jdbc-lease-" + database.registry(), () -> {
               renewUntilEnd();
               onEnd.accept(this);
-            },
-            "registrar-jdbc-lease-" + database.registry());
-    thread.setDaemon(true);
-    thread.start();
+            });
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,11 +28,7 @@ final class Watchdog implements AutoCloseable {
     timer =
         new ScheduledThreadPoolExecutor(
             1,
-            task -> {
-              Thread thread = new Thread(task, "registrar-jdbc-watchdog-" + name);
-              thread.setDaemon(true);
-              return thread;
-            });
+            Daemons.named("registrar-jdbc-watchdog-" + name));
     timer.setRemoveOnCancelPolicy(true);
   }
 
@@ -72,9 +69,7 @@ final class Watchdog implements AutoCloseable {
             abort(connection);
           }
         };
-    Thread thread = new Thread(end, "registrar-jdbc-abort");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("registrar-jdbc-abort", end);
   }
 
   /** Unblocks any call on this connection. The server notices at its next I/O. */

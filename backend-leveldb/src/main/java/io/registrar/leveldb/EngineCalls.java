@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -29,13 +30,7 @@ final class EngineCalls implements AutoCloseable {
     threads =
         database instanceof JniDB
             ? Runnable::run
-            : Executors.newCachedThreadPool(EngineCalls::named);
-  }
-
-  private static Thread named(Runnable calls) {
-    Thread thread = new Thread(calls, "leveldb-call");
-    thread.setDaemon(true);
-    return thread;
+            : Executors.newCachedThreadPool(Daemons.named("leveldb-call"));
   }
 
   /** Waits uninterruptibly for the call, and returns its result or rethrows its exception. */

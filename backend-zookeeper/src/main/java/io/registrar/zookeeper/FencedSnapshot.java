@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.CallGate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
@@ -19,7 +20,7 @@ import java.util.Queue;
  * takeover.
  */
 final class FencedSnapshot implements Snapshot {
-  private final OpenCalls calls;
+  private final CallGate calls;
   private final Layout layout;
   private final ZooKeeperFailures failures;
   private final FenceAndHead fence;
@@ -31,7 +32,7 @@ final class FencedSnapshot implements Snapshot {
   private volatile boolean exhausted;
 
   FencedSnapshot(
-      OpenCalls calls,
+      CallGate calls,
       EnsembleClient ensemble,
       Layout layout,
       FenceAndHead fence,
@@ -65,7 +66,7 @@ final class FencedSnapshot implements Snapshot {
 
   @Override
   public Optional<StoredRecord> next() throws StorageException {
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       if (ended) {
         throw new ClosedException("the snapshot of version " + version() + " was closed");
       }

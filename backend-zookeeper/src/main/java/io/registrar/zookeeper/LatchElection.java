@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.CallGate;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -24,7 +25,7 @@ import org.apache.zookeeper.OpResult;
  * the ensemble expires the session.
  */
 final class LatchElection implements Election {
-  private final OpenCalls calls;
+  private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
   private final ZooKeeperFailures failures;
@@ -32,7 +33,7 @@ final class LatchElection implements Election {
 
   private volatile boolean permissionChecked;
 
-  LatchElection(OpenCalls calls, EnsembleClient ensemble, Layout layout) {
+  LatchElection(CallGate calls, EnsembleClient ensemble, Layout layout) {
     this.calls = calls;
     this.ensemble = ensemble;
     this.layout = layout;
@@ -44,7 +45,7 @@ final class LatchElection implements Election {
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     LatchLeadership candidacy;
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       requireElectionPermission(deadline);
       candidacy =
           new LatchLeadership(
@@ -58,7 +59,7 @@ final class LatchElection implements Election {
       return Optional.of(candidacy);
     }
     candidacy.resign();
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       if (Thread.currentThread().isInterrupted()
           || !ensemble.curator().getZookeeperClient().isConnected()) {
         throw new UnavailableException(
@@ -103,7 +104,7 @@ final class LatchElection implements Election {
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       while (true) {
         Optional<String> oldest = oldest(deadline);
         if (oldest.isEmpty()) {

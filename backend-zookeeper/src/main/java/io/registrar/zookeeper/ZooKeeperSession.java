@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.CallGate;
 import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
@@ -29,7 +30,7 @@ final class ZooKeeperSession implements StorageSession {
   /** Every server accepts requests up to this size. */
   private static final int SMALL_REQUEST_BYTES = 64 << 10;
 
-  private final OpenCalls calls;
+  private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
   private final HeadReader nodes;
@@ -44,7 +45,7 @@ final class ZooKeeperSession implements StorageSession {
   private FenceAndHead position;
 
   ZooKeeperSession(
-      OpenCalls calls,
+      CallGate calls,
       EnsembleClient ensemble,
       Layout layout,
       MessageBudget budget,
@@ -80,7 +81,7 @@ final class ZooKeeperSession implements StorageSession {
   public long commit(Batch batch, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     callLock.lock();
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       return state.commit(() -> commit(batch, deadline));
     } finally {
       callLock.unlock();
@@ -223,7 +224,7 @@ final class ZooKeeperSession implements StorageSession {
   public void confirm(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     callLock.lock();
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       state.confirm(() -> requireLatest(deadline));
     } finally {
       callLock.unlock();

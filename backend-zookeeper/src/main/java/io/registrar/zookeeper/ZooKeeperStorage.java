@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.CallGate;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
@@ -32,7 +33,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   private final MessageBudget budget;
   private final HeadReader nodes;
   private final ZooKeeperFailures failures;
-  private final OpenCalls calls;
+  private final CallGate calls;
   private final LatchElection election;
   private final EnsembleClock clock;
 
@@ -44,7 +45,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
     this.budget = budget;
     this.nodes = new HeadReader(ensemble, layout);
     this.failures = new ZooKeeperFailures(ensemble);
-    this.calls = new OpenCalls("the registry " + layout.root() + " in " + ensemble);
+    this.calls = new CallGate("the registry " + layout.root() + " in " + ensemble);
     this.election = new LatchElection(calls, ensemble, layout);
     this.clock = new EnsembleClock(ensemble, layout);
   }
@@ -68,7 +69,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   public StorageSession acquire(String owner, Floor beyond, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       FenceAndHead fence =
           new ZooKeeperFencing(ensemble, layout, nodes).takeOver(owner, beyond, deadline);
       NodeListing listing = NodeListing.of(ensemble, layout, fence, deadline);
@@ -89,7 +90,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   @Override
   public Snapshot read(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       ConsistentRead.Image image = new ConsistentRead(ensemble, layout, nodes).take(deadline);
       FenceAndHead at = image.at();
       return new CopiedSnapshot(
@@ -106,7 +107,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   @Override
   public Head readHead(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       FenceAndHead at = nodes.latest(deadline);
       return new Head(at.version(), at.epoch(), at.head().header());
     } catch (NoAnswerException e) {
@@ -128,7 +129,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   @Override
   public void upgrade(int level, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       tree.upgrade(level, deadline);
     } catch (NoAnswerException e) {
       throw failures.unanswered("upgrading " + layout.root(), deadline, e);
@@ -138,7 +139,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   @Override
   public Optional<Instant> clockElsewhere(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    try (OpenCalls.Call call = calls.begin()) {
+    try (CallGate.Call call = calls.enter()) {
       return clock.isLocal() ? Optional.empty() : clock.read(deadline);
     } catch (NoAnswerException e) {
       throw failures.unanswered("reading the ensemble's clock", deadline, e);
@@ -151,7 +152,8 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
 
   @Override
   public void close() {
-    if (!calls.close(CLOSE_TIMEOUT)) {
+    calls.close();
+    if (!calls.awaitEmpty(CLOSE_TIMEOUT)) {
       LOG.warn(
           "a call to {} did not end within {}; its connection is closed now",
           ensemble,

@@ -5,6 +5,7 @@ import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.internal.Daemons;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
@@ -79,12 +80,7 @@ public final class AgentFailover implements AutoCloseable {
     Registry recovered = registrar.registry();
     this.agentLister = new FutureTask<>(() -> guarded(() -> listAgents(recovered)), null);
     this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "registrar-failover");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Daemons.scheduler("registrar-failover");
     this.agentPruner =
         new AgentPruner(registrar, ids -> guarded(() -> listener.pruned(ids)), timer::execute);
   }

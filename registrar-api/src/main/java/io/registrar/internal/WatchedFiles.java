@@ -49,8 +49,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     this.last = fingerprint;
     this.current = reader.read();
     WeakReference<WatchedFiles<T>> self = new WeakReference<>(this);
-    poller = new Thread(() -> watch(self), "file-watcher");
-    poller.setDaemon(true);
+    poller = Daemons.unstarted("file-watcher", () -> watch(self));
     if (files.stream().anyMatch(file -> Files.exists(file) && !Files.isRegularFile(file))) {
       LOG.warn("{} will not be reloaded: a pipe can be read only once", files);
     } else {

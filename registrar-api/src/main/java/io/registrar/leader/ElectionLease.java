@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -44,9 +45,7 @@ final class ElectionLease {
   /** Starts the thread that monitors the lease. */
   void watch() {
     try {
-      Thread thread = new Thread(this::keep, "leader-lease");
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("leader-lease", this::keep);
     } catch (Error e) { // the storage would go on renewing a lease that nobody uses
       resign();
       throw e;

@@ -6,6 +6,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
+import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
@@ -13,6 +14,9 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -27,14 +31,14 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
-  private static final long STOP_TIMEOUT_SECONDS = 10;
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final LeaderOptions options;
   private final LeaderListener listener;
   private final StandbyState standby;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
-  private final Thread thread = new Thread(this::run, "leader-elector");
+  private final Thread thread = Daemons.unstarted("leader-elector", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
@@ -58,7 +62,6 @@ final class ElectorLoop {
     this.listener = listener;
     this.standby = standby;
     this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
-    thread.setDaemon(true);
   }
 
   void begin() {
@@ -123,16 +126,8 @@ final class ElectorLoop {
     stepDownSignal.set();
     term.ifPresent(now -> now.end(TermEnd.CLOSED));
     boolean over = isCalledFromWithin();
-    boolean interrupted = false;
     while (!over) {
-      try {
-        over = stopped.await(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS) || term.isEmpty();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+      over = Uninterruptibly.await(Deadline.after(STOP_TIMEOUT), stopped::await) || term.isEmpty();
     }
   }
 

@@ -3,6 +3,7 @@ package io.registrar.leader;
 import io.registrar.RecoveryException;
 import io.registrar.RegistryMovedException;
 import io.registrar.RegistryReader;
+import io.registrar.internal.Daemons;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -24,7 +25,7 @@ final class HeadWatch {
 
   private final RegistryReader reader;
   private final BooleanSupplier follows;
-  private final Thread thread = new Thread(this::run, "registrar-head-watch");
+  private final Thread thread = Daemons.unstarted("registrar-head-watch", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private volatile Optional<RecoveryException> moved = Optional.empty();
@@ -36,7 +37,6 @@ final class HeadWatch {
 
   static HeadWatch start(RegistryReader reader, BooleanSupplier follows) {
     HeadWatch watch = new HeadWatch(reader, follows);
-    watch.thread.setDaemon(true);
     watch.thread.start();
     return watch;
   }

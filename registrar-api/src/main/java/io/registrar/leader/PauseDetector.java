@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.internal.Daemons;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +31,10 @@ final class PauseDetector {
 
   /** Measures on a thread of its own, until the latch opens. */
   void measureUntil(CountDownLatch end) {
-    Thread thread =
-        new Thread(
-            () -> {
+    Daemons.start("leader-pause-detector", () -> measure(end));
+  }
+
+  private void measure(CountDownLatch end) {
               try {
                 while (!end.await(PERIOD_NANOS, TimeUnit.NANOSECONDS)) {
                   woken(System.nanoTime());
@@ -40,10 +42,6 @@ final class PauseDetector {
               } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
               }
-            },
-            "leader-delays");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** Records a wake-up that was due one period after the previous one. */

@@ -5,6 +5,7 @@ import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.WarmRegistry;
+import io.registrar.internal.Daemons;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
@@ -23,9 +24,7 @@ final class RegistrarWarmUp {
 
   /** Runs the warm-up on its own thread. */
   static void begin(RegistrarOptions options, LeaderListener listener) {
-    Thread thread = new Thread(() -> tryWarmUp(options, listener), "rehearsal");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("rehearsal", () -> tryWarmUp(options, listener));
   }
 
   private static void tryWarmUp(RegistrarOptions options, LeaderListener listener) {

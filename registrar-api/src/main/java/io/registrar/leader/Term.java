@@ -3,6 +3,7 @@ package io.registrar.leader;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -32,7 +33,7 @@ final class Term {
   private final Runnable release;
   private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
-  private final Thread master = daemon(this::lead, "leader");
+  private final Thread master = Daemons.unstarted("leader", this::lead);
   private boolean starting = true;
   private volatile Optional<PendingMove> move = Optional.empty();
 
@@ -118,7 +119,7 @@ final class Term {
         return over.join();
       }
       master.start();
-      lease.ifPresent(held -> daemon(this::confirmWhileIdle, "leader-check").start());
+      lease.ifPresent(held -> Daemons.start("leader-check", this::confirmWhileIdle));
       TermEnd why = over.join();
       interruptStart();
       TermEnd stuck =
@@ -192,11 +193,5 @@ final class Term {
   private synchronized void endStart() {
     starting = false;
     Thread.interrupted();
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }

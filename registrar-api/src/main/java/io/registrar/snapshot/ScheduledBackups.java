@@ -4,6 +4,7 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
@@ -42,12 +43,7 @@ public final class ScheduledBackups implements AutoCloseable {
   private final BackupOptions options;
   private final Clock clock;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "registrar-backups");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Daemons.scheduler("registrar-backups");
 
   private ScheduledBackups(Registrar registrar, BackupOptions options, Clock clock) {
     this.registrar = registrar;

@@ -4,6 +4,7 @@ import static io.registrar.tck.RegistryUnderTest.commit;
 import static io.registrar.tck.RegistryUnderTest.lead;
 import static io.registrar.tck.RegistryUnderTest.read;
 import static io.registrar.tck.RegistryUnderTest.timeout;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,7 +84,7 @@ interface OptionalRules extends RuleGroup {
       assertTrue(remote || !ours, "it gave this machine's own clock");
       // Ten minutes are less than any two time zones differ.
       assertTrue(Duration.between(now, told).abs().toMinutes() < 10, told + " was given at " + now);
-      soon(() -> !clock.call().equals(Optional.of(told)), "the clock stays at " + told);
+      Deadline.after(Duration.ofSeconds(5)).await("the clock moves on from " + told, () -> !assertDoesNotThrow(() -> clock.call()).equals(Optional.of(told)));
     }
   }
 
@@ -98,7 +99,7 @@ interface OptionalRules extends RuleGroup {
     assertEquals(first.keySet(), storage.gauges().keySet(), "the names of gauges()");
     Map<String, Instant> files = Map.copyOf(storage.certificates());
     assertTrue(options().containsAll(files.keySet()), "not keyed by options: " + files);
-    soon(() -> storage.olderMembers().isEmpty(), "olderMembers() lists some of this release");
+    Deadline.after(Duration.ofSeconds(5)).await("olderMembers() lists none of this release", () -> storage.olderMembers().isEmpty());
     storage.close();
     named("gauges() after close", storage.gauges());
   }
@@ -145,13 +146,6 @@ interface OptionalRules extends RuleGroup {
   private static Map<String, Long> named(String what, Map<String, Long> numbers) {
     numbers.keySet().forEach(it -> assertTrue(it.matches("[a-z][a-z0-9_]*"), what + " has " + it));
     return Map.copyOf(numbers);
-  }
-
-  private static void soon(Callable<Boolean> condition, String otherwise) throws Exception {
-    long end = System.nanoTime() + Deadline.scaled(Duration.ofSeconds(5)).toNanos();
-    for (; !condition.call(); Thread.sleep(20)) {
-      assertTrue(System.nanoTime() - end < 0, otherwise);
-    }
   }
 
   private boolean has(Capability capability) throws StorageException {

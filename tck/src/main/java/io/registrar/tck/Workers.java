@@ -1,5 +1,6 @@
 package io.registrar.tck;
 
+import io.registrar.internal.Daemons;
 import io.registrar.tck.fault.Deadline;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -17,11 +18,7 @@ final class Workers implements AutoCloseable {
 
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "tck-worker");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("tck-worker"));
 
   <T> Future<T> start(Callable<T> task) {
     return threads.submit(task);

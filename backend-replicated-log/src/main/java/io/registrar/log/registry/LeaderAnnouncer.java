@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Daemons;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
@@ -57,10 +58,8 @@ final class LeaderAnnouncer implements AutoCloseable {
       received = null;
       changed.signalAll();
       if (thread == null && !closed) {
-        Thread fresh = new Thread(this::announceWhileLeading, "log-leader-announcer");
-        fresh.setDaemon(true);
-        thread = fresh;
-        fresh.start();
+        thread = Daemons.unstarted("log-leader-announcer", this::announceWhileLeading);
+thread.start();
       }
     } finally {
       lock.unlock();

@@ -1,11 +1,14 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Daemons;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.replica.ReplicaEndedException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Optional;
@@ -43,8 +46,7 @@ final class LogCompactor implements AutoCloseable {
   LogCompactor(LogMember log, RegistryStateMachine stateMachine) {
     this.log = log;
     this.stateMachine = stateMachine;
-    this.thread = new Thread(this::run, "log-snapshots");
-    thread.setDaemon(true);
+    this.thread = Daemons.unstarted("log-snapshots", this::run);
     thread.start();
   }
 
@@ -110,14 +112,6 @@ final class LogCompactor implements AutoCloseable {
   public void close() {
     closed.countDown();
     thread.interrupt();
-    boolean interrupted = Thread.interrupted();
-    try {
-      thread.join(TimeUnit.SECONDS.toMillis(5));
-    } catch (InterruptedException e) {
-      interrupted = true;
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptibly.join(Deadline.after(Duration.ofSeconds(5)), thread);
   }
 }

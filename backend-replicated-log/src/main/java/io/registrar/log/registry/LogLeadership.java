@@ -3,6 +3,8 @@ package io.registrar.log.registry;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** A lease that this member holds until it is lost or released. */
 final class LogLeadership implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(LogLeadership.class);
-  private static final long RESIGN_SECONDS = 5;
+  private static final Duration RESIGN_TIMEOUT = Duration.ofSeconds(5);
 
   private final long lease;
   private final LogMember log;
@@ -64,18 +66,9 @@ final class LogLeadership implements Leadership {
     if (log.status().hasEnded()) {
       lost();
     }
-    boolean interrupted = Thread.interrupted();
-    try {
-      // The replica's thread confirms the release; if it hangs, the lease expires anyway.
-      if (!ended.await(RESIGN_SECONDS, TimeUnit.SECONDS)) {
-        lost();
-      }
-    } catch (InterruptedException e) {
-      interrupted = true;
+    // The replica's thread confirms the release; if it hangs, the lease expires anyway.
+    if (!Uninterruptibly.await(Deadline.after(RESIGN_TIMEOUT), ended::await)) {
       lost();
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

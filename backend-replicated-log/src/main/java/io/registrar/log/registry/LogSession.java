@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.CallGate;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.Bytes;

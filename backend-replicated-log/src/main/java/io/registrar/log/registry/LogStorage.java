@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.CallGate;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
@@ -317,7 +318,7 @@ final class LogStorage implements Storage, MembershipAdmin {
     election.close();
     stateMachine.recentCommits().wake();
     awaited.forEach(PendingCall::cancel);
-    gate.awaitEmpty(deadline.leftNanos() - REPLICA_CLOSE_NANOS);
+    gate.awaitEmpty(deadline.left().minusNanos(REPLICA_CLOSE_NANOS));
     snapshots.close();
     log.close(deadline.leftNanos());
   }

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.CallGate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
 import io.registrar.spi.SharedArrays;

@@ -2,6 +2,7 @@ package io.registrar.cli.member;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.MasterUrls;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -51,7 +52,7 @@ final class ClusterProbe {
   private List<MasterReport> ask(List<URI> given) throws InterruptedException {
     Map<String, MasterReport> answers = new LinkedHashMap<>();
     Set<URI> next = new LinkedHashSet<>(given);
-    ExecutorService threads = Executors.newCachedThreadPool(ClusterProbe::daemon);
+    ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("asks-a-master"));
     try {
       while (!next.isEmpty() && answers.size() < MAX_MASTERS) {
         List<Future<MasterReport>> asked = new ArrayList<>();
@@ -114,11 +115,5 @@ final class ClusterProbe {
 
   private static String key(URI master) {
     return master.getAuthority() + String.valueOf(master.getRawPath()).replaceFirst("/+$", "");
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "asks-a-master");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.tck.fault;
 
+import io.registrar.internal.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -291,9 +292,7 @@ public final class ChildJvm implements AutoCloseable {
 
   private Thread reader(
       String stream, BufferedReader lines, java.util.function.Consumer<String> to) {
-    Thread thread =
-        new Thread(
-            () -> {
+    return Daemons.start("child-" + process.pid() + "-" + stream, () -> {
               try (lines) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                   to.accept(line);
@@ -301,10 +300,6 @@ public final class ChildJvm implements AutoCloseable {
               } catch (IOException closedByTheKill) {
                 keepError(stream + " ended: " + closedByTheKill);
               }
-            },
-            "child-" + process.pid() + "-" + stream);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
+            });
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.tck.fault;
 
+import io.registrar.internal.Daemons;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.OptionalInt;
@@ -29,9 +30,7 @@ final class ProxiedConnection {
 
   void start() {
     for (Direction direction : Direction.values()) {
-      Thread pump = new Thread(() -> pump(direction), "proxy-pump-" + direction);
-      pump.setDaemon(true);
-      pump.start();
+      Daemons.start("proxy-pump-" + direction, () -> pump(direction));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.tck.fault;
 
+import io.registrar.internal.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,9 +51,7 @@ public final class TcpProxy implements AutoCloseable {
     for (Direction direction : Direction.values()) {
       valves.put(direction, new Valve());
     }
-    acceptor = new Thread(this::accept, "proxy-" + listener.getLocalPort());
-    acceptor.setDaemon(true);
-    acceptor.start();
+    acceptor = Daemons.start("proxy-" + listener.getLocalPort(), this::accept);
   }
 
   /** Starts a proxy to this server on a free port of the loopback address. */

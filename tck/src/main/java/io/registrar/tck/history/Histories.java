@@ -1,5 +1,6 @@
 package io.registrar.tck.history;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.tck.StorageTarget;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public record Histories(List<StorageTarget> targets, UnaryOperator<Storage> stea
    */
   public int run(int calls, int least, Duration longest) throws Exception {
     AtomicBoolean failed = new AtomicBoolean();
-    ExecutorService threads = Executors.newFixedThreadPool(targets.size(), Histories::thread);
+    ExecutorService threads = Executors.newFixedThreadPool(targets.size(), Daemons.named("tck-history"));
     try {
       List<Future<Integer>> runs = new ArrayList<>();
       for (int i = 0; i < targets.size(); i++) {
@@ -99,11 +100,5 @@ public record Histories(List<StorageTarget> targets, UnaryOperator<Storage> stea
       throw error;
     }
     throw (Exception) first;
-  }
-
-  private static Thread thread(Runnable history) {
-    Thread thread = new Thread(history, "tck-history");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.tck.history;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
@@ -99,9 +100,7 @@ public final class HistoryWorker {
     for (int i = 0; i < CLIENTS; i++) {
       HistoryClient client =
           new HistoryClient(firstClient + i, storage, new Random(seed * 31 + i), workload);
-      Thread thread = new Thread(() -> work(client, ended), "tck-client-" + i);
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.start("tck-client-" + i, () -> work(client, ended));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.tck.history;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
@@ -37,7 +38,7 @@ record Workload(
    * @param storages one for each client; may be the same
    */
   void run(List<Storage> storages, long seed) throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(storages.size(), Workload::thread);
+    ExecutorService threads = Executors.newFixedThreadPool(storages.size(), Daemons.named("tck-client"));
     try {
       List<Future<Void>> clients = new ArrayList<>();
       for (int i = 0; i < storages.size(); i++) {
@@ -60,11 +61,5 @@ record Workload(
   /** Runs one more client, so that the very last call is an acknowledged commit. */
   void endAcknowledged(Storage storage) throws StorageException {
     new HistoryClient(CLIENTS, storage, new Random(CLIENTS), this).commitAcknowledged();
-  }
-
-  private static Thread thread(Runnable client) {
-    Thread thread = new Thread(client, "tck-client");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.Daemons;
 import io.registrar.log.internal.consensus.Replica;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.step.Damage;
@@ -45,8 +46,7 @@ final class ElectionWarmUp {
   /** Starts the warm-up in the background, once per process. */
   static void startOnce() {
     if (STARTED.compareAndSet(false, true)) {
-      Thread thread = new Thread(() -> new ElectionWarmUp().run(), "log-warm-up");
-      thread.setDaemon(true);
+      Thread thread = Daemons.unstarted("log-warm-up", () -> new ElectionWarmUp().run());
       thread.setUncaughtExceptionHandler(
           (failed, e) -> LOG.warn("the warm-up failed; the first election will be slower", e));
       thread.start();

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.ThrottledLog;
 import io.registrar.log.internal.consensus.step.Delivery.Notice;
 import io.registrar.log.internal.consensus.step.Delivery.Noticed;
 import java.time.Duration;
@@ -10,21 +11,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs anomalies that the replica detects in its peers. Each kind is logged at most once a minute,
- * because a faulty peer keeps sending. Used by one thread.
+ * because a faulty peer keeps sending.
  */
 final class NoticeLog {
-  private static final Logger LOG = LoggerFactory.getLogger(NoticeLog.class);
-  private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
-
-  private final Map<Notice, Long> last = new HashMap<>();
+  private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(NoticeLog.class), Duration.ofMinutes(1));
 
   void log(Noticed noticed) {
-    long now = System.nanoTime();
-    Long before = last.get(noticed.notice());
-    if (before == null || now - before >= QUIET_NANOS) {
-      last.put(noticed.notice(), now);
-      LOG.warn("member {} {}", noticed.about().value(), describe(noticed.notice()));
-    }
+    log.warn(noticed.notice(), "member {} {}", noticed.about().value(), describe(noticed.notice()));
   }
 
   private static String describe(Notice notice) {

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.log.replica.ReplicaStatus;
 import java.util.List;
@@ -25,11 +26,7 @@ final class PeriodicTasks {
   }
 
   void start() {
-    Thread thread =
-        new Thread(
-            OutOfMemory.retrying(this::run), "log-rounds-" + loop.status().member().id().value());
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("log-periodic-" + loop.status().member().id().value(), OutOfMemory.retrying(this::run));
   }
 
   private void run() {

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
@@ -16,7 +17,10 @@ import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Patience;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +73,7 @@ public final class ReplicaLoop implements AutoCloseable {
     this.driver = driver;
     this.requests = requests;
     this.published = new StatusPublisher(driver.status());
-    this.thread = new Thread(this::run, "log-replica-" + setup.config().self());
-    thread.setDaemon(true);
+    this.thread = Daemons.unstarted("log-replica-" + setup.config().self(), this::run);
   }
 
   /**
@@ -266,17 +269,8 @@ public final class ReplicaLoop implements AutoCloseable {
   public void close(long nanos) {
     closing = true;
     mailbox.put(() -> {});
-    boolean interrupted = Thread.interrupted();
-    try {
-      thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))); // 0 would wait forever
-      if (thread.isAlive()) {
-        LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
-      }
-    } catch (InterruptedException e) {
-      interrupted = true;
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    if (!Uninterruptibly.join(Deadline.after(Duration.ofNanos(nanos)), thread)) {
+      LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,7 +13,7 @@ final class ConnectionThreads {
   private final ExecutorService pool;
 
   ConnectionThreads(String name) {
-    pool = Executors.newCachedThreadPool(new Factory(name));
+    pool = Executors.newCachedThreadPool(Daemons.numbered(name));
   }
 
   /**
@@ -36,22 +37,5 @@ final class ConnectionThreads {
   /** Waits for running work to finish. */
   void await(long seconds) throws InterruptedException {
     pool.awaitTermination(seconds, TimeUnit.SECONDS);
-  }
-
-  /** Creates named daemon threads. */
-  static final class Factory implements ThreadFactory {
-    private final String name;
-    private final AtomicInteger made = new AtomicInteger();
-
-    Factory(String name) {
-      this.name = name;
-    }
-
-    @Override
-    public Thread newThread(Runnable work) {
-      Thread thread = new Thread(work, name + "-" + made.incrementAndGet());
-      thread.setDaemon(true);
-      return thread;
-    }
   }
 }

@@ -1,9 +1,12 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.ThrottledLog;
 import io.registrar.log.paxos.MemberId;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.LoggerFactory;
 
 /** Counts for {@link NetworkCounters}. Thread-safe. */
 final class NetworkMeter {
@@ -13,7 +16,7 @@ final class NetworkMeter {
   final LongAdder bytesReceived = new LongAdder();
   final LongAdder framesDropped = new LongAdder();
   private final Map<RejectReason, LongAdder> refused = new EnumMap<>(RejectReason.class);
-  private final ThrottledLog log = new ThrottledLog();
+  private final ThrottledLog log = newLog();
 
   NetworkMeter() {
     for (RejectReason refusal : RejectReason.values()) {
@@ -28,6 +31,11 @@ final class NetworkMeter {
       count.increment();
     }
     log.warn(refusal, "Refused a connection with {} ({}): {}", whom, refusal, why);
+  }
+
+  /** A log for warnings that peers can trigger. */
+  static ThrottledLog newLog() {
+    return new ThrottledLog(LoggerFactory.getLogger("io.registrar.log.net"), Duration.ofSeconds(10));
   }
 
   /** Counts an outgoing frame that is dropped for exceeding the size limit. */

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.ThrottledLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -19,7 +20,7 @@ final class PeerServer {
   private final ConnectionLimiter limiter;
   private final ConnectionHandshake handshake;
   private final ConnectionThreads threads;
-  private final ThrottledLog log = new ThrottledLog();
+  private final ThrottledLog log = NetworkMeter.newLog();
 
   private PeerServer(
       ServerSocket listening,

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Daemons;
 import io.registrar.log.internal.port.ClientHandler;
 import io.registrar.log.internal.port.ClientRequest;
 import io.registrar.log.internal.port.LogClient;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 public final class SocketLogClient implements LogClient {
   private final ConnectionThreads threads = new ConnectionThreads("log-client");
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new ConnectionThreads.Factory("log-client-timer"));
+      Executors.newSingleThreadScheduledExecutor(Daemons.numbered("log-client-timer"));
   private final Set<SocketResponse> answers = ConcurrentHashMap.newKeySet();
   private final Transport transport;
   private final Connector connector;

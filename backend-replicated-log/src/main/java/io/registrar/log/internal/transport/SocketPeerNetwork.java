@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.log.internal.port.AddressBook;
 import io.registrar.log.internal.port.ClientHandler;
@@ -58,7 +59,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     String name = "log-net-m" + options.self().value();
     this.threads = new ConnectionThreads(name);
     ScheduledThreadPoolExecutor beats =
-        new ScheduledThreadPoolExecutor(1, new ConnectionThreads.Factory(name + "-timer"));
+        new ScheduledThreadPoolExecutor(1, Daemons.numbered(name + "-timer"));
     beats.setRemoveOnCancelPolicy(true);
     this.timer = beats;
     this.limiter = new ConnectionLimiter(options.limits(), options.timing(), meter, timer);
@@ -95,7 +96,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
               limiter,
               meter,
               options.limits().clients(),
-              new ConnectionThreads.Factory("log-net-m" + options.self().value() + "-client"));
+              Daemons.numbered("log-net-m" + options.self().value() + "-client"));
     }
     ConnectionHandshake handshake =
         new ConnectionHandshake(

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.transport;
 
+import io.registrar.internal.ThrottledLog;
 import io.registrar.internal.TlsMaterial;
 import io.registrar.internal.WatchedFiles;
 import io.registrar.log.net.Security;
@@ -39,7 +40,7 @@ final class TlsTransport implements Transport {
 
   private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
-  private final ThrottledLog log = new ThrottledLog();
+  private final ThrottledLog log = NetworkMeter.newLog();
   private final Path certificate;
   private final WatchedFiles<TlsMaterial> files;
   private final Map<Socket, Verified> open = new ConcurrentHashMap<>();

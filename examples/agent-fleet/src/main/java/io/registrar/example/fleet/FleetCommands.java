@@ -1,5 +1,6 @@
 package io.registrar.example.fleet;
 
+import io.registrar.internal.Daemons;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,7 +36,7 @@ record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
   FleetCounters work(long seed, FleetPlan plan, PrintStream progress)
       throws IOException, InterruptedException, TimeoutException {
     ExecutorService executor =
-        Executors.newFixedThreadPool(plan.concurrency(), FleetCommands::daemon);
+        Executors.newFixedThreadPool(plan.concurrency(), Daemons.named("fleet-asker"));
     ExpectedStates expectedStates = new ExpectedStates();
     try (FleetJournal journal = FleetJournal.append(file, seed, expectedStates);
         AgentClient client = new AgentClient(masters, access, new Population(seed), executor)) {
@@ -62,11 +63,5 @@ record FleetCommands(List<URI> masters, MasterAccess access, Path file) {
       JournalReader.of(journal).replaySince(journalReader, expectedStates);
       return FleetCheck.of(registry, population, expectedStates);
     }
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "fleet-asker");
-    thread.setDaemon(true);
-    return thread;
   }
 }

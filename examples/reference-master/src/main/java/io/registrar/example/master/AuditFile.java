@@ -2,6 +2,7 @@ package io.registrar.example.master;
 
 import io.registrar.Registrar;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.internal.Daemons;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.Registry;
@@ -47,12 +48,7 @@ final class AuditFile {
   static void follow(Registrar registrar, Path file) {
     AuditFile follower = new AuditFile(registrar, file);
     ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "audit-file");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Daemons.scheduler("audit-file");
     timer.scheduleWithFixedDelay(follower::catchUp, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     registrar
         .terminated()

@@ -5,6 +5,7 @@ import io.registrar.example.master.metric.AgentCensus;
 import io.registrar.example.master.metric.AgentCounts;
 import io.registrar.example.master.metric.RegistrarMetrics;
 import io.registrar.example.master.metric.Work;
+import io.registrar.internal.Daemons;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -59,12 +60,7 @@ public final class LastHour {
    */
   public AutoCloseable begin(CompletableFuture<?> leads) {
     ScheduledExecutorService clock =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "registrar-last-hour");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Daemons.scheduler("registrar-last-hour");
     clock.scheduleAtFixedRate(this::sample, 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
     // Counting the agents must not compete with the new leader's first writes.
     leads.thenRun(() -> clock.schedule(this::sample, 250, TimeUnit.MILLISECONDS));

@@ -4,6 +4,7 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.internal.Daemons;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -58,12 +59,7 @@ public final class AccessHistory {
   /** Records changes from the baseline until the registrar ends. Does not block. */
   public void follow(Registrar registrar) {
     ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "access-history");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Daemons.scheduler("access-history");
     timer.scheduleWithFixedDelay(() -> catchUp(registrar), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     registrar.terminated().thenRun(timer::shutdown);
   }

@@ -1,10 +1,13 @@
 package io.registrar.example.master.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.registrar.internal.ThrottledLog;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps file descriptors in reserve for the storage, which fails if it cannot open a file. Clients
@@ -14,7 +17,7 @@ final class ConnectionBudget extends NetworkConnectionLimit {
   /** For LevelDB's tables, or the log's segments and the 100 or so connections to its own port. */
   private static final long RESERVE = 1024;
 
-  private final ThrottledWarnings log = new ThrottledWarnings(ConnectionBudget.class);
+  private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(ConnectionBudget.class), Duration.ofMinutes(1));
 
   private ConnectionBudget(int connections, Connector connector) {
     super(connections, connector);
@@ -34,9 +37,7 @@ final class ConnectionBudget extends NetworkConnectionLimit {
   @Override
   protected void limit() {
     super.limit();
-    log.warn(
-        getMaxNetworkConnectionCount()
-            + " HTTP connections are open, and further clients wait; to serve more, raise the"
-            + " limit on open files (ulimit -n, or LimitNOFILE in systemd)");
+    log.warn("limit", "{} HTTP connections are open, and further clients wait; to serve more, raise the"
+            + " limit on open files (ulimit -n, or LimitNOFILE in systemd)", getMaxNetworkConnectionCount());
   }
 }

@@ -2,6 +2,8 @@ package io.registrar.example.master.http;
 
 import io.registrar.example.master.access.AccessRules;
 import io.registrar.example.master.access.TlsFiles;
+import io.registrar.internal.ThrottledLog;
+import java.time.Duration;
 import java.time.Instant;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.EndPoint.SslSessionData;
@@ -13,6 +15,7 @@ import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the TLS connector. During a migration to TLS it also accepts plain HTTP, detecting the
@@ -50,7 +53,7 @@ final class TlsPort {
 
   /** Logs failed handshakes, such as when either side rejects the other's certificate. */
   private static final class HandshakeLogger implements SslHandshakeListener {
-    private final ThrottledWarnings log = new ThrottledWarnings(TlsPort.class);
+    private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(TlsPort.class), Duration.ofMinutes(1));
     private final TlsFiles files;
 
     HandshakeLogger(TlsFiles files) {
@@ -60,12 +63,7 @@ final class TlsPort {
     @Override
     public void handshakeFailed(Event event, Throwable failure) {
       boolean valid = !files.left(Instant.now()).isNegative();
-      log.warn(
-          "TLS handshake with a client failed: "
-              + failure.getMessage()
-              + "; this master presents "
-              + files.describe()
-              + (valid ? "" : ", WHICH HAS EXPIRED"));
+      log.warn("handshake", "TLS handshake with a client failed: {}; this master presents {}{}", failure.getMessage(), files.describe(), valid ? "" : ", WHICH HAS EXPIRED");
     }
   }
 }

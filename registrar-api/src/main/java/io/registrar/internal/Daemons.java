@@ -1,0 +1,41 @@
+package io.registrar.internal;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Creates named daemon threads, so that no background work keeps a process from exiting. */
+public final class Daemons {
+  private Daemons() {}
+
+  /** A thread that is not started yet. */
+  public static Thread unstarted(String name, Runnable task) {
+    Thread thread = new Thread(task, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Runs the task on a new thread. */
+  public static Thread start(String name, Runnable task) {
+    Thread thread = unstarted(name, task);
+    thread.start();
+    return thread;
+  }
+
+  /** For a pool whose threads all have this name. */
+  public static ThreadFactory named(String name) {
+    return task -> unstarted(name, task);
+  }
+
+  /** For a pool whose threads are {@code name-1}, {@code name-2} and so on. */
+  public static ThreadFactory numbered(String name) {
+    AtomicInteger made = new AtomicInteger();
+    return task -> unstarted(name + "-" + made.incrementAndGet(), task);
+  }
+
+  /** A scheduler with one thread. */
+  public static ScheduledExecutorService scheduler(String name) {
+    return Executors.newSingleThreadScheduledExecutor(named(name));
+  }
+}
