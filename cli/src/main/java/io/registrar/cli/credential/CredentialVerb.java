@@ -2,6 +2,7 @@ package io.registrar.cli.credential;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.internal.Role;
 import io.registrar.login.DrawnSecret;
 import io.registrar.login.Login;
 import java.io.BufferedReader;
@@ -160,8 +161,12 @@ public final class CredentialVerb implements Callable<Integer> {
   }
 
   private void requireKnownRole() {
-    if (role != null && !List.of("agent", "reader", "operator", "administrator").contains(role)) {
-      throw misused("--role must be agent, reader, operator or administrator; got '" + role + "'");
+    try {
+      if (role != null) {
+        Role.parse("--role", role);
+      }
+    } catch (IllegalArgumentException e) {
+      throw misused(String.valueOf(e.getMessage()));
     }
   }
 

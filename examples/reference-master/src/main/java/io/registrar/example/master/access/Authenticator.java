@@ -1,5 +1,6 @@
 package io.registrar.example.master.access;
 
+import io.registrar.internal.Role;
 import io.registrar.login.DrawnSecret;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;

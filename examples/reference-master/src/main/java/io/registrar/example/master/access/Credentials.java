@@ -1,6 +1,7 @@
 package io.registrar.example.master.access;
 
 import io.registrar.disk.SavedText;
+import io.registrar.internal.Role;
 import io.registrar.login.Login;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,19 +65,9 @@ final class Credentials {
     return new Entry(
         new Identity(
             Login.decoded(words[0]),
-            role(words[1]),
+            Role.parse("the role", words[1]),
             words.length == 4 ? Identity.Speaks.FOR_OTHERS : Identity.Speaks.FOR_ITSELF),
         CredentialHash.read(words[2]));
-  }
-
-  private static Role role(String text) {
-    for (Role role : Role.values()) {
-      if (role.name().toLowerCase(Locale.ROOT).equals(text)) {
-        return role;
-      }
-    }
-    throw new IllegalArgumentException(
-        "the role must be agent, reader, operator or administrator; got '" + text + "'");
   }
 
   private void add(Entry entry) {

@@ -1,5 +1,7 @@
 package io.registrar.example.master.access;
 
+import io.registrar.internal.Role;
+
 /**
  * An authenticated caller.
  *

@@ -1,5 +1,6 @@
 package io.registrar.example.master.access;
 
+import io.registrar.internal.Role;
 import java.util.function.Supplier;
 
 /** The permission that a route requires. */
@@ -46,9 +47,12 @@ public enum Permission {
   /** Describes the required role for an error message. */
   String requiredRole() {
     String one =
-        role == Role.READER
-            ? "a reader"
-            : role == Role.OPERATOR ? "an operator" : "an administrator";
+        switch (role) {
+ case AGENT -> "an agent";
+ case READER -> "a reader";
+ case OPERATOR -> "an operator";
+ case ADMINISTRATOR -> "an administrator";
+};
     return agents == Agents.ITSELF ? one + ", or the agent itself" : one;
   }
 }

@@ -79,7 +79,8 @@ final class AccessFlags {
   static AccessRules read(FlagTexts texts) {
     Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(AccessFlags::open);
     Optional<TlsFiles> tls = tls(texts);
-    Set<Permission> enforced = enforced(texts);
+    Set<Permission> enforced = EnumSet.allOf(Permission.class);
+ enforced.removeIf(permission -> !isEnforced(permission, texts));
     if (!enforced.isEmpty()
         && credentials.isEmpty()
         && tls.filter(TlsFiles::believesClients).isEmpty()) {
@@ -104,18 +105,15 @@ final class AccessFlags {
     return texts.find(TLS_CERT).isPresent() && !texts.get(SUPPORT_DOWNGRADE) ? "https" : "http";
   }
 
-  private static Set<Permission> enforced(FlagTexts texts) {
-    Set<Permission> enforced = EnumSet.noneOf(Permission.class);
-    if (texts.get(AGENTS)) {
-      enforced.addAll(List.of(Permission.REGISTER, Permission.CHANGE_AGENT));
-    }
-    if (texts.get(READONLY)) {
-      enforced.addAll(List.of(Permission.READ, Permission.READ_AGENT));
-    }
-    if (texts.get(READWRITE)) {
-      enforced.addAll(List.of(Permission.CHANGE_AGENT, Permission.CHANGE, Permission.ADMINISTER));
-    }
-    return enforced;
+  /** Has no default case, so that a new permission does not compile until a flag enforces it. */
+  private static boolean isEnforced(Permission permission, FlagTexts texts) {
+    return switch (permission) {
+      case NONE -> false;
+      case READ, READ_AGENT -> texts.get(READONLY);
+      case REGISTER -> texts.get(AGENTS);
+      case CHANGE_AGENT -> texts.get(AGENTS) || texts.get(READWRITE);
+      case CHANGE, ADMINISTER -> texts.get(READWRITE);
+    };
   }
 
   private static Optional<TlsFiles> tls(FlagTexts texts) {
