@@ -23,7 +23,7 @@ final class CommittedState {
       Recovery.Recovered recovered, Storage storage, RegistrarOptions options, Ages ages) {
     limits = storage.limits();
     preferredSize = storage.usualBatch();
-    unknownHeaderFields = recovered.carried();
+    unknownHeaderFields = recovered.unknownFields();
     header = recovered.header();
     registry = recovered.registry();
     ring = AuditRing.of(registry.records(), options.auditLimits(), options.decisionsKept(), ages);

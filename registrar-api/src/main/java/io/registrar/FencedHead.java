@@ -59,7 +59,7 @@ final class FencedHead implements AutoCloseable {
   long replace(RegistryHeader header) throws StorageException {
     long from = Math.max(head.version(), floor.version());
     Header written =
-        header.takenOver(session.epoch(), from).write(RegistryHeader.carried(head.header()));
+        header.takenOver(session.epoch(), from).write(RegistryHeader.unknownFields(head.header()));
     snapshot.close();
     return session.commit(Batch.of(written).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }

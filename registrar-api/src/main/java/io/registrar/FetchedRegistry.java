@@ -16,12 +16,12 @@ import java.util.Optional;
  * A registry that was read from a storage and verified.
  *
  * @param header the decoded header
- * @param carried the stored header, if it has unknown fields to preserve
+ * @param unknownFields the stored header, if it has unknown fields to preserve
  * @param records all records
  * @param unread the keys of undecodable records that may be set aside
  */
 record FetchedRegistry(
-    RegistryHeader header, Header carried, Records records, List<RecordKey> unread) {
+    RegistryHeader header, Header unknownFields, Records records, List<RecordKey> unread) {
   /**
    * Reads a whole snapshot and verifies its records against its header.
    *
@@ -51,7 +51,7 @@ record FetchedRegistry(
     RegistryHeader header = found.orElseGet(() -> RegistryHeader.founding(options.newestLevel()));
     registryValidation.checkContent(header, records);
     return new FetchedRegistry(
-        header, RegistryHeader.carried(snapshot.header()), records, loader.unread());
+        header, RegistryHeader.unknownFields(snapshot.header()), records, loader.unread());
   }
 
   /** The records, with the undecodable ones set aside. */
@@ -79,7 +79,7 @@ record FetchedRegistry(
         .map(
             header ->
                 new FetchedRegistry(
-                    header, RegistryHeader.carried(snapshot.header()), records, List.of()));
+                    header, RegistryHeader.unknownFields(snapshot.header()), records, List.of()));
   }
 
   private static Records finish(RecordsLoader loader) throws RecoveryException {

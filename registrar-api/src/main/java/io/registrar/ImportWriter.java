@@ -20,7 +20,7 @@ import java.util.Optional;
 final class ImportWriter {
   private final StorageSession session;
   private final RegistryHeader startHeader;
-  private final Header carried;
+  private final Header unknownFields;
   private final BatchSize usual;
   private final Duration timeout;
 
@@ -30,17 +30,17 @@ final class ImportWriter {
 
   /**
    * @param startHeader the header to resume from, which describes the records already imported
-   * @param carried the source's header, if it has unknown fields to preserve
+   * @param unknownFields the source's header, if it has unknown fields to preserve
    */
   ImportWriter(
       StorageSession session,
       RegistryHeader startHeader,
-      Header carried,
+      Header unknownFields,
       Storage target,
       Duration timeout) {
     this.session = session;
     this.startHeader = startHeader;
-    this.carried = carried;
+    this.unknownFields = unknownFields;
     this.usual = target.usualBatch();
     this.timeout = timeout;
   }
@@ -77,7 +77,7 @@ final class ImportWriter {
     for (StoredRecord record : batch) {
       written = written.with(record);
     }
-    Batch.Builder builder = Batch.of(startHeader.describing(written).write(carried));
+    Batch.Builder builder = Batch.of(startHeader.describing(written).write(unknownFields));
     batch.forEach(record -> builder.put(record.key(), record.value()));
     session.commit(builder.build(), timeout);
     batch = new ArrayList<>();
@@ -87,7 +87,7 @@ final class ImportWriter {
   /** Commits only a header and returns the new version. */
   long finish(RegistryHeader active) throws StorageException {
     return session.commit(
-        Batch.of(active.write(carried)).delete(RegistryHeader.NO_RECORD).build(), timeout);
+        Batch.of(active.write(unknownFields)).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 
   private static IncompatibleException sourceMismatch() {

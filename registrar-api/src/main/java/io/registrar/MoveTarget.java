@@ -33,7 +33,7 @@ final class MoveTarget implements AutoCloseable {
   private final StorageSession session;
   private final Floor floor;
   private final RegistryHeader source;
-  private final Header carried;
+  private final Header unknownFields;
   private final String id;
   private final Duration timeout;
   private Records copied;
@@ -50,7 +50,7 @@ final class MoveTarget implements AutoCloseable {
     this.session = session;
     this.floor = floor;
     this.source = RegistryHeader.read(source.header());
-    this.carried = RegistryHeader.carried(source.header());
+    this.unknownFields = RegistryHeader.unknownFields(source.header());
     this.id = id;
     this.copied = copied;
     this.timeout = timeout;
@@ -127,7 +127,7 @@ final class MoveTarget implements AutoCloseable {
         header(new RegistryOrigin(source.registry(), 0, 0, RegistryOrigin.Role.MOVED))
             .as(RegistryState.IMPORTING, NOTE)
             .describing(records)
-            .write(carried);
+            .write(unknownFields);
     BatchSize usual = storage.usualBatch();
     long changed = 0;
     long bytes = 0;
@@ -192,7 +192,7 @@ final class MoveTarget implements AutoCloseable {
   void activate(long epoch, long version) throws StorageException {
     RegistryOrigin origin =
         new RegistryOrigin(source.registry(), epoch, version, RegistryOrigin.Role.MOVED);
-    Header header = header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(carried);
+    Header header = header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(unknownFields);
     session.commit(Batch.of(header).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 

@@ -153,11 +153,11 @@ final class Recovery {
       throws StorageException {
     Records led = setUnreadAside(session, fetched, taken).with(MasterInfo.TYPE, options.master());
     RecordKey key = MasterInfo.TYPE.keyOf(options.master());
-    Header header = taken.describing(led).write(fetched.carried());
+    Header header = taken.describing(led).write(fetched.unknownFields());
     Batch batch = Batch.of(header).put(key, led.bytes(key).orElseThrow()).build();
     long version = writing(() -> session.commit(batch, options.storeTimeout()));
     return new Recovered(
-        session, new Registry(version, session.epoch(), led), taken, fetched.carried());
+        session, new Registry(version, session.epoch(), led), taken, fetched.unknownFields());
   }
 
   /** Uses one commit per record, so that no batch exceeds the storage's limits. */
@@ -169,7 +169,7 @@ final class Recovery {
       byte[] value = records.bytes(key).orElseThrow();
       RecordKey aside = SetAside.keyOf(key, value);
       records = records.withMoved(key, aside);
-      Header header = taken.describing(records).write(fetched.carried());
+      Header header = taken.describing(records).write(fetched.unknownFields());
       Batch batch = Batch.of(header).delete(key).put(aside, value).build();
       writing(() -> session.commit(batch, options.storeTimeout()));
       LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);
@@ -183,8 +183,8 @@ final class Recovery {
    * @param session to commit with
    * @param registry the state, with this master in it
    * @param header the registry's metadata
-   * @param carried the stored header, if it has unknown fields to preserve
+   * @param unknownFields the stored header, if it has unknown fields to preserve
    */
   record Recovered(
-      StorageSession session, Registry registry, RegistryHeader header, Header carried) {}
+      StorageSession session, Registry registry, RegistryHeader header, Header unknownFields) {}
 }

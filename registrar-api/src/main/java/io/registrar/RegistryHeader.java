@@ -289,13 +289,13 @@ record RegistryHeader(
    * Returns the stored header if it has unknown fields from a later release, which subsequent
    * headers must preserve; otherwise the empty header.
    */
-  static Header carried(Header stored) {
+  static Header unknownFields(Header stored) {
     boolean known = stored.isEmpty() || read(stored).write(Header.EMPTY).equals(stored);
     return known ? Header.EMPTY : stored;
   }
 
-  /** Encodes this header, preserving the unknown fields of {@code carried}. */
-  Header write(Header carried) {
-    return Header.of(CODEC.encode(this, carried.isEmpty() ? null : carried.bytes()));
+  /** Encodes this header, preserving the unknown fields of {@code unknownFields}. */
+  Header write(Header unknownFields) {
+    return Header.of(CODEC.encode(this, unknownFields.isEmpty() ? null : unknownFields.bytes()));
   }
 }

@@ -125,7 +125,7 @@ public final class RegistryImport {
         startHeader = begin(atFence, summary);
       }
       ImportWriter writer =
-          new ImportWriter(session, startHeader, summary.carried(), target, timeout);
+          new ImportWriter(session, startHeader, summary.unknownFields(), target, timeout);
       try (Snapshot records = source.open()) {
         writer.fill(records, summary.header().records(), progress);
       }
@@ -161,7 +161,7 @@ public final class RegistryImport {
                 + countAndDigest.records());
       }
       return new SourceSummary(
-          head, RegistryHeader.carried(all.header()), all.epoch(), all.version());
+          head, RegistryHeader.unknownFields(all.header()), all.epoch(), all.version());
     }
   }
 
@@ -240,7 +240,7 @@ public final class RegistryImport {
   }
 
   /** The metadata of the verified source. */
-  private record SourceSummary(RegistryHeader header, Header carried, long epoch, long version) {
+  private record SourceSummary(RegistryHeader header, Header unknownFields, long epoch, long version) {
     RegistryOrigin origin(RegistryOrigin.Role role) {
       return new RegistryOrigin(header.registry(), epoch, version, role);
     }

@@ -39,7 +39,7 @@ public final class Witness {
   /** The newest format that this program reads; without the field, a witness is of format 1. */
   static final int FORMAT = 1;
 
-  private static final JsonCodec<Sighting> CODEC = JsonCodec.of(Sighting.class);
+  private static final JsonCodec<LastSeen> CODEC = JsonCodec.of(LastSeen.class);
 
   /** A master's reader and its registrar may each have an instance for the same file. */
   private static final Map<Path, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
@@ -85,7 +85,7 @@ public final class Witness {
    *
    * @throws IOException if the file cannot be read, or is malformed
    */
-  Optional<Sighting> last() throws IOException {
+  Optional<LastSeen> last() throws IOException {
     byte[] bytes;
     try {
       bytes = Files.readAllBytes(file);
@@ -93,7 +93,7 @@ public final class Witness {
       return Optional.empty();
     }
     try {
-      Sighting seen = CODEC.decode(bytes);
+      LastSeen seen = CODEC.decode(bytes);
       if (seen.backend() == null || seen.registry() == null) {
         throw new IllegalArgumentException("it lacks the backend or the registry's id");
       }
@@ -144,7 +144,7 @@ public final class Witness {
     if (last().isEmpty()) {
       try (Snapshot filled = storage.read(timeout)) {
         write(
-            sighting(
+            lastSeen(
                 RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
       }
     }
@@ -158,12 +158,12 @@ public final class Witness {
    * @throws RecoveryException if the file cannot be read
    */
   public Optional<String> otherBackend() throws RecoveryException {
-    return lastInAnyBackend().filter(seen -> !isSameBackend(seen)).map(Sighting::backend);
+    return lastInAnyBackend().filter(seen -> !isSameBackend(seen)).map(LastSeen::backend);
   }
 
   /** The last recorded state, which must belong to the backend in use. */
-  Optional<Sighting> lastInThisBackend() throws RecoveryException {
-    Optional<Sighting> seen = lastInAnyBackend();
+  Optional<LastSeen> lastInThisBackend() throws RecoveryException {
+    Optional<LastSeen> seen = lastInAnyBackend();
     if (seen.isPresent() && !isSameBackend(seen.get())) {
       throw backendMismatch(seen.get());
     }
@@ -171,8 +171,8 @@ public final class Witness {
   }
 
   /** The state to record for a registry in the backend in use. */
-  Sighting sighting(RegistryHeader header, long epoch, long version, Storage storage) {
-    return new Sighting(
+  LastSeen lastSeen(RegistryHeader header, long epoch, long version, Storage storage) {
+    return new LastSeen(
         backend,
         header.registry(),
         epoch,
@@ -183,17 +183,17 @@ public final class Witness {
   }
 
   /** Whether this was seen in the backend in use. */
-  boolean isSameBackend(Sighting seen) {
+  boolean isSameBackend(LastSeen seen) {
     return seen.backend().equals(backend);
   }
 
   /** The error for a start with a backend other than the recorded one. */
-  RecoveryException backendMismatch(Sighting seen) {
+  RecoveryException backendMismatch(LastSeen seen) {
     return new RecoveryException(
         describeMismatch(seen) + ", or, for a new, empty registry, a new work directory", null);
   }
 
-  String describeMismatch(Sighting seen) {
+  String describeMismatch(LastSeen seen) {
     return "the records that this work directory belongs to are in the registry storage '"
         + seen.backend()
         + "' (see "
@@ -207,7 +207,7 @@ public final class Witness {
   }
 
   /** The last recorded state, in any backend. */
-  Optional<Sighting> lastInAnyBackend() throws RecoveryException {
+  Optional<LastSeen> lastInAnyBackend() throws RecoveryException {
     try {
       return last();
     } catch (IOException e) {
@@ -222,7 +222,7 @@ public final class Witness {
   }
 
   /** Syncs and atomically replaces the file, so a crash leaves either the old or the new one. */
-  void write(Sighting seen) throws IOException {
+  void write(LastSeen seen) throws IOException {
     writeLock.lock();
     try {
       replace(seen);
@@ -237,13 +237,13 @@ public final class Witness {
    *
    * @return whether the file now names that registry
    */
-  boolean advance(Optional<Sighting> from, Sighting to) throws IOException {
+  boolean advance(Optional<LastSeen> from, LastSeen to) throws IOException {
     // Writers must not pile up behind a hung disk.
     if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
       throw new IOException("an earlier write has not ended");
     }
     try {
-      Optional<Sighting> now = last();
+      Optional<LastSeen> now = last();
       if (now.equals(from)) {
         replace(to);
         return true;
@@ -254,7 +254,7 @@ public final class Witness {
     }
   }
 
-  private void replace(Sighting seen) throws IOException {
+  private void replace(LastSeen seen) throws IOException {
     Path fresh = file.resolveSibling(FILE_NAME + ".new");
     byte[] bytes = CODEC.encode(seen, null);
     try (FileChannel channel =
@@ -283,7 +283,7 @@ public final class Witness {
    * @param format of the file
    * @param takeover the newest of the registry's {@link Takeovers}, if it had any
    */
-  record Sighting(
+  record LastSeen(
       String backend,
       String registry,
       long epoch,
@@ -293,8 +293,8 @@ public final class Witness {
       @Nullable String takeover) {
 
     /** The state to record for a moved registry before it is first read from the target. */
-    static Sighting of(RegistrySuccessor there) {
-      return new Sighting(
+    static LastSeen of(RegistrySuccessor there) {
+      return new LastSeen(
           there.backend(),
           there.registry(),
           there.epoch(),
@@ -310,7 +310,7 @@ public final class Witness {
     }
 
     /** Files from earlier releases lack {@code remembered}. */
-    Sighting(
+    LastSeen(
         String backend,
         String registry,
         long epoch,

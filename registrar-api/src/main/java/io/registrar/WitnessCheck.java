@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.Witness.Sighting;
+import io.registrar.Witness.LastSeen;
 import io.registrar.spi.Storage;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,16 +17,16 @@ final class WitnessCheck {
 
   private final Witness witness;
   private final Storage storage;
-  private final Optional<Sighting> last;
+  private final Optional<LastSeen> last;
 
-  private WitnessCheck(Witness witness, Storage storage, Optional<Sighting> last) {
+  private WitnessCheck(Witness witness, Storage storage, Optional<LastSeen> last) {
     this.witness = witness;
     this.storage = storage;
     this.last = last;
   }
 
   static WitnessCheck of(Witness witness, Storage storage) throws RecoveryException {
-    Optional<Sighting> last = witness.lastInAnyBackend();
+    Optional<LastSeen> last = witness.lastInAnyBackend();
     last.filter(witness::isSameBackend).ifPresent(seen -> storage.recall(seen.remembered()));
     return new WitnessCheck(witness, storage, last);
   }
@@ -36,7 +36,7 @@ final class WitnessCheck {
     if (last.isEmpty()) {
       return;
     }
-    Sighting seen = last.get();
+    LastSeen seen = last.get();
     if (!witness.isSameBackend(seen)) {
       throw witness.backendMismatch(seen);
     }
@@ -59,7 +59,7 @@ final class WitnessCheck {
     if (isCovered(header, epoch, version)) {
       return;
     }
-    Sighting seen = last.orElseThrow();
+    LastSeen seen = last.orElseThrow();
     if (isMisnamed(header, seen)) {
       throw witness.backendMismatch(seen);
     }
@@ -110,7 +110,7 @@ final class WitnessCheck {
     return "the storage holds registry " + header.registry();
   }
 
-  private String butSeen(Sighting seen) {
+  private String butSeen(LastSeen seen) {
     return ", but this machine has seen "
         + position(seen.version(), seen.epoch())
         + " (see "
@@ -129,14 +129,14 @@ final class WitnessCheck {
   }
 
   /** A registry keeps its id only within one backend. */
-  private boolean isMisnamed(RegistryHeader header, Sighting seen) {
+  private boolean isMisnamed(RegistryHeader header, LastSeen seen) {
     return seen.registry().equals(header.registry()) && !witness.isSameBackend(seen);
   }
 
   /** Records an active registry that has all that this machine has seen; ignores any other. */
   void saw(RegistryHeader header, long epoch, long version) {
     if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
-      record(witness.sighting(header, epoch, version, storage));
+      record(witness.lastSeen(header, epoch, version, storage));
     }
   }
 
@@ -147,20 +147,20 @@ final class WitnessCheck {
    */
   String sawMove(RegistryHeader header, RegistrySuccessor there, long epoch, long version) {
     if (isCovered(header, epoch, version)) {
-      return record(Sighting.of(there))
+      return record(LastSeen.of(there))
           ? witness.file() + " now points to the new location"
           : "first let this master run again with these flags, since "
               + witness.file()
               + " could not be updated";
     }
-    Sighting seen = last.orElseThrow();
+    LastSeen seen = last.orElseThrow();
     return seen.registry().equals(there.registry())
         ? witness.file() + " points to the new location"
         : "but " + witness.file() + " records another or a later registry: " + seen.loss();
   }
 
   /** The witness may lag, so a failure stops no reader. */
-  private boolean record(Sighting now) {
+  private boolean record(LastSeen now) {
     if (last.equals(Optional.of(now))) {
       return true;
     }

@@ -29,7 +29,7 @@ final class WitnessUpdater {
 
   private volatile Registry latest;
   private volatile @Nullable RegistrySuccessor successor;
-  private Witness.@Nullable Sighting written; // confined to the writer thread after start
+  private Witness.@Nullable LastSeen written; // confined to the writer thread after start
 
   private WitnessUpdater(@Nullable Witness witness, Recovery.Recovered recovered, Storage storage) {
     this.witness = witness;
@@ -102,10 +102,10 @@ final class WitnessUpdater {
   private void write(Witness file) throws IOException {
     Registry last = latest;
     RegistrySuccessor there = successor;
-    Witness.Sighting seen =
+    Witness.LastSeen seen =
         there != null
-            ? Witness.Sighting.of(there)
-            : file.sighting(header, last.epoch(), last.version(), storage);
+            ? Witness.LastSeen.of(there)
+            : file.lastSeen(header, last.epoch(), last.version(), storage);
     // The first call of a record's equals is slow, and the first write delays a failover.
     if (written == null || !seen.equals(written)) {
       file.write(seen);

@@ -4,11 +4,11 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import io.registrar.cli.credential.CredentialVerb;
 import io.registrar.cli.log.LogVerb;
-import io.registrar.cli.look.GetVerb;
-import io.registrar.cli.look.HistoryVerb;
-import io.registrar.cli.look.ListVerb;
-import io.registrar.cli.look.VerifyVerb;
-import io.registrar.cli.look.WatchVerb;
+import io.registrar.cli.inspect.GetVerb;
+import io.registrar.cli.inspect.HistoryVerb;
+import io.registrar.cli.inspect.ListVerb;
+import io.registrar.cli.inspect.VerifyVerb;
+import io.registrar.cli.inspect.WatchVerb;
 import io.registrar.cli.member.LeaderVerb;
 import io.registrar.cli.member.LoggingVerb;
 import io.registrar.cli.member.MemberVerb;

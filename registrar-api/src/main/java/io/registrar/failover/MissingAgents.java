@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class MissingAgents {
   /** Limits concurrent markings, to leave room in the registrar's queue. */
-  static final int MOST_AT_ONCE = 1_000;
+  static final int MAX_IN_FLIGHT = 1_000;
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -123,7 +123,7 @@ final class MissingAgents {
     }
     Iterator<String> next = missing.iterator();
     while (next.hasNext()
-        && marking.size() < MOST_AT_ONCE
+        && marking.size() < MAX_IN_FLIGHT
         && nextPermit.compareTo(sinceRecovery) <= 0) {
       String id = next.next();
       if (returning.containsKey(id)) {

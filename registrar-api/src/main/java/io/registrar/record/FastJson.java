@@ -18,7 +18,7 @@ final class FastJson<V> {
   static final Set<String> CLASSES =
       Set.of(
           "io.registrar.RegistryHeader",
-          "io.registrar.Witness$Sighting",
+          "io.registrar.Witness$LastSeen",
           "io.registrar.record.Agent",
           "io.registrar.record.AuditEntry",
           "io.registrar.record.Framework",

@@ -69,9 +69,9 @@ class MissingAgentsTest {
 
   @Test
   void thoseWhoAreGivenUpLeaveRoomInTheQueue() {
-    MissingAgents missing = missing(MissingAgents.MOST_AT_ONCE + 5, "100%", null);
+    MissingAgents missing = missing(MissingAgents.MAX_IN_FLIGHT + 5, "100%", null);
     List<String> first = missing.due(TIMEOUT);
-    assertThat(first).hasSize(MissingAgents.MOST_AT_ONCE);
+    assertThat(first).hasSize(MissingAgents.MAX_IN_FLIGHT);
     assertThat(missing.due(TIMEOUT)).isEmpty();
     first.subList(0, 3).forEach(missing::marked);
     assertThat(missing.due(TIMEOUT)).hasSize(3);

@@ -39,15 +39,12 @@ public record Pace(Duration election, Duration heartbeat) {
     int grace = whole / 4;
     // A lost message is sent again soon, however long an election may take.
     int retry = Math.max(2, Math.min(whole / 6, ticks(Duration.ofSeconds(1))));
-    return new Timing(
-        TICKS_A_HEARTBEAT,
-        whole - grace,
-        grace,
-        retry,
-        retry,
-        ticks(Duration.ofMillis(500)),
-        ticks(Duration.ofSeconds(3).plus(election)),
-        ticks(Duration.ofSeconds(60)));
+    int lease = whole - grace;
+    int backoff = retry;
+    int status = ticks(Duration.ofMillis(500));
+    int silence = ticks(Duration.ofSeconds(3).plus(election));
+    int feedSilence = ticks(Duration.ofSeconds(60));
+    return new Timing(TICKS_A_HEARTBEAT, lease, grace, retry, backoff, status, silence, feedSilence);
   }
 
   private int ticks(Duration length) {

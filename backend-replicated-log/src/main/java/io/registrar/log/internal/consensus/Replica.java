@@ -90,11 +90,12 @@ public final class Replica {
    *     or if a sequence number that was never issued is reported as synced
    */
   public Output step(Input input) {
-    if (started == input instanceof Input.Start) {
+    boolean isStart = input instanceof Input.Start;
+    if ((isStart && started) || (!isStart && !started)) {
       throw new IllegalStateException(
           "Start must be the first input and occur only once; got " + input);
     }
-    if (input instanceof Input.Start) {
+    if (isStart) {
       started = true;
       startup.start(roles);
     } else if (input instanceof Input.Persisted synced) {

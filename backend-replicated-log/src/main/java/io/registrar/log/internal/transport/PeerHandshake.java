@@ -61,7 +61,7 @@ final class PeerHandshake {
     String whom = hello.who().member() + " at " + connection.remote();
     connections.meter.refused(RejectReason.OTHER_ENSEMBLE, whom, why);
     link.visited(stream);
-    long moment = connections.options.timing().hello().toMillis();
-    timer.schedule(() -> stream.end(why), moment, TimeUnit.MILLISECONDS);
+    long delay = connections.options.timing().hello().toMillis();
+    timer.schedule(() -> stream.end(why), delay, TimeUnit.MILLISECONDS);
   }
 }

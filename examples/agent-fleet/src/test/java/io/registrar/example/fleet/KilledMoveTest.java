@@ -11,7 +11,7 @@ import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin.Role;
 import io.registrar.RegistryState;
 import io.registrar.Witness;
-import io.registrar.cli.look.VerifyVerb;
+import io.registrar.cli.inspect.VerifyVerb;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.Agent;

@@ -34,7 +34,7 @@ public final class LastHour {
   private final Leader leader;
   private final RegistrarMetrics metrics;
   private final AgentCensus census;
-  private final RingBuffer<Moment> moments = new RingBuffer<>(MAX_SAMPLES);
+  private final RingBuffer<Sample> samples = new RingBuffer<>(MAX_SAMPLES);
   private long sampledAt = System.nanoTime();
 
   @Inject
@@ -51,7 +51,7 @@ public final class LastHour {
    * @param work the activity since the previous sample, if this master was leading
    * @param agents the agent counts, if known
    */
-  public record Moment(Instant at, Optional<Work> work, Optional<AgentCounts> agents) {}
+  public record Sample(Instant at, Optional<Work> work, Optional<AgentCounts> agents) {}
 
   /**
    * Starts sampling; close the result to stop.
@@ -68,25 +68,25 @@ public final class LastHour {
   }
 
   /** The retained samples, oldest first. */
-  public List<Moment> moments() {
-    return moments.all();
+  public List<Sample> samples() {
+    return samples.all();
   }
 
   /** An uncaught exception would cancel all later samples. */
   private void sample() {
     try {
-      moments.add(moment(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
+      samples.add(measure(Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     } catch (RuntimeException e) {
       LOG.warn("cannot take a sample for the plots of the last hour", e);
     }
   }
 
-  private Moment moment(Instant at) {
+  private Sample measure(Instant at) {
     long now = System.nanoTime(); // a busy machine may sample late
     Work done = metrics.takeRecent(Duration.ofNanos(now - sampledAt));
     sampledAt = now;
     Optional<Registry> own = leader.registrar().map(Registrar::registry);
-    return new Moment(at, own.map(registry -> done), own.or(this::freshCopy).map(census::of));
+    return new Sample(at, own.map(registry -> done), own.or(this::freshCopy).map(census::of));
   }
 
   /** Ignores a stale copy; a plot is not worth a read from the storage. */

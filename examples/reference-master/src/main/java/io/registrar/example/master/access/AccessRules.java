@@ -7,7 +7,7 @@ import java.util.Set;
  * The HTTP access control settings.
  *
  * @param credentials the credentials file
- * @param insisted the permissions that are enforced
+ * @param enforced the permissions that are enforced
  * @param administration where unauthenticated administrative requests may come from
  * @param hosts the allowed host names; empty allows any
  * @param tls the TLS files
@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public record AccessRules(
     Optional<CredentialsFile> credentials,
-    Set<Permission> insisted,
+    Set<Permission> enforced,
     Administration administration,
     Set<String> hosts,
     Optional<TlsFiles> tls,
@@ -28,7 +28,7 @@ public record AccessRules(
           Administration.ANYWHERE,
           Set.of(),
           Optional.empty(),
-          Plain.TAKEN);
+          Plain.ACCEPTED);
 
   /** Reloads the files, even if unchanged. If one is invalid, its previous content stays in use. */
   public void readAgain() {
@@ -45,7 +45,7 @@ public record AccessRules(
 
   /** Whether requests without TLS are accepted. */
   public enum Plain {
-    TAKEN,
+    ACCEPTED,
     REFUSED
   }
 }

@@ -33,7 +33,7 @@ public final class Authorizer {
   /** An access decision. */
   public sealed interface Decision {
     /** The request is allowed; includes the identity, if authenticated. */
-    record LetIn(Optional<Identity> as) implements Decision {}
+    record Allowed(Optional<Identity> as) implements Decision {}
 
     /** The credentials are missing or invalid. */
     record Unknown(String why) implements Decision {}
@@ -62,24 +62,24 @@ public final class Authorizer {
             : Optional.empty();
     if (permission == Permission.NONE
         || who.filter(one -> permission.isGrantedTo(one, agent)).isPresent()) {
-      return new Decision.LetIn(who);
+      return new Decision.Allowed(who);
     }
     boolean enforced =
-        rules.insisted().contains(permission)
+        rules.enforced().contains(permission)
             || permission == Permission.ADMINISTER
                 && rules.administration() == AccessRules.Administration.LOCAL
                 && from.get() == From.ELSEWHERE;
     if (!enforced) {
       tolerated.increment();
-      return new Decision.LetIn(who);
+      return new Decision.Allowed(who);
     }
     refused.increment();
     return refusal(permission, authentication);
   }
 
   /** Whether the caller would be allowed from any machine; used to show the available actions. */
-  public boolean wouldLetIn(Permission permission, Optional<Identity> who) {
-    return !rules.insisted().contains(permission)
+  public boolean wouldAllow(Permission permission, Optional<Identity> who) {
+    return !rules.enforced().contains(permission)
         || who.filter(one -> permission.isGrantedTo(one, () -> "")).isPresent();
   }
 
@@ -91,7 +91,7 @@ public final class Authorizer {
       return new Decision.Forbidden(
           "'" + known.who().name() + "' may not do this: it requires " + permission.requiredRole());
     }
-    if (!rules.insisted().contains(permission)) {
+    if (!rules.enforced().contains(permission)) {
       return new Decision.Forbidden(
           "from another machine this requires an administrator login"
               + " (--local_administration=true); ask on the leader's own machine");
@@ -103,7 +103,7 @@ public final class Authorizer {
   }
 
   /** Counts a request rejected for its origin, before authentication. */
-  public void turnedAway() {
+  public void countRefusedOrigin() {
     refused.increment();
   }
 

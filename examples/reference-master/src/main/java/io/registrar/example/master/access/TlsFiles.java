@@ -51,7 +51,7 @@ public final class TlsFiles {
   }
 
   /** Whether clients can log in by a certificate. */
-  public boolean believesClients() {
+  public boolean trustsClientCertificates() {
     return hasClientCa;
   }
 

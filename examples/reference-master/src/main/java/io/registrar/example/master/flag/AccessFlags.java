@@ -83,7 +83,7 @@ final class AccessFlags {
  enforced.removeIf(permission -> !isEnforced(permission, texts));
     if (!enforced.isEmpty()
         && credentials.isEmpty()
-        && tls.filter(TlsFiles::believesClients).isEmpty()) {
+        && tls.filter(TlsFiles::trustsClientCertificates).isEmpty()) {
       throw new IllegalArgumentException(
           "nobody could log in: --authenticate_... needs --credentials=PATH, or --tls_ca=PATH");
     }
@@ -97,7 +97,7 @@ final class AccessFlags {
         texts.get(LOCAL) ? AccessRules.Administration.LOCAL : AccessRules.Administration.ANYWHERE,
         Set.copyOf(hosts),
         tls,
-        scheme(texts).equals("https") ? AccessRules.Plain.REFUSED : AccessRules.Plain.TAKEN);
+        scheme(texts).equals("https") ? AccessRules.Plain.REFUSED : AccessRules.Plain.ACCEPTED);
   }
 
   /** The scheme of the advertised address. */

@@ -66,7 +66,7 @@ final class AccessFilter {
     Decision decision =
         authorizer.decide(
             permission, authenticator.authenticate(presented(request)), agent, () -> from(request));
-    if (decision instanceof Decision.LetIn allowed) {
+    if (decision instanceof Decision.Allowed allowed) {
       return allowed.as();
     } else if (decision instanceof Decision.Unknown unknown) {
       throw new RequestException(401, unknown.why()).with("WWW-Authenticate", CHALLENGE);

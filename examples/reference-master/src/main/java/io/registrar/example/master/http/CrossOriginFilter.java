@@ -35,7 +35,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     if (!hosts.isEmpty() && isLocal(request) && !isAllowedHost(Request.getServerName(request))) {
-      authorizer.turnedAway();
+      authorizer.countRefusedOrigin();
       JettyErrors.write(
           response,
           421,
@@ -46,7 +46,7 @@ final class CrossOriginFilter extends Handler.Wrapper {
       return true;
     }
     if (!SAFE_METHODS.contains(request.getMethod()) && isCrossOrigin(request.getHeaders())) {
-      authorizer.turnedAway();
+      authorizer.countRefusedOrigin();
       JettyErrors.write(
           response,
           403,

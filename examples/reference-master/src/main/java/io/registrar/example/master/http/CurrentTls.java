@@ -17,7 +17,7 @@ final class CurrentTls extends SslContextFactory.Server {
     this.used = files.current();
     setKeyStorePassword(Pem.PASSWORD);
     setKeyManagerPassword(Pem.PASSWORD);
-    setWantClientAuth(files.believesClients());
+    setWantClientAuth(files.trustsClientCertificates());
     take(used);
   }
 

@@ -43,17 +43,17 @@ final class ExposureWarning {
 
   private static List<String> open(AccessRules rules) {
     List<String> open = new ArrayList<>();
-    if (!rules.insisted().contains(Permission.ADMINISTER)
+    if (!rules.enforced().contains(Permission.ADMINISTER)
         && rules.administration() == AccessRules.Administration.ANYWHERE) {
       open.add("remove voting members of the registry's storage");
     }
-    if (!rules.insisted().contains(Permission.CHANGE)) {
+    if (!rules.enforced().contains(Permission.CHANGE)) {
       open.add("remove agents and change every record");
     }
-    if (!rules.insisted().contains(Permission.REGISTER)) {
+    if (!rules.enforced().contains(Permission.REGISTER)) {
       open.add("register agents under any name");
     }
-    if (!rules.insisted().contains(Permission.READ)) {
+    if (!rules.enforced().contains(Permission.READ)) {
       open.add("read all records");
     }
     return open;

@@ -3,7 +3,7 @@ package io.registrar.example.master.http;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
 import io.registrar.example.master.LastHour;
-import io.registrar.example.master.LastHour.Moment;
+import io.registrar.example.master.LastHour.Sample;
 import io.registrar.example.master.access.Permission;
 import io.registrar.example.master.metric.Work;
 import io.registrar.record.AgentState;
@@ -33,49 +33,49 @@ final class LastHourResource implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    List<Moment> moments = lastHour.moments();
+    List<Sample> samples = lastHour.samples();
     JsonResponses.send(
         ctx,
         200,
         json -> {
           json.writeNumberField("stepSeconds", LastHour.STEP.toSeconds());
           json.writeArrayFieldStart("at");
-          for (Moment moment : moments) {
-            json.writeString(moment.at().toString());
+          for (Sample sample : samples) {
+            json.writeString(sample.at().toString());
           }
           json.writeEndArray();
           write(
               json,
               "operationsPerSecond",
-              moments,
-              moment -> moment.work().map(Work::operationsPerSecond));
-          write(json, "commitMillisP50", moments, moment -> commits(moment).map(Work.Commits::p50));
-          write(json, "commitMillisP99", moments, moment -> commits(moment).map(Work.Commits::p99));
+              samples,
+              sample -> sample.work().map(Work::operationsPerSecond));
+          write(json, "commitMillisP50", samples, sample -> commits(sample).map(Work.Commits::p50));
+          write(json, "commitMillisP99", samples, sample -> commits(sample).map(Work.Commits::p99));
           json.writeObjectFieldStart("agents");
           for (AgentState state : AgentState.values()) {
             write(
                 json,
                 state.name().toLowerCase(Locale.ROOT),
-                moments,
-                moment -> moment.agents().map(agents -> (double) agents.in(state)));
+                samples,
+                sample -> sample.agents().map(agents -> (double) agents.in(state)));
           }
           json.writeEndObject();
         });
   }
 
-  private static Optional<Work.Commits> commits(Moment moment) {
-    return moment.work().flatMap(Work::commits);
+  private static Optional<Work.Commits> commits(Sample sample) {
+    return sample.work().flatMap(Work::commits);
   }
 
   private static void write(
       JsonGenerator json,
       String name,
-      List<Moment> moments,
-      Function<Moment, Optional<Double>> value)
+      List<Sample> samples,
+      Function<Sample, Optional<Double>> value)
       throws IOException {
     json.writeArrayFieldStart(name);
-    for (Moment moment : moments) {
-      Optional<Double> known = value.apply(moment);
+    for (Sample sample : samples) {
+      Optional<Double> known = value.apply(sample);
       if (known.isPresent()) {
         json.writeNumber(known.get());
       } else {

@@ -61,7 +61,7 @@ final class MasterResource implements Resource {
             json.writeStringField("role", who.get().role().name().toLowerCase(Locale.ROOT));
             json.writeEndObject();
           }
-          json.writeBooleanField("mayChange", authorizer.wouldLetIn(Permission.CHANGE, who));
+          json.writeBooleanField("mayChange", authorizer.wouldAllow(Permission.CHANGE, who));
           json.writeBooleanField("canLogIn", flags.access().credentials().isPresent());
         });
   }

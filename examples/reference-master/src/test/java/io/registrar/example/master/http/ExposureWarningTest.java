@@ -36,7 +36,7 @@ class ExposureWarningTest {
   }
 
   private static List<String> told(
-      String ip, Set<Permission> insisted, AccessRules.Administration administration)
+      String ip, Set<Permission> enforced, AccessRules.Administration administration)
       throws Exception {
     ListAppender<ILoggingEvent> heard = new ListAppender<>();
     heard.start();
@@ -47,11 +47,11 @@ class ExposureWarningTest {
           InetAddress.getByName(ip),
           new AccessRules(
               Optional.empty(),
-              insisted,
+              enforced,
               administration,
               Set.of(),
               Optional.empty(),
-              AccessRules.Plain.TAKEN));
+              AccessRules.Plain.ACCEPTED));
     } finally {
       log.detachAppender(heard);
     }

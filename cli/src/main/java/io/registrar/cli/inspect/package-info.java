@@ -5,6 +5,6 @@
  * <p>Internal: any release may change it.
  */
 @NullMarked
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "Shows records as they are added (+), changed (*) and deleted (-), until interrupted.",
       "Polls every few seconds, so a change that is undone between two polls is missed."
     })
-public final class WatchVerb extends LookVerb {
+public final class WatchVerb extends InspectVerb {
   private final Map<RecordKey, Digest> known = new HashMap<>();
   private long version = -1;
 

@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "registrar get KIND ID [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = "Shows one record of any kind. Exits with status 3 if it does not exist.")
-public final class GetVerb extends LookVerb {
+public final class GetVerb extends InspectVerb {
   @Parameters(
       index = "0",
       paramLabel = "KIND",

@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryCheck;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
       "Reads the whole registry and reports damage, without fencing the leader.",
       "Exits with status 4 if it finds damage."
     })
-public final class VerifyVerb extends LookVerb {
+public final class VerifyVerb extends InspectVerb {
   public VerifyVerb(StorageCatalog catalog) {
     super(catalog);
   }

@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

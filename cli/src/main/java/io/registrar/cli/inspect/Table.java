@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.OutputForm;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "registrar list [KIND] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = "Lists the record kinds with their counts, or the records of one kind.")
-public final class ListVerb extends LookVerb {
+public final class ListVerb extends InspectVerb {
   @Parameters(arity = "0..1", paramLabel = "KIND", description = "A record kind, such as agent.")
   private @Nullable String kind;
 

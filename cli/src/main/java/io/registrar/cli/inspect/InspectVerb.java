@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** A verb that reads records from a running master or a storage, and prints them. */
-abstract class LookVerb implements Callable<Integer> {
+abstract class InspectVerb implements Callable<Integer> {
   private final CommandSpec spec;
   private final RegistrySource source;
 
@@ -34,7 +34,7 @@ abstract class LookVerb implements Callable<Integer> {
       description = "Shows this help and exits.")
   private boolean help;
 
-  LookVerb(StorageCatalog catalog) {
+  InspectVerb(StorageCatalog catalog) {
     spec = CommandSpec.forAnnotatedObject(this);
     source = RegistrySource.of(spec, catalog);
   }

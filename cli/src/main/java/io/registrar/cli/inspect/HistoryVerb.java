@@ -1,4 +1,4 @@
-package io.registrar.cli.look;
+package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "registrar history [--id=ID] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = "Shows who did what, and when, oldest first.")
-public final class HistoryVerb extends LookVerb {
+public final class HistoryVerb extends InspectVerb {
   @Option(names = "--id", paramLabel = "ID", description = "Shows only entries about this record.")
   private @Nullable String id;
 
