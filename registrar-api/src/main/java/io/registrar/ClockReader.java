@@ -4,7 +4,6 @@ import io.registrar.internal.Daemons;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -23,8 +22,7 @@ final class ClockReader {
   private final Storage storage;
   private final Duration timeout;
   private final TwoClocks clocks;
-  private final ScheduledExecutorService timer =
-      Daemons.scheduler("registrar-clock");
+  private final ScheduledExecutorService timer = Daemons.scheduler("registrar-clock");
 
   private ClockReader(Storage storage, Duration timeout, TwoClocks clocks) {
     this.storage = storage;

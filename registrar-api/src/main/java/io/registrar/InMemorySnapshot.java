@@ -1,41 +1,22 @@
 package io.registrar;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.record.Registry;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Header;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.StoredRecord;
 import java.util.Iterator;
 import java.util.Optional;
 
 /** A snapshot of a registry held in memory. */
-final class InMemorySnapshot implements Snapshot {
-
-  private final Registry registry;
-  private final Header header;
+final class InMemorySnapshot extends AbstractSnapshot {
   private final Iterator<StoredRecord> records;
 
   private volatile boolean closed;
 
   InMemorySnapshot(Registry registry, Header header) {
-    this.registry = registry;
-    this.header = header;
+    super(registry.version(), registry.epoch(), header);
     this.records = registry.stored().iterator();
-  }
-
-  @Override
-  public long version() {
-    return registry.version();
-  }
-
-  @Override
-  public long epoch() {
-    return registry.epoch();
-  }
-
-  @Override
-  public Header header() {
-    return header;
   }
 
   @Override

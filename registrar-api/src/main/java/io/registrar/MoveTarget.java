@@ -192,7 +192,8 @@ final class MoveTarget implements AutoCloseable {
   void activate(long epoch, long version) throws StorageException {
     RegistryOrigin origin =
         new RegistryOrigin(source.registry(), epoch, version, RegistryOrigin.Role.MOVED);
-    Header header = header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(unknownFields);
+    Header header =
+        header(origin).as(RegistryState.ACTIVE, "").describing(copied).write(unknownFields);
     session.commit(Batch.of(header).delete(RegistryHeader.NO_RECORD).build(), timeout);
   }
 

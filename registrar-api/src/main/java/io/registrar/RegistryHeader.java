@@ -294,8 +294,8 @@ record RegistryHeader(
     return known ? Header.EMPTY : stored;
   }
 
-  /** Encodes this header, preserving the unknown fields of {@code unknownFields}. */
-  Header write(Header unknownFields) {
-    return Header.of(CODEC.encode(this, unknownFields.isEmpty() ? null : unknownFields.bytes()));
+  /** Encodes this header, preserving the unknown fields of {@code stored}. */
+  Header write(Header stored) {
+    return Header.of(CODEC.encode(this, stored.isEmpty() ? null : stored.bytes()));
   }
 }

@@ -240,7 +240,8 @@ public final class RegistryImport {
   }
 
   /** The metadata of the verified source. */
-  private record SourceSummary(RegistryHeader header, Header unknownFields, long epoch, long version) {
+  private record SourceSummary(
+      RegistryHeader header, Header unknownFields, long epoch, long version) {
     RegistryOrigin origin(RegistryOrigin.Role role) {
       return new RegistryOrigin(header.registry(), epoch, version, role);
     }

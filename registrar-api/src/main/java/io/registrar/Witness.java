@@ -1,6 +1,7 @@
 package io.registrar;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.registrar.internal.SyncedFiles;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -9,12 +10,9 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -256,20 +254,7 @@ public final class Witness {
 
   private void replace(LastSeen seen) throws IOException {
     Path fresh = file.resolveSibling(FILE_NAME + ".new");
-    byte[] bytes = CODEC.encode(seen, null);
-    try (FileChannel channel =
-        FileChannel.open(
-            fresh,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING)) {
-      ByteBuffer left = ByteBuffer.wrap(bytes);
-      while (left.hasRemaining()) {
-        channel.write(left);
-      }
-      channel.force(true);
-    }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    SyncedFiles.replace(file, fresh, ByteBuffer.wrap(CODEC.encode(seen, null)));
   }
 
   /**

@@ -5,7 +5,6 @@ import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Storage;
 import java.io.IOException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,7 @@ final class WitnessUpdater {
   private final RegistryHeader header;
   private final Storage storage;
 
-  private final ScheduledExecutorService writer =
-      Daemons.scheduler("registrar-witness");
+  private final ScheduledExecutorService writer = Daemons.scheduler("registrar-witness");
 
   private volatile Registry latest;
   private volatile @Nullable RegistrySuccessor successor;

@@ -66,7 +66,10 @@ final class HeadLock {
     Watchdog.Guard start =
         watchdog.after(
             deadline.atMost(IDLE_GRACE),
-            () -> Daemons.start("registrar-jdbc-head-lock", () -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
+            () ->
+                Daemons.start(
+                    "registrar-jdbc-head-lock",
+                    () -> terminateBlockers(pid, deadline, Deadline.after(work), done)));
     return () -> {
       start.close();
       done.countDown();

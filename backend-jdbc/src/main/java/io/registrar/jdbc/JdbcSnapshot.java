@@ -1,7 +1,7 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.Header;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.support.Deadline;
@@ -21,12 +21,11 @@ import org.slf4j.LoggerFactory;
  * A read-only, repeatable-read transaction. It ends, and its connection goes back to the pool, with
  * the last record or with {@link #close}.
  */
-final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
+final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, JdbcStorage.Resource {
   static final String BEGIN = "begin transaction isolation level repeatable read, read only";
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
 
-  private final HeadRow head;
   private final DatabaseAddress address;
   private final Duration timeout;
   private final RecordPages pages;
@@ -48,27 +47,12 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
       Database database,
       Duration timeout,
       Consumer<JdbcSnapshot> onEnd) {
-    this.head = head;
+    super(head.version(), head.epoch(), head.header());
     this.connection = connection;
     this.address = database.address();
     this.pages = new RecordPages(database.registry(), database.settings().fetchSize());
     this.timeout = timeout;
     this.onEnd = onEnd;
-  }
-
-  @Override
-  public long version() {
-    return head.version();
-  }
-
-  @Override
-  public long epoch() {
-    return head.epoch();
-  }
-
-  @Override
-  public Header header() {
-    return head.header();
   }
 
   @Override
@@ -112,7 +96,7 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
   }
 
   private ClosedException closed() {
-    return new ClosedException("the snapshot of version " + head.version() + " was closed");
+    return new ClosedException("the snapshot of version " + version() + " was closed");
   }
 
   @Override
@@ -157,6 +141,6 @@ final class JdbcSnapshot implements SessionSnapshot, JdbcStorage.Resource {
 
   @Override
   public String toString() {
-    return "the snapshot of version " + head.version();
+    return "the snapshot of version " + version();
   }
 }

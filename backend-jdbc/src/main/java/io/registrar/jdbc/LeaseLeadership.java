@@ -44,10 +44,12 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   }
 
   void start(Consumer<JdbcStorage.Resource> onEnd) {
-    Daemons.start("registrar-jdbc-lease-" + database.registry(), () -> {
-              renewUntilEnd();
-              onEnd.accept(this);
-            });
+    Daemons.start(
+        "registrar-jdbc-lease-" + database.registry(),
+        () -> {
+          renewUntilEnd();
+          onEnd.accept(this);
+        });
   }
 
   @Override

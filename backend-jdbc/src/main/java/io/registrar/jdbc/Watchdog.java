@@ -25,10 +25,7 @@ final class Watchdog implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
 
   Watchdog(String name) {
-    timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            Daemons.named("registrar-jdbc-watchdog-" + name));
+    timer = new ScheduledThreadPoolExecutor(1, Daemons.named("registrar-jdbc-watchdog-" + name));
     timer.setRemoveOnCancelPolicy(true);
   }
 

@@ -1,9 +1,8 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.DamagedException;
-import io.registrar.spi.Header;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.nio.charset.StandardCharsets;
@@ -12,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A snapshot backed by a LevelDB iterator. The first entry is the head; the rest are records. */
-final class LevelDbSnapshot implements Snapshot {
+final class LevelDbSnapshot extends AbstractSnapshot {
   private final OpenStore store;
   private final GuardedDatabase.Cursor cursor;
   private final HeadEntry head;
   private volatile boolean exhausted;
 
   private LevelDbSnapshot(OpenStore store, GuardedDatabase.Cursor cursor, HeadEntry head) {
+    super(head.version(), head.epoch(), head.header());
     this.store = store;
     this.cursor = cursor;
     this.head = head;
@@ -90,21 +90,6 @@ final class LevelDbSnapshot implements Snapshot {
   private void finish() {
     exhausted = true;
     cursor.close();
-  }
-
-  @Override
-  public long version() {
-    return head.version();
-  }
-
-  @Override
-  public long epoch() {
-    return head.epoch();
-  }
-
-  @Override
-  public Header header() {
-    return head.header();
   }
 
   @Override

@@ -1,15 +1,14 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.SyncedFiles;
 import io.registrar.spi.IncompatibleException;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,9 +83,7 @@ final class LocalizedFileNames {
         long number = Long.parseLong(file.getValue().group(2));
         Path copy = directory.resolve(PortedFileNames.descriptorFileName(number));
         Files.copy(file.getKey(), copy, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-          channel.force(true);
-        }
+        SyncedFiles.sync(copy);
         DurableNames.sync(directory);
         PortedFileNames.setCurrent(directory, number);
         DurableNames.sync(directory);

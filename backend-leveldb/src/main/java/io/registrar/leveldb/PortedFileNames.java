@@ -1,14 +1,10 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.SyncedFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import org.iq80.leveldb.impl.Filename;
@@ -46,17 +42,8 @@ public final class PortedFileNames {
   static void setCurrent(Path directory, long manifest) throws IOException {
     Path written = directory.resolve(numbered("%06d.dbtmp", manifest));
     String name = descriptorFileName(manifest) + "\n";
-    try (FileChannel channel =
-        FileChannel.open(
-            written,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      channel.write(ByteBuffer.wrap(name.getBytes(StandardCharsets.US_ASCII)));
-      channel.force(true);
-    }
-    Files.move(
-        written, directory.resolve(Filename.currentFileName()), StandardCopyOption.ATOMIC_MOVE);
+    Path current = directory.resolve(Filename.currentFileName());
+    SyncedFiles.replace(current, written, StandardCharsets.US_ASCII.encode(name));
   }
 
   public static String currentFileName() {

@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.SyncedFiles;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
@@ -89,9 +90,7 @@ record RootDirectory(Path path, List<Integer> levels) {
   private void write(int number) throws IOException {
     Path written = Files.createTempFile(path, FILE, ".new");
     Files.writeString(written, TEXT + number + "\n");
-    try (FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
+    SyncedFiles.sync(written);
     Files.move(written, path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     DurableNames.sync(path);
   }

@@ -1,12 +1,10 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.SyncedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Repairs tables compacted by LevelDB's Java port, which records {@value #BYTES} bytes more in the
@@ -28,17 +26,6 @@ final class TablePadding {
     padded.put(found, 0, footerAt).putInt(0).put(found, footerAt, TableBlocks.FOOTER).flip();
     // If this is interrupted, LevelDB deletes a file with this suffix on the next open.
     Path copy = Path.of(table.toString().replaceFirst("sst$", "dbtmp"));
-    try (FileChannel channel =
-        FileChannel.open(
-            copy,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      while (padded.hasRemaining()) {
-        channel.write(padded);
-      }
-      channel.force(true);
-    }
-    Files.move(copy, table, StandardCopyOption.ATOMIC_MOVE);
+    SyncedFiles.replace(table, copy, padded);
   }
 }

@@ -1,11 +1,10 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.internal.CallGate;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
-import io.registrar.spi.Header;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.support.Deadline;
@@ -19,7 +18,7 @@ import java.util.Queue;
  * commit until the snapshot is finished. Every response includes the head, which reveals a later
  * takeover.
  */
-final class FencedSnapshot implements Snapshot {
+final class FencedSnapshot extends AbstractSnapshot {
   private final CallGate calls;
   private final Layout layout;
   private final ZooKeeperFailures failures;
@@ -39,6 +38,7 @@ final class FencedSnapshot implements Snapshot {
       Optional<FenceAndHead> overtakenBy,
       RecordFetch fetch,
       Duration timeout) {
+    super(fence.version(), fence.epoch(), fence.head().header());
     this.calls = calls;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
@@ -47,21 +47,6 @@ final class FencedSnapshot implements Snapshot {
     this.fetch = fetch;
     this.timeout = timeout;
     this.exhausted = overtakenBy.isEmpty() && !fetch.hasNext();
-  }
-
-  @Override
-  public long version() {
-    return fence.version();
-  }
-
-  @Override
-  public long epoch() {
-    return fence.epoch();
-  }
-
-  @Override
-  public Header header() {
-    return fence.head().header();
   }
 
   @Override

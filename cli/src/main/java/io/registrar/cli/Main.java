@@ -1,5 +1,6 @@
 package io.registrar.cli;
 
+import io.registrar.internal.LocationFlags;
 import io.registrar.spi.PathText;
 import io.registrar.spi.StorageCatalog;
 import java.io.PrintWriter;
@@ -39,7 +40,8 @@ public final class Main {
         .setParameterExceptionHandler(Main::wrongUsage)
         .setExecutionExceptionHandler(Main::failed);
     int status =
-        line.execute(Arrays.stream(arguments).map(Main::underscored).toArray(String[]::new));
+        line.execute(
+            Arrays.stream(arguments).map(LocationFlags::underscored).toArray(String[]::new));
     if (out.checkError() && status != ExitStatus.CANNOT_RUN.status()) {
       err.println("registrar: the verb has run, but standard output cannot be written");
       return status == ExitStatus.OK.status() ? ExitStatus.CANNOT_RUN.status() : status;
@@ -63,14 +65,5 @@ public final class Main {
     }
     e.printStackTrace(line.getErr());
     return ExitStatus.FAULT.status();
-  }
-
-  /** Normalizes a flag's name: {@code --time-factor=2} becomes {@code --time_factor=2}. */
-  static String underscored(String argument) {
-    int equals = argument.indexOf('=');
-    int end = equals < 0 ? argument.length() : equals;
-    return argument.startsWith("--")
-        ? "--" + argument.substring(2, end).replace('-', '_') + argument.substring(end)
-        : argument;
   }
 }

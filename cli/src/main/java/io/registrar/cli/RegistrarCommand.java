@@ -3,12 +3,12 @@ package io.registrar.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.registrar.cli.credential.CredentialVerb;
-import io.registrar.cli.log.LogVerb;
 import io.registrar.cli.inspect.GetVerb;
 import io.registrar.cli.inspect.HistoryVerb;
 import io.registrar.cli.inspect.ListVerb;
 import io.registrar.cli.inspect.VerifyVerb;
 import io.registrar.cli.inspect.WatchVerb;
+import io.registrar.cli.log.LogVerb;
 import io.registrar.cli.member.LeaderVerb;
 import io.registrar.cli.member.LoggingVerb;
 import io.registrar.cli.member.MemberVerb;
@@ -28,6 +28,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -49,11 +50,7 @@ import picocli.CommandLine.Spec;
 final class RegistrarCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   @Option(names = "--version", versionHelp = true, description = "Shows the version and exits.")
   private boolean version;

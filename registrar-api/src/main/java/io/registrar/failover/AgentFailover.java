@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -79,8 +78,7 @@ public final class AgentFailover implements AutoCloseable {
     this.missing = new MissingAgents(options);
     Registry recovered = registrar.registry();
     this.agentLister = new FutureTask<>(() -> guarded(() -> listAgents(recovered)), null);
-    this.timer =
-        Daemons.scheduler("registrar-failover");
+    this.timer = Daemons.scheduler("registrar-failover");
     this.agentPruner =
         new AgentPruner(registrar, ids -> guarded(() -> listener.pruned(ids)), timer::execute);
   }

@@ -54,6 +54,15 @@ public final class LocationFlags {
     return flags.append(flag("work_dir", directory)).toString();
   }
 
+  /** Normalizes a flag's name: {@code --work-dir=/a-b} becomes {@code --work_dir=/a-b}. */
+  public static String underscored(String argument) {
+    int equals = argument.indexOf('=');
+    int end = equals < 0 ? argument.length() : equals;
+    return argument.startsWith("--")
+        ? "--" + argument.substring(2, end).replace('-', '_') + argument.substring(end)
+        : argument;
+  }
+
   private static String flag(String name, String value) {
     boolean plain = !SPECIAL_IN_SHELLS.matcher(value).find();
     return " --" + name + "=" + (plain ? value : "'" + value.replace("'", "'\\''") + "'");

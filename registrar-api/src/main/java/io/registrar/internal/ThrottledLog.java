@@ -33,7 +33,8 @@ public final class ThrottledLog {
           }
           long suppressed = last == null ? 0 : last.suppressed;
           Object[] more = Arrays.copyOf(values, values.length + 1);
-          more[values.length] = suppressed == 0 ? "" : " (and " + suppressed + " suppressed earlier)";
+          more[values.length] =
+              suppressed == 0 ? "" : " (and " + suppressed + " suppressed earlier)";
           log.warn(format + "{}", more);
           return new Last(now, 0);
         });

@@ -35,13 +35,13 @@ final class PauseDetector {
   }
 
   private void measure(CountDownLatch end) {
-              try {
-                while (!end.await(PERIOD_NANOS, TimeUnit.NANOSECONDS)) {
-                  woken(System.nanoTime());
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
+    try {
+      while (!end.await(PERIOD_NANOS, TimeUnit.NANOSECONDS)) {
+        woken(System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Records a wake-up that was due one period after the previous one. */

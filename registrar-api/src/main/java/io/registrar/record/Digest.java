@@ -2,11 +2,11 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.registrar.internal.Sha256;
 import io.registrar.spi.RecordKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -25,7 +25,8 @@ public record Digest(long high, long low) {
   /** The digest of no records. */
   public static final Digest EMPTY = new Digest(0, 0);
 
-  private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(Digest::sha256);
+  private static final ThreadLocal<MessageDigest> SHA_256 =
+      ThreadLocal.withInitial(Sha256::newDigest);
 
   /** The digest of one record: of its kind, id and value, each preceded by its length. */
   public static Digest of(RecordKey key, byte[] value) {
@@ -84,13 +85,5 @@ public record Digest(long high, long low) {
   @Override
   public String toString() {
     return hex();
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256; this one does not", e);
-    }
   }
 }

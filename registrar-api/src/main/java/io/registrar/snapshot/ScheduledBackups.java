@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,8 +41,7 @@ public final class ScheduledBackups implements AutoCloseable {
   private final Registrar registrar;
   private final BackupOptions options;
   private final Clock clock;
-  private final ScheduledExecutorService timer =
-      Daemons.scheduler("registrar-backups");
+  private final ScheduledExecutorService timer = Daemons.scheduler("registrar-backups");
 
   private ScheduledBackups(Registrar registrar, BackupOptions options, Clock clock) {
     this.registrar = registrar;

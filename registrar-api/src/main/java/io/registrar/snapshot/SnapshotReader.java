@@ -1,6 +1,7 @@
 package io.registrar.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.registrar.internal.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.DamagedException;
@@ -37,7 +38,7 @@ public final class SnapshotReader implements Snapshot {
   private final String name;
   private final InputStream in;
   private final LineReader lineReader;
-  private final MessageDigest read = SnapshotTrailer.sha256OfLines();
+  private final MessageDigest read = Sha256.newDigest();
   private final SnapshotHeader header;
   private long records;
   private Digest digest = Digest.EMPTY;

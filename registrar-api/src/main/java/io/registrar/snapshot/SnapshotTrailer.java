@@ -1,8 +1,6 @@
 package io.registrar.snapshot;
 
 import io.registrar.record.Digest;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The last line of a snapshot file, which proves that nothing is missing or changed.
@@ -14,12 +12,4 @@ import java.security.NoSuchAlgorithmException;
 record SnapshotTrailer(long end, Digest digest, String sha256) {
   /** The prefix that distinguishes the trailer from record lines. */
   static final String BEGINNING = "{\"end\":";
-
-  static MessageDigest sha256OfLines() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256; this one does not", e);
-    }
-  }
 }

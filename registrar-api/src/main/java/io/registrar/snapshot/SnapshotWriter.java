@@ -1,5 +1,6 @@
 package io.registrar.snapshot;
 
+import io.registrar.internal.Sha256;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import io.registrar.spi.DamagedException;
@@ -21,7 +22,7 @@ final class SnapshotWriter {
 
   private final SnapshotHeader header;
   private final GZIPOutputStream out;
-  private final MessageDigest lines = SnapshotTrailer.sha256OfLines();
+  private final MessageDigest lines = Sha256.newDigest();
   private long records;
   private Digest digest = Digest.EMPTY;
 

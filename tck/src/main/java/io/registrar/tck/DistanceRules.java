@@ -36,7 +36,8 @@ interface DistanceRules extends RuleGroup {
       for (long apart : new long[] {distance, step}) {
         long epoch = old.epoch() + apart;
         StorageSession later = acquire(storage, new Floor(epoch - step, 0));
-        Assertions.assertEquals(later.epoch(), readEpoch(storage), "the epoch that a read sees");
+        Assertions.assertEquals(
+            later.epoch(), RegistryUnderTest.readEpoch(storage), "the epoch that a read sees");
         mustBeFenced(old, later);
         RegistryUnderTest.read(storage).mustBe(state, "after the commit of a fenced session");
         later.confirm(RegistryUnderTest.timeout());
@@ -98,7 +99,7 @@ interface DistanceRules extends RuleGroup {
     }
     storage.close();
     Storage again = underTest().open();
-    Assertions.assertEquals(epoch, readEpoch(again), "the epoch after a restart");
+    Assertions.assertEquals(epoch, RegistryUnderTest.readEpoch(again), "the epoch after a restart");
     RegistryUnderTest.read(again).mustBe(state, "after a restart");
     StorageSession session = RegistryUnderTest.lead(again);
     Assertions.assertTrue(
@@ -113,11 +114,5 @@ interface DistanceRules extends RuleGroup {
     StorageSession session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
     session.snapshot().close();
     return session;
-  }
-
-  private static long readEpoch(Storage storage) throws StorageException {
-    try (var snapshot = storage.read(RegistryUnderTest.timeout())) {
-      return snapshot.epoch();
-    }
   }
 }

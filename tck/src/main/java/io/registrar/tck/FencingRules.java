@@ -33,7 +33,8 @@ interface FencingRules extends RuleGroup {
         session.close();
       }
       epoch = session.epoch();
-      Assertions.assertEquals(epoch, readEpoch(storage), "the epoch that a read sees");
+      Assertions.assertEquals(
+          epoch, RegistryUnderTest.readEpoch(storage), "the epoch that a read sees");
     }
   }
 
@@ -64,7 +65,8 @@ interface FencingRules extends RuleGroup {
     long epoch = 0;
     for (int life = 0; life < 6; life++) {
       try (Storage storage = underTest().target().openSteadily()) {
-        Assertions.assertEquals(epoch, readEpoch(storage), "the epoch after a restart");
+        Assertions.assertEquals(
+            epoch, RegistryUnderTest.readEpoch(storage), "the epoch after a restart");
         StorageSession session = RegistryUnderTest.lead(storage);
         long before = epoch;
         Assertions.assertTrue(
@@ -210,12 +212,6 @@ interface FencingRules extends RuleGroup {
           "confirm, once another has acquired",
           () -> fenced.confirm(RegistryUnderTest.timeout()));
       old = later;
-    }
-  }
-
-  private static long readEpoch(Storage storage) throws Exception {
-    try (var snapshot = storage.read(RegistryUnderTest.timeout())) {
-      return snapshot.epoch();
     }
   }
 }

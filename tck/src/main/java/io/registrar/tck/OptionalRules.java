@@ -84,7 +84,10 @@ interface OptionalRules extends RuleGroup {
       assertTrue(remote || !ours, "it gave this machine's own clock");
       // Ten minutes are less than any two time zones differ.
       assertTrue(Duration.between(now, told).abs().toMinutes() < 10, told + " was given at " + now);
-      Deadline.after(Duration.ofSeconds(5)).await("the clock moves on from " + told, () -> !assertDoesNotThrow(() -> clock.call()).equals(Optional.of(told)));
+      Deadline.after(Duration.ofSeconds(5))
+          .await(
+              "the clock moves on from " + told,
+              () -> !assertDoesNotThrow(() -> clock.call()).equals(Optional.of(told)));
     }
   }
 
@@ -99,7 +102,8 @@ interface OptionalRules extends RuleGroup {
     assertEquals(first.keySet(), storage.gauges().keySet(), "the names of gauges()");
     Map<String, Instant> files = Map.copyOf(storage.certificates());
     assertTrue(options().containsAll(files.keySet()), "not keyed by options: " + files);
-    Deadline.after(Duration.ofSeconds(5)).await("olderMembers() lists none of this release", () -> storage.olderMembers().isEmpty());
+    Deadline.after(Duration.ofSeconds(5))
+        .await("olderMembers() lists none of this release", () -> storage.olderMembers().isEmpty());
     storage.close();
     named("gauges() after close", storage.gauges());
   }

@@ -239,6 +239,12 @@ final class RegistryUnderTest {
     }
   }
 
+  static long readEpoch(Storage storage) throws StorageException {
+    try (var snapshot = storage.read(timeout())) {
+      return snapshot.epoch();
+    }
+  }
+
   /**
    * Why a rule has failed, if a commit that came late, twice or past the fence is the cause; looks
    * at the registry that was opened last.

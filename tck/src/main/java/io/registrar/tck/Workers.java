@@ -17,8 +17,7 @@ final class Workers implements AutoCloseable {
   static final Duration WAIT = Duration.ofSeconds(30);
 
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          Daemons.named("tck-worker"));
+      Executors.newCachedThreadPool(Daemons.named("tck-worker"));
 
   <T> Future<T> start(Callable<T> task) {
     return threads.submit(task);

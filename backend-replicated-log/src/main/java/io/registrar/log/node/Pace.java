@@ -44,7 +44,8 @@ public record Pace(Duration election, Duration heartbeat) {
     int status = ticks(Duration.ofMillis(500));
     int silence = ticks(Duration.ofSeconds(3).plus(election));
     int feedSilence = ticks(Duration.ofSeconds(60));
-    return new Timing(TICKS_A_HEARTBEAT, lease, grace, retry, backoff, status, silence, feedSilence);
+    return new Timing(
+        TICKS_A_HEARTBEAT, lease, grace, retry, backoff, status, silence, feedSilence);
   }
 
   private int ticks(Duration length) {

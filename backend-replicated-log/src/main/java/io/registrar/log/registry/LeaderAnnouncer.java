@@ -59,7 +59,7 @@ final class LeaderAnnouncer implements AutoCloseable {
       changed.signalAll();
       if (thread == null && !closed) {
         thread = Daemons.unstarted("log-leader-announcer", this::announceWhileLeading);
-thread.start();
+        thread.start();
       }
     } finally {
       lock.unlock();

@@ -1,10 +1,9 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.log.internal.port.LogClient;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.Header;
-import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
@@ -15,17 +14,16 @@ import java.util.Optional;
 import java.util.Queue;
 
 /** A snapshot that is streamed from a remote member as it is read. */
-final class RemoteSnapshot implements Snapshot {
+final class RemoteSnapshot extends AbstractSnapshot {
   private final LogClient.Response response;
   private final Duration timeout;
-  private final ResponseCodec.Head head;
   private final Queue<StoredRecord> buffered = new ArrayDeque<>();
   private volatile boolean closed;
 
   private RemoteSnapshot(LogClient.Response response, Duration timeout, ResponseCodec.Head head) {
+    super(head.version(), head.epoch(), head.header());
     this.response = response;
     this.timeout = timeout;
-    this.head = head;
   }
 
   /** Waits for the first part. The response is closed with the snapshot, or if this fails. */
@@ -39,21 +37,6 @@ final class RemoteSnapshot implements Snapshot {
       response.close();
       throw RegistryClient.unavailable(e);
     }
-  }
-
-  @Override
-  public long version() {
-    return head.version();
-  }
-
-  @Override
-  public long epoch() {
-    return head.epoch();
-  }
-
-  @Override
-  public Header header() {
-    return head.header();
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.AbstractSnapshot;
 import io.registrar.internal.CallGate;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.Header;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -15,35 +15,15 @@ import java.util.Optional;
  * exhausted or closed, because a session keeps its snapshot for life and would otherwise retain
  * values that have long been replaced.
  */
-final class StateSnapshot implements SharedArrays.SharingSnapshot {
-  private final long version;
-  private final long epoch;
-  private final Header header;
+final class StateSnapshot extends AbstractSnapshot implements SharedArrays.SharingSnapshot {
   private final CallGate gate;
   private volatile Iterator<StoredRecord> records;
   private volatile boolean closed;
 
   StateSnapshot(AppliedState state, CallGate gate) {
-    this.version = state.version();
-    this.epoch = state.epoch();
-    this.header = state.header();
+    super(state.version(), state.epoch(), state.header());
     this.gate = gate;
     this.records = state.records().iterator();
-  }
-
-  @Override
-  public long version() {
-    return version;
-  }
-
-  @Override
-  public long epoch() {
-    return epoch;
-  }
-
-  @Override
-  public Header header() {
-    return header;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.registrar.cli.credential;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import io.registrar.internal.Role;
 import io.registrar.login.DrawnSecret;
 import io.registrar.login.Login;
@@ -23,6 +24,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -90,11 +92,7 @@ public final class CredentialVerb implements Callable<Integer> {
   @Option(names = "--replace", description = "Removes the existing lines for these names.")
   private boolean replace;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public CredentialVerb() {}
 

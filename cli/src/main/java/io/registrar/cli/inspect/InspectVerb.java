@@ -2,6 +2,7 @@ package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import io.registrar.cli.OutputForm;
 import io.registrar.cli.RegistrySource;
 import io.registrar.snapshot.Selection;
@@ -12,6 +13,7 @@ import io.registrar.spi.StoredRecord;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -28,11 +30,7 @@ abstract class InspectVerb implements Callable<Integer> {
       description = "table, or json (one object per line). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   InspectVerb(StorageCatalog catalog) {
     spec = CommandSpec.forAnnotatedObject(this);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,7 @@ public final class LoggingVerb implements Callable<Integer> {
           "Changes only this logger and its descendants, such as io.registrar.log. Default: all")
   private @Nullable String logger;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public LoggingVerb() {}
 

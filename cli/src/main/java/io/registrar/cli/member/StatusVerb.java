@@ -2,6 +2,7 @@ package io.registrar.cli.member;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import io.registrar.cli.OutputForm;
 import java.time.Duration;
 import java.util.List;
@@ -35,11 +36,7 @@ public final class StatusVerb implements Callable<Integer> {
       description = "table, or json (a single object). Default: ${DEFAULT-VALUE}")
   private OutputForm form = OutputForm.TABLE;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public StatusVerb() {}
 

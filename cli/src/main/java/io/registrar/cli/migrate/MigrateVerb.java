@@ -12,6 +12,7 @@ import io.registrar.RegistryState;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
+import io.registrar.cli.HelpFlag;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.cli.member.ConnectionFlags;
@@ -73,11 +74,7 @@ public final class MigrateVerb implements Callable<Integer> {
       description = "Undoes the move, unless a master has led the new storage.")
   private boolean back;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public MigrateVerb(StorageCatalog catalog) {
     this.catalog = catalog;

@@ -5,6 +5,7 @@ import io.registrar.RegistryLoss;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.FileOwnership;
+import io.registrar.cli.HelpFlag;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -50,11 +52,7 @@ public final class AcceptLossVerb implements Callable<Integer> {
       description = "That master's flags file, in place of the storage's flags.")
   private @Nullable Path from;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public AcceptLossVerb(StorageCatalog catalog) {
     this.catalog = catalog;

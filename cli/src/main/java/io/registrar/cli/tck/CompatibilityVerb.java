@@ -2,6 +2,7 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageProvider;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,11 +41,7 @@ public final class CompatibilityVerb implements Callable<Integer> {
       description = "The file to write; replaced if it exists. - is standard output.")
   private @Nullable Path output;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   @Override
   public Integer call() throws CannotRunException {

@@ -2,6 +2,7 @@ package io.registrar.cli.tck;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
 import io.registrar.cli.StorageFlags;
 import io.registrar.disk.internal.NamedFiles;
 import io.registrar.spi.Storage;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -105,11 +107,7 @@ public final class TckVerb implements Callable<Integer> {
       description = "Multiplies all deadlines, for example by 3 on a slow machine.")
   private @Nullable Double timeFactor;
 
-  @Option(
-      names = {"-h", "--help"},
-      usageHelp = true,
-      description = "Shows this help and exits.")
-  private boolean help;
+  @Mixin private final HelpFlag help = new HelpFlag();
 
   public TckVerb(StorageFlags storage) {
     this.storage = storage;

@@ -292,14 +292,16 @@ public final class ChildJvm implements AutoCloseable {
 
   private Thread reader(
       String stream, BufferedReader lines, java.util.function.Consumer<String> to) {
-    return Daemons.start("child-" + process.pid() + "-" + stream, () -> {
-              try (lines) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                  to.accept(line);
-                }
-              } catch (IOException closedByTheKill) {
-                keepError(stream + " ended: " + closedByTheKill);
-              }
-            });
+    return Daemons.start(
+        "child-" + process.pid() + "-" + stream,
+        () -> {
+          try (lines) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+              to.accept(line);
+            }
+          } catch (IOException closedByTheKill) {
+            keepError(stream + " ended: " + closedByTheKill);
+          }
+        });
   }
 }

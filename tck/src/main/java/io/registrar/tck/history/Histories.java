@@ -41,7 +41,8 @@ public record Histories(List<StorageTarget> targets, UnaryOperator<Storage> stea
    */
   public int run(int calls, int least, Duration longest) throws Exception {
     AtomicBoolean failed = new AtomicBoolean();
-    ExecutorService threads = Executors.newFixedThreadPool(targets.size(), Daemons.named("tck-history"));
+    ExecutorService threads =
+        Executors.newFixedThreadPool(targets.size(), Daemons.named("tck-history"));
     try {
       List<Future<Integer>> runs = new ArrayList<>();
       for (int i = 0; i < targets.size(); i++) {

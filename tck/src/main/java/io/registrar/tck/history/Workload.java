@@ -38,7 +38,8 @@ record Workload(
    * @param storages one for each client; may be the same
    */
   void run(List<Storage> storages, long seed) throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(storages.size(), Daemons.named("tck-client"));
+    ExecutorService threads =
+        Executors.newFixedThreadPool(storages.size(), Daemons.named("tck-client"));
     try {
       List<Future<Void>> clients = new ArrayList<>();
       for (int i = 0; i < storages.size(); i++) {

@@ -15,10 +15,8 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
-import io.registrar.log.paxos.StopReason;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -174,10 +172,5 @@ public final class ForcedRecovery {
 
   private static LogBase withEnsemble(EnsembleId ensemble, LogBase base) {
     return new LogBase(ensemble, base.begin(), base.membership(), base.epoch(), base.version());
-  }
-
-  /** Why the replica had stopped permanently, if it had. */
-  public Optional<StopReason> retired() {
-    return restored.retired;
   }
 }

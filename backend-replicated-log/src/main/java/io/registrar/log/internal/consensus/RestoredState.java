@@ -58,10 +58,6 @@ final class RestoredState {
     return restored;
   }
 
-  boolean isEmpty() {
-    return member == null;
-  }
-
   /** Whether the store holds every entry from the log's start through the last chosen one. */
   boolean hasAllEntries() {
     return footing.isEmpty() || entriesComplete;

@@ -4,9 +4,6 @@ import io.registrar.internal.ThrottledLog;
 import io.registrar.log.internal.consensus.step.Delivery.Notice;
 import io.registrar.log.internal.consensus.step.Delivery.Noticed;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -14,7 +11,8 @@ import org.slf4j.LoggerFactory;
  * because a faulty peer keeps sending.
  */
 final class NoticeLog {
-  private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(NoticeLog.class), Duration.ofMinutes(1));
+  private final ThrottledLog log =
+      new ThrottledLog(LoggerFactory.getLogger(NoticeLog.class), Duration.ofMinutes(1));
 
   void log(Noticed noticed) {
     log.warn(noticed.notice(), "member {} {}", noticed.about().value(), describe(noticed.notice()));

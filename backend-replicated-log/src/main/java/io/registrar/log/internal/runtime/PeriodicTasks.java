@@ -26,7 +26,8 @@ final class PeriodicTasks {
   }
 
   void start() {
-    Daemons.start("log-periodic-" + loop.status().member().id().value(), OutOfMemory.retrying(this::run));
+    Daemons.start(
+        "log-periodic-" + loop.status().member().id().value(), OutOfMemory.retrying(this::run));
   }
 
   private void run() {

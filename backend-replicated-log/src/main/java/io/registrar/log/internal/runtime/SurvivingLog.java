@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.internal.SyncedFiles;
 import io.registrar.log.internal.consensus.ForcedRecovery;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.RandomSource;
@@ -12,12 +13,10 @@ import io.registrar.log.internal.storage.SegmentedStore;
 import io.registrar.log.paxos.EnsembleId;
 import io.registrar.log.paxos.LogBase;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -153,9 +152,7 @@ public final class SurvivingLog implements OfflineLog.RecoveryPlan {
     lines.add("which is kept in " + old + ".");
     lines.add("The new ensemble is " + ensemble + ", with this member alone.");
     Files.write(file, lines, StandardCharsets.UTF_8);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
+    SyncedFiles.sync(file);
   }
 
   private static Instant now() {

@@ -4,9 +4,7 @@ import io.registrar.internal.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The pool of connection threads, which grows on demand. Thread-safe. */
 final class ConnectionThreads {

@@ -8,10 +8,7 @@ import java.util.SortedMap;
  * A snapshot of the network's counters and state.
  *
  * @param refused rejected or terminated connections, by reason
- * @param framesSent frames passed to a connection
- * @param bytesSent their total size
  * @param framesReceived frames passed to the receiver
- * @param bytesReceived their total size
  * @param framesDropped frames not sent for lack of a connection or queue space
  * @param strangers open connections that have not completed the handshake
  * @param connections open accepted connections, including strangers
@@ -19,10 +16,7 @@ import java.util.SortedMap;
  */
 public record NetworkCounters(
     Map<RejectReason, Long> refused,
-    long framesSent,
-    long bytesSent,
     long framesReceived,
-    long bytesReceived,
     long framesDropped,
     int strangers,
     int connections,

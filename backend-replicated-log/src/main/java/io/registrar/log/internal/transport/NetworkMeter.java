@@ -10,10 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** Counts for {@link NetworkCounters}. Thread-safe. */
 final class NetworkMeter {
-  final LongAdder framesSent = new LongAdder();
-  final LongAdder bytesSent = new LongAdder();
   final LongAdder framesReceived = new LongAdder();
-  final LongAdder bytesReceived = new LongAdder();
   final LongAdder framesDropped = new LongAdder();
   private final Map<RejectReason, LongAdder> refused = new EnumMap<>(RejectReason.class);
   private final ThrottledLog log = newLog();
@@ -35,7 +32,8 @@ final class NetworkMeter {
 
   /** A log for warnings that peers can trigger. */
   static ThrottledLog newLog() {
-    return new ThrottledLog(LoggerFactory.getLogger("io.registrar.log.net"), Duration.ofSeconds(10));
+    return new ThrottledLog(
+        LoggerFactory.getLogger("io.registrar.log.net"), Duration.ofSeconds(10));
   }
 
   /** Counts an outgoing frame that is dropped for exceeding the size limit. */

@@ -52,7 +52,7 @@ final class PeerConnections {
 
   /** Wraps a connection that has completed its handshake. */
   PeerStream stream(MemberId peer, Connection connection, Runnable leave) {
-    return new PeerStream(peer, connection, leave, threads, options.limits(), meter);
+    return new PeerStream(peer, connection, leave, threads, options.limits());
   }
 
   /** Validates a peer's hello and enforces the limit on links. */
@@ -114,7 +114,6 @@ final class PeerConnections {
     switch (packet.kind()) {
       case FRAME -> {
         meter.framesReceived.increment();
-        meter.bytesReceived.add(packet.content().size());
         link.heard(stream);
         receiver.received(stream.peer(), packet.content());
       }

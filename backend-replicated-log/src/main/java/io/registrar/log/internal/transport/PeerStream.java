@@ -22,7 +22,6 @@ final class PeerStream {
   private final Runnable leave;
   private final ConnectionThreads threads;
   private final NetworkLimits limits;
-  private final NetworkMeter meter;
   private final Deque<Packet> waiting = new ArrayDeque<>();
   private long waitingBytes;
 
@@ -42,14 +41,12 @@ final class PeerStream {
       Connection connection,
       Runnable leave,
       ConnectionThreads threads,
-      NetworkLimits limits,
-      NetworkMeter meter) {
+      NetworkLimits limits) {
     this.peer = peer;
     this.connection = connection;
     this.leave = leave;
     this.threads = threads;
     this.limits = limits;
-    this.meter = meter;
   }
 
   MemberId peer() {
@@ -125,11 +122,6 @@ final class PeerStream {
       connection.write(packet);
     } catch (IOException e) {
       end("it cannot be written to: " + e.getMessage());
-      return;
-    }
-    if (packet.kind() == Packet.Kind.FRAME) {
-      meter.framesSent.increment();
-      meter.bytesSent.add(packet.content().size());
     }
   }
 

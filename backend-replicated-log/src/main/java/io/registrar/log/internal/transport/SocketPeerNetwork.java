@@ -172,10 +172,7 @@ public final class SocketPeerNetwork implements PeerNetwork {
     }
     return new NetworkCounters(
         meter.refusals(),
-        meter.framesSent.sum(),
-        meter.bytesSent.sum(),
         meter.framesReceived.sum(),
-        meter.bytesReceived.sum(),
         meter.framesDropped.sum(),
         limiter.strangers(),
         limiter.connections(),

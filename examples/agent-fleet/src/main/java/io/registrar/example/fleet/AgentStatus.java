@@ -17,12 +17,6 @@ record AgentStatus(Presence presence, int generation) {
     UNREACHABLE
   }
 
-  /** Whether the two statuses are indistinguishable in a master's records. */
-  boolean looksLike(AgentStatus other) {
-    return presence == other.presence
-        && (presence == Presence.ABSENT || generation == other.generation);
-  }
-
   @Override
   public String toString() {
     return presence == Presence.ABSENT ? "ABSENT" : presence + " in generation " + generation;

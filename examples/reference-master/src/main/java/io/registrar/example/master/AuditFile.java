@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,7 @@ final class AuditFile {
   /** Appends in the background until the registrar ends. */
   static void follow(Registrar registrar, Path file) {
     AuditFile follower = new AuditFile(registrar, file);
-    ScheduledExecutorService timer =
-        Daemons.scheduler("audit-file");
+    ScheduledExecutorService timer = Daemons.scheduler("audit-file");
     timer.scheduleWithFixedDelay(follower::catchUp, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     registrar
         .terminated()

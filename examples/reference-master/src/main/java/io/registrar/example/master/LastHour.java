@@ -15,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -59,8 +58,7 @@ public final class LastHour {
    * @param leads completes when this master first leads, which triggers an extra sample
    */
   public AutoCloseable begin(CompletableFuture<?> leads) {
-    ScheduledExecutorService clock =
-        Daemons.scheduler("registrar-last-hour");
+    ScheduledExecutorService clock = Daemons.scheduler("registrar-last-hour");
     clock.scheduleAtFixedRate(this::sample, 0, STEP.toMillis(), TimeUnit.MILLISECONDS);
     // Counting the agents must not compete with the new leader's first writes.
     leads.thenRun(() -> clock.schedule(this::sample, 250, TimeUnit.MILLISECONDS));

@@ -35,10 +35,6 @@ public final class Journal {
     return mark <= persisted;
   }
 
-  long persisted() {
-    return persisted;
-  }
-
   public long sequence() {
     return sequence;
   }

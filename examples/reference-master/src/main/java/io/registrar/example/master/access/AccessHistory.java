@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -58,8 +57,7 @@ public final class AccessHistory {
 
   /** Records changes from the baseline until the registrar ends. Does not block. */
   public void follow(Registrar registrar) {
-    ScheduledExecutorService timer =
-        Daemons.scheduler("access-history");
+    ScheduledExecutorService timer = Daemons.scheduler("access-history");
     timer.scheduleWithFixedDelay(() -> catchUp(registrar), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     registrar.terminated().thenRun(timer::shutdown);
   }

@@ -48,11 +48,11 @@ public enum Permission {
   String requiredRole() {
     String one =
         switch (role) {
- case AGENT -> "an agent";
- case READER -> "a reader";
- case OPERATOR -> "an operator";
- case ADMINISTRATOR -> "an administrator";
-};
+          case AGENT -> "an agent";
+          case READER -> "a reader";
+          case OPERATOR -> "an operator";
+          case ADMINISTRATOR -> "an administrator";
+        };
     return agents == Agents.ITSELF ? one + ", or the agent itself" : one;
   }
 }

@@ -80,7 +80,7 @@ final class AccessFlags {
     Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(AccessFlags::open);
     Optional<TlsFiles> tls = tls(texts);
     Set<Permission> enforced = EnumSet.allOf(Permission.class);
- enforced.removeIf(permission -> !isEnforced(permission, texts));
+    enforced.removeIf(permission -> !isEnforced(permission, texts));
     if (!enforced.isEmpty()
         && credentials.isEmpty()
         && tls.filter(TlsFiles::trustsClientCertificates).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.registrar.example.master.flag;
 
+import io.registrar.internal.LocationFlags;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
@@ -160,7 +161,7 @@ public final class FlagReader {
     CommandLine line = new CommandLine(spec).setExpandAtFiles(false);
     try {
       return line.parseArgs(
-          Arrays.stream(arguments).map(FlagReader::underscored).toArray(String[]::new));
+          Arrays.stream(arguments).map(LocationFlags::underscored).toArray(String[]::new));
     } catch (UnmatchedArgumentException e) {
       throw new UsageException(unknown(e), e);
     } catch (ParameterException e) {
@@ -176,14 +177,5 @@ public final class FlagReader {
         + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?")
         + (suggestions.isEmpty() ? "; " : " ")
         + "--help lists the flags";
-  }
-
-  /** Normalizes a flag's name: {@code --work-dir=/a-b} becomes {@code --work_dir=/a-b}. */
-  private static String underscored(String argument) {
-    int equals = argument.indexOf('=');
-    int end = equals < 0 ? argument.length() : equals;
-    return argument.startsWith("--")
-        ? "--" + argument.substring(2, end).replace('-', '_') + argument.substring(end)
-        : argument;
   }
 }

@@ -111,38 +111,6 @@ public record MasterFlags(
           .<StorageOption<?>>flatMap(List::stream)
           .toList();
 
-  /** Flags with no records set aside, no backups or audit file, and no access control. */
-  public MasterFlags(
-      StorageProvider storage,
-      StorageSettings settings,
-      WorkDirectory workDirectory,
-      InetAddress ip,
-      int port,
-      Duration fetchTimeout,
-      Duration storeTimeout,
-      int queueCapacity,
-      FailoverOptions failover,
-      RegisterAgent.Unknown unknownAgents,
-      ElectionFlags election,
-      LogLevel logLevel) {
-    this(
-        storage,
-        settings,
-        workDirectory,
-        ip,
-        port,
-        fetchTimeout,
-        storeTimeout,
-        queueCapacity,
-        failover,
-        unknownAgents,
-        election,
-        logLevel,
-        Set.of(),
-        RetentionFlags.NOTHING,
-        AccessRules.OPEN);
-  }
-
   /** Flags for the warm-up server: a free loopback port, open to every agent. */
   public MasterFlags forWarmUp() {
     return new MasterFlags(
@@ -157,7 +125,10 @@ public record MasterFlags(
         failover,
         RegisterAgent.Unknown.ADMIT,
         election,
-        logLevel);
+        logLevel,
+        Set.of(),
+        RetentionFlags.NOTHING,
+        AccessRules.OPEN);
   }
 
   static InetAddress readAddress(String text) {

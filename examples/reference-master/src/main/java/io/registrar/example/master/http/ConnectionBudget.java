@@ -17,7 +17,8 @@ final class ConnectionBudget extends NetworkConnectionLimit {
   /** For LevelDB's tables, or the log's segments and the 100 or so connections to its own port. */
   private static final long RESERVE = 1024;
 
-  private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(ConnectionBudget.class), Duration.ofMinutes(1));
+  private final ThrottledLog log =
+      new ThrottledLog(LoggerFactory.getLogger(ConnectionBudget.class), Duration.ofMinutes(1));
 
   private ConnectionBudget(int connections, Connector connector) {
     super(connections, connector);
@@ -37,7 +38,10 @@ final class ConnectionBudget extends NetworkConnectionLimit {
   @Override
   protected void limit() {
     super.limit();
-    log.warn("limit", "{} HTTP connections are open, and further clients wait; to serve more, raise the"
-            + " limit on open files (ulimit -n, or LimitNOFILE in systemd)", getMaxNetworkConnectionCount());
+    log.warn(
+        "limit",
+        "{} HTTP connections are open, and further clients wait; to serve more, raise the"
+            + " limit on open files (ulimit -n, or LimitNOFILE in systemd)",
+        getMaxNetworkConnectionCount());
   }
 }

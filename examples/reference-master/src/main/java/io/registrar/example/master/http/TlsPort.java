@@ -53,7 +53,8 @@ final class TlsPort {
 
   /** Logs failed handshakes, such as when either side rejects the other's certificate. */
   private static final class HandshakeLogger implements SslHandshakeListener {
-    private final ThrottledLog log = new ThrottledLog(LoggerFactory.getLogger(TlsPort.class), Duration.ofMinutes(1));
+    private final ThrottledLog log =
+        new ThrottledLog(LoggerFactory.getLogger(TlsPort.class), Duration.ofMinutes(1));
     private final TlsFiles files;
 
     HandshakeLogger(TlsFiles files) {
@@ -63,7 +64,12 @@ final class TlsPort {
     @Override
     public void handshakeFailed(Event event, Throwable failure) {
       boolean valid = !files.left(Instant.now()).isNegative();
-      log.warn("handshake", "TLS handshake with a client failed: {}; this master presents {}{}", failure.getMessage(), files.describe(), valid ? "" : ", WHICH HAS EXPIRED");
+      log.warn(
+          "handshake",
+          "TLS handshake with a client failed: {}; this master presents {}{}",
+          String.valueOf(failure.getMessage()),
+          files.describe(),
+          valid ? "" : ", WHICH HAS EXPIRED");
     }
   }
 }
