@@ -438,6 +438,13 @@
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.11.3</version>
+          <configuration>
+            <!-- Comments say what a signature does not: none is asked for only to be there. -->
+            <doclint>all,-missing</doclint>
+            <failOnWarnings>true</failOnWarnings>
+            <quiet>true</quiet>
+            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
@@ -548,6 +555,17 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- So that an IDE shows the Javadoc of what "mvn install" installs. The scripts' "mvn package" needs none. -->
+        <artifactId>maven-source-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <phase>verify</phase>
+            <goals><goal>jar-no-fork</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
@@ -578,27 +596,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- What goes to a repository beside the jars: sources, Javadoc, and the API's promise kept. -->
+      <!-- What goes to a repository beside the jars and their sources: Javadoc, and the API's promise kept. -->
       <id>release</id>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals><goal>jar-no-fork</goal></goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <configuration>
-              <!-- Comments say what a signature does not: none is asked for only to be there. -->
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-            </configuration>
             <executions>
               <execution>
                 <id>javadoc</id>

@@ -16,6 +16,7 @@
 
   <properties>
     <!-- Programs to run and to copy from, not to depend on. -->
+    <maven.source.skip>true</maven.source.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

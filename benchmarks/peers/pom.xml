@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.registrar.benchmark.peer</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <maven.source.skip>true</maven.source.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
