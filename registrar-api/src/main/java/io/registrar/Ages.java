@@ -6,8 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides what is old enough to expire. Every decision by a record's age must use this instead of a
- * single clock, because a clock that runs ahead expires everything at once.
+ * [For embedders] An expiry clock: decides what is old enough to expire. Every decision by a
+ * record's age must use this instead of a single clock, because a clock that runs ahead expires
+ * everything at once.
  *
  * <p>{@link Registrar#ages} requires two clocks to agree: the local one, and a reference time from
  * the storage or an operator. Without a reference, it uses the monotonic time for which this

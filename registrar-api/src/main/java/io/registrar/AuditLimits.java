@@ -1,9 +1,9 @@
 package io.registrar;
 
 /**
- * Bounds on the audit history. When either is exceeded, each operation evicts a few of the oldest
- * entries. Many large entries after thousands of small ones can therefore exceed the byte limit for
- * some hundred operations.
+ * [For embedders] Bounds on the audit history. When either is exceeded, each operation evicts a few
+ * of the oldest entries. Many large entries after thousands of small ones can therefore exceed the
+ * byte limit for some hundred operations.
  *
  * @param entries the maximum number of entries, at least 1
  * @param bytes the maximum total size of their values, at least 1 KiB

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The source and target of a move that the source has already committed. Finishes an interrupted
- * move, or undoes one whose target is unchanged.
+ * [For embedders] The source and target of a move that the source has already committed. Finishes
+ * an interrupted move, or undoes one whose target is unchanged.
  *
  * <p>Both steps first read without fencing, so that a mistaken one deposes nobody. Before either
  * activates a place, it fences both and reads both again: a commit of an earlier, interrupted step

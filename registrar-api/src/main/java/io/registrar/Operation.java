@@ -1,8 +1,8 @@
 package io.registrar;
 
 /**
- * A change to the registry as a pure function: it reads the current records, then puts and removes
- * some, or refuses.
+ * [For embedders] A change to the registry as a pure function: it reads the current records, then
+ * puts and removes some, or refuses.
  *
  * <p>It may run more than once, on different states, if its batch is split; only the last run
  * counts. It must therefore have no side effects beyond the edit, must not block, and must take

@@ -1,7 +1,7 @@
 package io.registrar;
 
 /**
- * The result of an operation, delivered only once any change is durable.
+ * [For embedders] The result of an operation, delivered only once any change is durable.
  *
  * @param <R> the operation's result type
  */

@@ -3,8 +3,8 @@ package io.registrar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation may or may not have taken effect, and the registrar has ended. The next recovery,
- * by this master after a restart or by another, reveals which.
+ * [For embedders] The operation may or may not have taken effect, and the registrar has ended. The
+ * next recovery, by this master after a restart or by another, reveals which.
  */
 public final class OutcomeUnknownException extends RegistrarException {
   private static final long serialVersionUID = 1L;

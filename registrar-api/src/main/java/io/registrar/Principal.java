@@ -1,7 +1,7 @@
 package io.registrar;
 
 /**
- * The requester of a change, as recorded in audit entries.
+ * [For embedders] The requester of a change, as recorded in audit entries.
  *
  * @param name 1 to 256 characters
  */

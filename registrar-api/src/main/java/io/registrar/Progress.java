@@ -1,6 +1,6 @@
 package io.registrar;
 
-/** Receives progress reports from a long task over many records. */
+/** [For embedders] Receives progress reports from a long task over many records. */
 @FunctionalInterface
 public interface Progress {
   /** Ignores all reports. */

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The registrar could not be recovered. The message says what was found, where, and what to do. */
+/**
+ * [For embedders] The registrar could not be recovered. The message says what was found, where, and
+ * what to do.
+ */
 public final class RecoveryException extends RegistrarException {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,8 @@
 package io.registrar;
 
 /**
- * Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest of its batch is
- * unaffected, and its caller gets {@link Outcome.Refused} with this reason.
+ * [For embedders] Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest
+ * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with this reason.
  */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a cluster master's records. This is the library's entry point.
+ * [For embedders] Stores a cluster master's records. This is the library's entry point.
  *
  * <p>A master that is to lead opens a {@link Storage} and calls {@link #recover}: that fences every
  * earlier leader, reads and verifies all records, and returns a registrar. From then on {@link

@@ -1,8 +1,8 @@
 package io.registrar;
 
 /**
- * The registrar has ended, and the call had no effect. {@link #termination()} says why: after
- * anything but a close, the master should stop itself.
+ * [For embedders] The registrar has ended, and the call had no effect. {@link #termination()} says
+ * why: after anything but a close, the master should stop itself.
  */
 public final class RegistrarEndedException extends RegistrarException {
   private static final long serialVersionUID = 1L;

@@ -3,8 +3,8 @@ package io.registrar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed registrar call. Each subclass calls for a different reaction. A refusal is not a
- * failure; see {@link Outcome.Refused}.
+ * [For embedders] A failed registrar call. Each subclass calls for a different reaction. A refusal
+ * is not a failure; see {@link Outcome.Refused}.
  */
 public abstract sealed class RegistrarException extends Exception
     permits BusyException,

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Receives a registrar's events, for metrics. Called on the registrar's threads and on callers'
- * threads, so it must not block. Its exceptions are logged and otherwise ignored.
+ * [For embedders] Receives a registrar's events, for metrics. Called on the registrar's threads and
+ * on callers' threads, so it must not block. Its exceptions are logged and otherwise ignored.
  */
 public interface RegistrarObserver {
   /** Ignores all events. */

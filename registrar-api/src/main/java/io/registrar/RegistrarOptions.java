@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A registrar's configuration; see {@link #leading} for the defaults. Immutable. */
+/**
+ * [For embedders] A registrar's configuration; see {@link #leading} for the defaults. Immutable.
+ */
 public final class RegistrarOptions {
   /** The types of records that every registrar knows. */
   public static final List<RecordType<?>> BUILT_IN =

@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a whole registry and reports any damage, without leading it. */
+/** [For embedders] Reads a whole registry and reports any damage, without leading it. */
 public final class RegistryCheck {
   private RegistryCheck() {}
 

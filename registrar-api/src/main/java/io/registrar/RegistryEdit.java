@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation's mutable view of the registry. It includes the changes of earlier operations in
- * the batch and its own changes so far. Not thread-safe, and valid only while the operation runs.
+ * [For embedders] One operation's mutable view of the registry. It includes the changes of earlier
+ * operations in the batch and its own changes so far. Not thread-safe, and valid only while the
+ * operation runs.
  */
 public final class RegistryEdit {
   private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry

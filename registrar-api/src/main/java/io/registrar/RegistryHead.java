@@ -6,7 +6,7 @@ import io.registrar.spi.Snapshot;
 import java.util.Optional;
 
 /**
- * A registry's metadata, available without reading any record.
+ * [For embedders] A registry's metadata, available without reading any record.
  *
  * @param registry the registry's id
  * @param level the feature level: programs that do not know it must not lead

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Fills an empty storage with the records of another registry, such as a saved one.
+ * [For embedders] Fills an empty storage with the records of another registry, such as a saved one.
  *
  * <p>The new registry gets its own id and records its origin. It skips {@value #AHEAD} epochs and
  * versions, because the source may have advanced after the copy and no number may denote two

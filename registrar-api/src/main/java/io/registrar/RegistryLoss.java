@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Commits that a master has seen and its storage lacks, as after a restore or the promotion of a
- * lagging replica. Masters refuse to lead, naming the loss in {@link RecoveryException#loss()},
- * until an operator accepts it.
+ * [For embedders] Commits that a master has seen and its storage lacks, as after a restore or the
+ * promotion of a lagging replica. Masters refuse to lead, naming the loss in {@link
+ * RecoveryException#loss()}, until an operator accepts it.
  *
  * <p>The name that any one master reports covers all others that know the same registry, even if
  * they have seen more. Commits made after the acceptance are not covered: losing those is a new

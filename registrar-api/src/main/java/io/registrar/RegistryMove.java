@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves a registry to another storage, of any kind, while it is led.
+ * [For embedders] Moves a registry to another storage, of any kind, while it is led.
  *
  * <p>The target is filled while commits continue. Then writes are paused: the target receives the
  * remaining changes, the source's final commit points to the target, and the target becomes active.

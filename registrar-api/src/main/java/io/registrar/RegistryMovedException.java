@@ -3,7 +3,10 @@ package io.registrar;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The registry has moved to another storage. Restart the masters with its new location. */
+/**
+ * [For embedders] The registry has moved to another storage. Restart the masters with its new
+ * location.
+ */
 public final class RegistryMovedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Objects;
 
 /**
- * The source of a copied registry. A copy has its own id, so masters accept it in place of the
- * source only if its role says so.
+ * [For embedders] The source of a copied registry. A copy has its own id, so masters accept it in
+ * place of the source only if its role says so.
  *
  * @param registry the id of the registry that was copied
  * @param epoch the epoch that the copy was made at

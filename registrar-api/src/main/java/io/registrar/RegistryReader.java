@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Reads a whole registry without leading it, as a standby does, with the same verification as
- * recovery. It records what it has seen in the options' {@link Witness}. Thread-safe.
+ * [For embedders] Reads a whole registry without leading it, as a standby does, with the same
+ * verification as recovery. It records what it has seen in the options' {@link Witness}.
+ * Thread-safe.
  */
 public final class RegistryReader {
   private final Storage storage;

@@ -2,7 +2,7 @@ package io.registrar;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether a registry may be led. */
+/** [For embedders] Whether a registry may be led. */
 public enum RegistryState {
   /** It is the authoritative registry. */
   @JsonProperty("ACTIVE")

@@ -4,7 +4,7 @@ import io.registrar.spi.StorageException;
 import java.util.Optional;
 
 /**
- * Why a registrar has terminated. Termination is permanent.
+ * [For embedders] Why a registrar has terminated. Termination is permanent.
  *
  * @param reason the category
  * @param explanation a human-readable sentence

@@ -3,8 +3,8 @@ package io.registrar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage could not be reached, or not in time; the call certainly had no effect, now or later.
- * The registrar still leads as far as it knows: try again.
+ * [For embedders] The storage could not be reached, or not in time; the call certainly had no
+ * effect, now or later. The registrar still leads as far as it knows: try again.
  */
 public final class UnreachableException extends RegistrarException {
   private static final long serialVersionUID = 1L;

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a registry's format upgrade. Formats change only when an operator calls {@link
- * Registrar#finishUpgrade}; until then any release that supports the current level can lead.
+ * [For embedders] The state of a registry's format upgrade. Formats change only when an operator
+ * calls {@link Registrar#finishUpgrade}; until then any release that supports the current level can
+ * lead.
  *
  * @param level the registry's feature level; a program that does not know it refuses to lead
  * @param newest the newest level that this program knows

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of the registry that is kept up to date while another master leads. It is read, decoded
- * and verified once, then updated by every commit. {@link Registrar#recover(Storage,
+ * [For embedders] A copy of the registry that is kept up to date while another master leads. It is
+ * read, decoded and verified once, then updated by every commit. {@link Registrar#recover(Storage,
  * RegistrarOptions, WarmRegistry)} thus processes only the latest commits instead of the whole
  * registry. It needs a storage whose changes can be followed ({@code Capability.CHANGES}).
  *

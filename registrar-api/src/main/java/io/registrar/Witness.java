@@ -22,9 +22,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A local file, outside the storage, that records the backend, registry id and latest version that
- * this machine has seen. It lets recovery refuse a different backend, an empty store or a
- * rolled-back store, so a master never silently starts empty.
+ * [For embedders] A local file, outside the storage, that records the backend, registry id and
+ * latest version that this machine has seen. It lets recovery refuse a different backend, an empty
+ * store or a rolled-back store, so a master never silently starts empty.
  *
  * <p>A leader writes it at recovery, at termination, and lazily in between; a standby, as it reads
  * or follows the registry. It may lag behind the storage but is never ahead of it. To continue
@@ -120,9 +120,9 @@ public final class Witness {
   }
 
   /**
-   * Passes the saved {@link Storage#toRemember} values to a storage, so that it avoids a stale copy
-   * of its engine. {@link Registrar#recover} and {@link RegistryReader} do so themselves; a master
-   * that uses the storage earlier, such as for an election, calls this first.
+   * Restores a storage's saved high-water marks ({@link Storage#toRemember}), so that it avoids a
+   * stale copy of its engine. {@link Registrar#recover} and {@link RegistryReader} do so
+   * themselves; a master that uses the storage earlier, such as for an election, calls this first.
    *
    * @throws RecoveryException if the file cannot be read, or names another backend
    */

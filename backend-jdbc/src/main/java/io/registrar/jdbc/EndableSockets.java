@@ -8,8 +8,8 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates sockets whose close blocks for at most a second. Without a bound, closing a TLS
- * connection waits for any writer before it sends {@code close_notify}. That is forever if the
+ * [Internal] Creates sockets whose close blocks for at most a second. Without a bound, closing a
+ * TLS connection waits for any writer before it sends {@code close_notify}. That is forever if the
  * server has stopped reading, although the close was meant to unblock that writer.
  *
  * <p>Public only because the driver instantiates it by name.

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all masters that
- * have its address; fenced by a row, with an election by a lease. {@code docs/jdbc.md} says what
- * PostgreSQL has to guarantee.
+ * [For embedders] {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all
+ * masters that have its address; fenced by a row, with an election by a lease. {@code docs/jdbc.md}
+ * says what PostgreSQL has to guarantee.
  */
 public final class JdbcStorageProvider implements StorageProvider {
   static final StorageOption<DatabaseAddress> URL =

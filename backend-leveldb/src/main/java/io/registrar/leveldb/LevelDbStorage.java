@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One registry in one LevelDB, opened exclusively by this process. A commit is one synced batch
- * with the head and the records, written by the calling thread. An {@code acquire} writes only the
- * head, so the fence survives a restart.
+ * [Internal] One registry in one LevelDB, opened exclusively by this process. A commit is one
+ * synced batch with the head and the records, written by the calling thread. An {@code acquire}
+ * writes only the head, so the fence survives a restart.
  *
  * <p>A failed write may or may not have reached the disk, yet LevelDB would continue. This storage
  * rejects all further reads and writes until it is reopened.

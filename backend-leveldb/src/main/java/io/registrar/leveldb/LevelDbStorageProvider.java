@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code --registry=leveldb}: LevelDB on this machine's disk. For one master, or for standbys that
- * are started by hand: one process at a time opens a registry.
+ * [For embedders] {@code --registry=leveldb}: LevelDB on this machine's disk. For one master, or
+ * for standbys that are started by hand: one process at a time opens a registry.
  */
 public final class LevelDbStorageProvider implements StorageProvider {
   /** Where the registries are kept; each has a directory of its own below it. */

@@ -3,8 +3,8 @@ package io.registrar.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry may or may not have been appended, and this writer is unusable. Start a new writer and
- * read the log to learn the outcome, which then never changes.
+ * [For embedders] The entry may or may not have been appended, and this writer is unusable. Start a
+ * new writer and read the log to learn the outcome, which then never changes.
  */
 public final class AppendUnknownException extends LogException {
   private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.registrar.log;
 
-/** The requested entries have been truncated: start from {@link #begin}. */
+/** [For embedders] The requested entries have been truncated: start from {@link #begin}. */
 public final class EntriesGoneException extends LogException {
   private static final long serialVersionUID = 1L;
   private final long begin;

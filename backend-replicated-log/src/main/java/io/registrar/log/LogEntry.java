@@ -3,7 +3,7 @@ package io.registrar.log;
 import java.util.Arrays;
 
 /**
- * An entry of the log.
+ * [For embedders] An entry of the log.
  *
  * @param position increasing but not consecutive, because the log uses some positions internally
  * @param content the appended bytes, owned by the caller

@@ -2,7 +2,9 @@ package io.registrar.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** A failed log call. Each subclass requires a different reaction from the caller. */
+/**
+ * [For embedders] A failed log call. Each subclass requires a different reaction from the caller.
+ */
 public abstract sealed class LogException extends Exception
     permits WriterLostException,
         AppendUnknownException,

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the log without fencing the writer. Thread-safe. */
+/** [For embedders] Reads the log without fencing the writer. Thread-safe. */
 public final class LogReader {
   private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
 

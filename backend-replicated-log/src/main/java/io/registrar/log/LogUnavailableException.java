@@ -2,7 +2,7 @@ package io.registrar.log;
 
 import org.jspecify.annotations.Nullable;
 
-/** The call certainly had no effect: no majority was reached in time. Try again. */
+/** [For embedders] The call certainly had no effect: no majority was reached in time. Try again. */
 public final class LogUnavailableException extends LogException {
   private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log's single writer, until a new writer fences it. Concurrent calls are serialized. After
- * {@link WriterLostException} or {@link AppendUnknownException} every later call fails immediately.
+ * [For embedders] The log's single writer, until a new writer fences it. Concurrent calls are
+ * serialized. After {@link WriterLostException} or {@link AppendUnknownException} every later call
+ * fails immediately.
  */
 public final class LogWriter {
   /** The largest entry, in bytes. */

@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * One member of a replicated log of arbitrary entries, such as a framework's own state. Entries are
- * totally ordered, come from one writer at a time, and are durable on a majority before {@link
- * LogWriter#append} returns.
+ * [For embedders] One member of a replicated log of arbitrary entries, such as a framework's own
+ * state. Entries are totally ordered, come from one writer at a time, and are durable on a majority
+ * before {@link LogWriter#append} returns.
  *
  * <pre>{@code
  * try (ReplicatedLog log = ReplicatedLog.open(LogOptions.alone(directory))) {

@@ -1,6 +1,6 @@
 package io.registrar.log;
 
-/** A newer writer has permanently fenced this one. The call had no effect. */
+/** [For embedders] A newer writer has permanently fenced this one. The call had no effect. */
 public final class WriterLostException extends LogException {
   private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code --registry=zookeeper --zk=zk://host1:2181,host2:2181/path}: an existing ensemble. */
+/**
+ * [For embedders] {@code --registry=zookeeper --zk=zk://host1:2181,host2:2181/path}: an existing
+ * ensemble.
+ */
 public final class ZooKeeperStorageProvider implements StorageProvider {
   /** Which ensemble, and where in it. */
   static final StorageOption<ZooKeeperUrl> ZK =

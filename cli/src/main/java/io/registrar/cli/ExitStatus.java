@@ -1,6 +1,6 @@
 package io.registrar.cli;
 
-/** The command's exit statuses. {@code --help} prints this list. */
+/** [Internal] The command's exit statuses. {@code --help} prints this list. */
 public enum ExitStatus {
   /** The command succeeded, or printed its help. */
   OK(0, "success"),

@@ -12,9 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the files that root creates in a master's directories to the owner of those directories, so
- * that the master can still write them. Even a verb that only reads needs this, because opening a
- * storage creates files. Does nothing for other users, who cannot change a file's owner.
+ * [Internal] Gives the files that root creates in a master's directories to the owner of those
+ * directories, so that the master can still write them. Even a verb that only reads needs this,
+ * because opening a storage creates files. Does nothing for other users, who cannot change a file's
+ * owner.
  */
 public final class FileOwnership implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FileOwnership.class);

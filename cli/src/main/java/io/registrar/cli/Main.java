@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The program {@code registrar}. It ends with an {@link ExitStatus}. */
+/** [Internal] The program {@code registrar}. It ends with an {@link ExitStatus}. */
 public final class Main {
   private Main() {}
 

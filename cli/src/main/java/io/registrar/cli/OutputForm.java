@@ -1,6 +1,6 @@
 package io.registrar.cli;
 
-/** A verb's output format. */
+/** [Internal] A verb's output format. */
 public enum OutputForm {
   /** For people. */
   TABLE,

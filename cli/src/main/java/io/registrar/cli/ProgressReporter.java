@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Prints progress every few seconds, so short tasks print nothing. */
+/** [Internal] Prints progress every few seconds, so short tasks print nothing. */
 public final class ProgressReporter implements Progress {
   private static final long EVERY_NANOS = Duration.ofSeconds(5).toNanos();
 

@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The location of a registry that a verb opens directly: {@code --registry} with its options,
- * {@code --registry_name} and {@code --work_dir}, as for a master.
+ * [Internal] The location of a registry that a verb opens directly: {@code --registry} with its
+ * options, {@code --registry_name} and {@code --work_dir}, as for a master.
  */
 public final class RegistryLocation {
   /** How long a storage may take for one call. */

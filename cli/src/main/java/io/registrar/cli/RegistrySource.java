@@ -21,8 +21,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Where a verb reads a registry from: a running master, leader or standby, or a directly opened
- * storage. Reading fences no session.
+ * [Internal] Where a verb reads a registry from: a running master, leader or standby, or a directly
+ * opened storage. Reading fences no session.
  */
 public final class RegistrySource {
   private final CommandSpec verb;

@@ -15,7 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** A verb's {@code --registry} flag and the options of every storage on the class path. */
+/**
+ * [Internal] A verb's {@code --registry} flag and the options of every storage on the class path.
+ */
 public final class StorageFlags {
   private static final String REGISTRY = "--registry";
 

@@ -9,7 +9,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** A group of related verbs, such as {@code registrar member}, that requires a subcommand. */
+/**
+ * [Internal] A group of related verbs, such as {@code registrar member}, that requires a
+ * subcommand.
+ */
 public abstract class VerbGroup implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Makes directory entries survive a power loss. Syncing a file does not sync its directory. */
+/**
+ * [For backend authors] Makes directory entries survive a power loss. Syncing a file does not sync
+ * its directory.
+ */
 public final class DurableNames {
   private DurableNames() {}
 

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A {@code name=value} line of a flags file, as both the master and the command read it.
+ * [Internal, kept for compatibility] A {@code name=value} line of a flags file, as both the master
+ * and the command read it.
  *
  * @param text the line, without surrounding white space
  * @param origin its number and file, for messages

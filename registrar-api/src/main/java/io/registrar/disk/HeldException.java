@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** An {@link OwnerFile} is held already, by another process or by this one. */
+/**
+ * [Internal, kept for compatibility] An {@link OwnerFile} is held already, by another process or by
+ * this one.
+ */
 public final class HeldException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -14,8 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock file that guards the files next to it and names its holder. The lock is exclusive across
- * all processes; the operating system releases it when the process dies.
+ * [Internal, kept for compatibility] A lock file that guards the files next to it and names its
+ * holder. The lock is exclusive across all processes; the operating system releases it when the
+ * process dies.
  *
  * <p>On POSIX, a process that closes any descriptor of a file loses its locks on it. Within a
  * process, a file that is held must therefore not even be opened: not by a second holder, whichever

@@ -14,9 +14,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is published atomically. It is written to a temporary sibling ending in {@value
- * #SUFFIX}, readable only by its owner, and renamed when complete. A killed process leaves the
- * temporary file behind, but never a partial target.
+ * [Internal, kept for compatibility] A file that is published atomically. It is written to a
+ * temporary sibling ending in {@value #SUFFIX}, readable only by its owner, and renamed when
+ * complete. A killed process leaves the temporary file behind, but never a partial target.
  *
  * <p>Links are followed. A pipe, a device or {@code -} (standard output) is written to directly.
  *

@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads user-edited text files in UTF-8 or UTF-16, with or without a byte-order mark. */
+/**
+ * [Internal, kept for compatibility] Reads user-edited text files in UTF-8 or UTF-16, with or
+ * without a byte-order mark.
+ */
 public final class SavedText {
   private static final String MARK = "\uFEFF";
 

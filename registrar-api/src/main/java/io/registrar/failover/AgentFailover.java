@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks agents after a failover: marks recovered agents unreachable if they do not re-register,
- * and prunes old unreachable and gone agents.
+ * [For embedders] Tracks agents after a failover: marks recovered agents unreachable if they do not
+ * re-register, and prunes old unreachable and gone agents.
  *
  * <p>Each change is committed first, then applied in memory, then reported to the listener.
  * Timeouts run on a monotonic clock from the recovery; record ages come from {@link

@@ -4,9 +4,9 @@ import io.registrar.record.Agent;
 import java.util.List;
 
 /**
- * Receives failover events after they are committed, so that the master can update its state and
- * notify its frameworks. Called on the failover thread, one call at a time. Exceptions are logged
- * and otherwise ignored.
+ * [For embedders] Receives failover events after they are committed, so that the master can update
+ * its state and notify its frameworks. Called on the failover thread, one call at a time.
+ * Exceptions are logged and otherwise ignored.
  */
 public interface FailoverListener {
   /**

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Settings for agent re-registration after a failover, and for pruning unreachable and gone agents.
+ * [For embedders] Settings for agent re-registration after a failover, and for pruning unreachable
+ * and gone agents.
  *
  * @param reregisterTimeout how long an agent has to come back after a recovery
  * @param removalLimit if more than this share of all agents has not come back by then, none is

@@ -1,7 +1,7 @@
 package io.registrar.failover;
 
 /**
- * The progress of agent re-registration since the recovery.
+ * [For embedders] The progress of agent re-registration since the recovery.
  *
  * @param recovered how many the recovery found registered
  * @param returned how many of them have re-registered

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number of events per period, written {@code n/duration}, such as {@code 1/10mins}.
+ * [For embedders] A number of events per period, written {@code n/duration}, such as {@code
+ * 1/10mins}.
  *
  * @param count how many, 1 or more
  * @param per in how long, more than zero

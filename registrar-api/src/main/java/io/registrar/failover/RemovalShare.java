@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A share of all agents, written in percent, such as {@code 25%}.
+ * [For embedders] A share of all agents, written in percent, such as {@code 25%}.
  *
  * @param fraction 0 to 1
  */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Binds a {@link Registrar} that leads the registry of the {@link Storage} which another module
- * binds. A bound {@link RegistrarObserver} receives its events.
+ * [For embedders] Binds a {@link Registrar} that leads the registry of the {@link Storage} which
+ * another module binds. A bound {@link RegistrarObserver} receives its events.
  *
  * <p>The registrar is recovered on first injection, which blocks for as long as {@link
  * Registrar#recover} does, and fences the previous leader. A master that must run checks first

@@ -1,6 +1,9 @@
 package io.registrar.leader;
 
-/** What a master does after losing or failing to take leadership. Both choices are safe. */
+/**
+ * [For embedders] What a master does after losing or failing to take leadership. Both choices are
+ * safe.
+ */
 public enum AfterLostLead {
   /**
    * The elector ends, so that the process can exit and a supervisor restart it. This also applies

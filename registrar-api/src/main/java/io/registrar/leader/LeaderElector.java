@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Makes a master highly available: start several of them on one storage, and one leads at a time.
+ * [For embedders] Makes a master highly available: start several of them on one storage, and one
+ * leads at a time.
  *
  * <pre>{@code
  * RegistrarOptions options = RegistrarOptions.leading(me).witness(witness).build();

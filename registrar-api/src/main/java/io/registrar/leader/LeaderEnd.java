@@ -4,7 +4,7 @@ import io.registrar.RegistryMovedException;
 import java.util.Optional;
 
 /**
- * Why a master stopped leading, or why its elector has ended.
+ * [For embedders] Why a master stopped leading, or why its elector has ended.
  *
  * @param reason the category
  * @param explanation a human-readable sentence, without a full stop

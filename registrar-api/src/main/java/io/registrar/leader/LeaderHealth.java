@@ -1,7 +1,7 @@
 package io.registrar.leader;
 
 /**
- * A master's state, for supervisors, load balancers and status pages.
+ * [For embedders] A master's state, for supervisors, load balancers and status pages.
  *
  * @param state whether it leads
  * @param explanation what prevents it from leading, or why it has ended; empty if healthy

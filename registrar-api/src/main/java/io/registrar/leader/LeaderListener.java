@@ -3,7 +3,8 @@ package io.registrar.leader;
 import io.registrar.Registrar;
 
 /**
- * Callbacks by which a {@link LeaderElector} tells the master to start and stop leading.
+ * [For embedders] Callbacks by which a {@link LeaderElector} tells the master to start and stop
+ * leading.
  *
  * <p>Safety does not depend on the listener: once another master leads, the storage refuses this
  * one's writes.

@@ -3,7 +3,9 @@ package io.registrar.leader;
 import io.registrar.RegistrarOptions;
 import java.time.Duration;
 
-/** How a master stands by and leads; see {@link #of} for the defaults. Immutable. */
+/**
+ * [For embedders] How a master stands by and leads; see {@link #of} for the defaults. Immutable.
+ */
 public final class LeaderOptions {
   private final RegistrarOptions registrar;
   private final AfterLostLead afterLostLead;
@@ -45,10 +47,10 @@ public final class LeaderOptions {
   }
 
   /**
-   * The upper bound of the grace period on busy machines; zero or more. The period is ten times
-   * this master's longest recent scheduling delay, so it is negligible on an idle machine. A leader
-   * whose lease expires keeps leading for that long while it tries to regain it. If the period is a
-   * second or more, a standby waits as long for a silent leader. Fencing is unaffected.
+   * The upper bound of the lease's grace period on busy machines; zero or more. The period is ten
+   * times this master's longest recent scheduling delay, so it is negligible on an idle machine. A
+   * leader whose lease expires keeps leading for that long while it tries to regain it. If the
+   * period is a second or more, a standby waits as long for a silent leader. Fencing is unaffected.
    */
   public LeaderOptions patience(Duration most) {
     return new LeaderOptions(registrar, afterLostLead, copyAge, notNegative(most, "patience"));

@@ -4,7 +4,7 @@ import io.registrar.record.Registry;
 import java.time.Duration;
 
 /**
- * A possibly stale copy of the records.
+ * [For embedders] A possibly stale copy of the records.
  *
  * @param registry the records
  * @param age every commit that was acknowledged longer ago than this is among them; zero at the

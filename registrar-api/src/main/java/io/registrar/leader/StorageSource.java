@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Opens the storage that the masters share: {@link #named}, or {@code () -> provider.open(settings,
- * timeout)}. Called again for each reopen, after the previous storage has been closed.
+ * [For embedders] Opens the storage that the masters share: {@link #named}, or {@code () ->
+ * provider.open(settings, timeout)}. Called again for each reopen, after the previous storage has
+ * been closed.
  */
 @FunctionalInterface
 public interface StorageSource {

@@ -6,8 +6,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Random 256-bit secrets. They cannot be guessed, so storing a fast hash is safe, and
- * authentication stays cheap when twenty thousand agents reconnect at once.
+ * [Internal, kept for compatibility] Random 256-bit secrets. They cannot be guessed, so storing a
+ * fast hash is safe, and authentication stays cheap when twenty thousand agents reconnect at once.
  */
 public final class DrawnSecret {
   /** The prefix of a stored hash. */

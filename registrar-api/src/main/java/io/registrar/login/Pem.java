@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Loads PEM files for the JDK's TLS classes. */
+/** [Internal, kept for compatibility] Loads PEM files for the JDK's TLS classes. */
 public final class Pem {
   /** The password of the in-memory key stores. */
   public static final String PASSWORD = "";

@@ -24,8 +24,8 @@ import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 
 /**
- * A minimal implementation of the storage contract: one immutable state, replaced under a lock. It
- * is not durable, and lives in one process.
+ * [For embedders] A minimal implementation of the storage contract: one immutable state, replaced
+ * under a lock. It is not durable, and lives in one process.
  */
 public final class InMemoryStorage implements Storage {
   private static final Limits LIMITS = new Limits(16 << 20, 64 << 20, 1_000_000);

@@ -7,7 +7,10 @@ import io.registrar.spi.StorageSettings;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code --registry=in_memory}: loses all records on exit. For experiments and tests. */
+/**
+ * [For embedders] {@code --registry=in_memory}: loses all records on exit. For experiments and
+ * tests.
+ */
 public final class InMemoryStorageProvider implements StorageProvider {
   @Override
   public String name() {

@@ -4,8 +4,8 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
 
 /**
- * An in-memory registry and election shared by several masters in one process. Use it to test how a
- * master reacts to being elected, deposed or disconnected. Thread-safe.
+ * [For embedders] An in-memory registry and election shared by several masters in one process. Use
+ * it to test how a master reacts to being elected, deposed or disconnected. Thread-safe.
  *
  * <pre>{@code
  * SharedMemory memory = new SharedMemory();

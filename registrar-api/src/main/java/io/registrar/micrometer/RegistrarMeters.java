@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Meters of a registrar, its storage and its failover, under the names that the reference master
- * has. Register it as the registrar's observer, and have it watch the rest:
+ * [For embedders] Meters of a registrar, its storage and its failover, under the names that the
+ * reference master has. Register it as the registrar's observer, and have it watch the rest:
  *
  * <pre>{@code
  * RegistrarMeters meters = new RegistrarMeters(meterRegistry);

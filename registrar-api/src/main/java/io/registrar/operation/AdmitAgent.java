@@ -8,7 +8,7 @@ import io.registrar.record.AgentInfo;
 import java.util.Optional;
 
 /**
- * Admits an agent that is not in the registry.
+ * [For embedders] Admits an agent that is not in the registry.
  *
  * <p>Refused if the id is known in any state: an agent is registered, unreachable or gone, never
  * two of these.

@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Framework;
 
 /**
- * Admits a framework that the registry does not know.
+ * [For embedders] Admits a framework that the registry does not know.
  *
  * <p>Refused if its id is known.
  *

@@ -7,7 +7,7 @@ import io.registrar.record.ResourceProvider;
 import java.util.Optional;
 
 /**
- * Admits a resource provider.
+ * [For embedders] Admits a resource provider.
  *
  * <p>Refused if its id is admitted, or was and has been removed.
  *

@@ -6,7 +6,8 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Agent;
 
 /**
- * Stops offering new work to a registered or unreachable agent. Its tasks keep running.
+ * [For embedders] Stops offering new work to a registered or unreachable agent. Its tasks keep
+ * running.
  *
  * <p>Changes nothing if it is deactivated already. Refused if the agent is unknown or gone.
  *

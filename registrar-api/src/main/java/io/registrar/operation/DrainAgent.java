@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Starts draining a registered or unreachable agent: it gets no new work, and its tasks should end.
+ * [For embedders] Starts draining a registered or unreachable agent: it gets no new work, and its
+ * tasks should end.
  *
  * <p>Refused if the agent is unknown or gone.
  *

@@ -7,7 +7,7 @@ import io.registrar.record.Agent;
 import io.registrar.record.Drain;
 
 /**
- * Marks a draining agent as drained. The master is responsible for acting on {@link
+ * [For embedders] Marks a draining agent as drained. The master is responsible for acting on {@link
  * Drain#markGone}.
  *
  * <p>Refused if the agent is unknown or gone, or is not being drained.

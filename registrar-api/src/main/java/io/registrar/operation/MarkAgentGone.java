@@ -7,8 +7,8 @@ import io.registrar.record.Agent;
 import java.time.Instant;
 
 /**
- * Marks a registered or unreachable agent as permanently gone and releases its reservations. It
- * cannot register again under this id.
+ * [For embedders] Marks a registered or unreachable agent as permanently gone and releases its
+ * reservations. It cannot register again under this id.
  *
  * <p>Refused if the agent is unknown, or gone already.
  *

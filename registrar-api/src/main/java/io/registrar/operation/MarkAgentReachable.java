@@ -9,8 +9,8 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Readmits an unreachable agent with its current details. An unknown agent, whose record may have
- * been pruned, is admitted; a registered one is unchanged.
+ * [For embedders] Readmits an unreachable agent with its current details. An unknown agent, whose
+ * record may have been pruned, is admitted; a registered one is unchanged.
  *
  * <p>Refused if the agent is gone, or would return on a machine that is down for maintenance.
  *

@@ -8,7 +8,7 @@ import io.registrar.record.AgentState;
 import java.time.Instant;
 
 /**
- * Marks a registered agent as unreachable. It may register again.
+ * [For embedders] Marks a registered agent as unreachable. It may register again.
  *
  * <p>Refused if the agent is unknown, unreachable already, or gone.
  *

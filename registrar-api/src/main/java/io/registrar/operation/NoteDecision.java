@@ -7,8 +7,8 @@ import io.registrar.record.AuditEntry;
 import io.registrar.record.RecordType;
 
 /**
- * Adds a decision to the history whose subject is not a record, such as a change of membership or
- * access rights.
+ * [For embedders] Adds a decision to the history whose subject is not a record, such as a change of
+ * membership or access rights.
  *
  * @param action what was done, such as {@code member removed}
  * @param kind what it was done to, such as {@code member}; has the syntax of a record kind

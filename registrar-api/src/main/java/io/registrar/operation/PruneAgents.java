@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Deletes unreachable or gone agents and their reservations. Skips agents that are unknown or have
- * returned since they were selected. Never refused.
+ * [For embedders] Deletes unreachable or gone agents and their reservations. Skips agents that are
+ * unknown or have returned since they were selected. Never refused.
  *
  * @param unreachable ids of agents to forget if they are unreachable
  * @param gone ids of agents to forget if they are gone

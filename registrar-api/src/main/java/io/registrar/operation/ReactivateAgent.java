@@ -7,7 +7,7 @@ import io.registrar.record.Agent;
 import io.registrar.record.Drain;
 
 /**
- * Resumes offering work to a deactivated or drained agent.
+ * [For embedders] Resumes offering work to a deactivated or drained agent.
  *
  * <p>Changes nothing if it is active. Refused if the agent is unknown or gone, or is still being
  * drained.

@@ -9,8 +9,8 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Registers an agent in one atomic step: admits it if unknown, readmits it if unreachable, and
- * updates it if its details changed.
+ * [For embedders] Registers an agent in one atomic step: admits it if unknown, readmits it if
+ * unreachable, and updates it if its details changed.
  *
  * <p>Refused if the agent is gone, its machine is down for maintenance, or it is unknown and
  * unknown agents are not accepted.

@@ -7,7 +7,7 @@ import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 
 /**
- * Removes a registered agent and its reservations. It may be admitted again.
+ * [For embedders] Removes a registered agent and its reservations. It may be admitted again.
  *
  * <p>Refused if the agent is unknown, unreachable or gone: the records of those are pruned, by age
  * and number.

@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Framework;
 
 /**
- * Removes a framework from the registry.
+ * [For embedders] Removes a framework from the registry.
  *
  * <p>Refused if it is unknown.
  *

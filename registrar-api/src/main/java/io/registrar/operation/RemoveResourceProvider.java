@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.ResourceProvider;
 
 /**
- * Removes a resource provider permanently; its id cannot be reused.
+ * [For embedders] Removes a resource provider permanently; its id cannot be reused.
  *
  * <p>Refused if it is unknown, or was removed before.
  *

@@ -8,7 +8,7 @@ import io.registrar.record.Reservation;
 import java.util.Map;
 
 /**
- * Replaces a role's reservation on an agent. Changes nothing if it is the same.
+ * [For embedders] Replaces a role's reservation on an agent. Changes nothing if it is the same.
  *
  * <p>Refused if the agent is unknown or gone, or if the reservations of all roles on it together
  * would take more than it offers.

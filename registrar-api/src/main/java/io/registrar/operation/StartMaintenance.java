@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Takes machines down atomically. Registered agents on them, matched by host name or address, are
- * removed with their reservations, and further registrations are refused. Unreachable agents are
- * unchanged.
+ * [For embedders] Takes machines down atomically. Registered agents on them, matched by host name
+ * or address, are removed with their reservations, and further registrations are refused.
+ * Unreachable agents are unchanged.
  *
  * <p>Refused if a machine is unscheduled, ambiguous or already down.
  *

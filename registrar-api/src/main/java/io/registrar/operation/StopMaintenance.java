@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Brings machines up atomically and removes them from their schedules. Windows and schedules left
- * empty are deleted.
+ * [For embedders] Brings machines up atomically and removes them from their schedules. Windows and
+ * schedules left empty are deleted.
  *
  * <p>Refused if a machine is unscheduled, ambiguous or not down.
  *

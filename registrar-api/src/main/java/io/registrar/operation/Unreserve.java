@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Reservation;
 
 /**
- * Releases a role's reservation on an agent.
+ * [For embedders] Releases a role's reservation on an agent.
  *
  * <p>Refused if it has reserved nothing there.
  *

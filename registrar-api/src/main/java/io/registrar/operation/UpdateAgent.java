@@ -8,7 +8,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.record.AgentState;
 
 /**
- * Replaces a registered agent's details. Changes nothing if they are the same.
+ * [For embedders] Replaces a registered agent's details. Changes nothing if they are the same.
  *
  * <p>Refused if the agent is unknown, unreachable or gone.
  *

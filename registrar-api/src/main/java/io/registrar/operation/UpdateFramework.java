@@ -6,7 +6,7 @@ import io.registrar.RegistryEdit;
 import io.registrar.record.Framework;
 
 /**
- * Replaces a framework's details. Changes nothing if they are the same.
+ * [For embedders] Replaces a framework's details. Changes nothing if they are the same.
  *
  * <p>Refused if it is unknown.
  *

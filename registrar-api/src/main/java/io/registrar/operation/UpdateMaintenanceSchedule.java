@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Replaces the schedule of the same name. Added machines start draining, retained ones keep their
- * mode and get the new time, and omitted ones are up again. A schedule without windows deletes the
- * old one.
+ * [For embedders] Replaces the schedule of the same name. Added machines start draining, retained
+ * ones keep their mode and get the new time, and omitted ones are up again. A schedule without
+ * windows deletes the old one.
  *
  * <p>Refused if a machine is named twice or is in another schedule, or if one that is down would
  * vanish: bring it up first.

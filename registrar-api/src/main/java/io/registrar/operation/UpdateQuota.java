@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets the quotas of roles atomically. An empty quota removes the role's quota; an identical one
- * changes nothing.
+ * [For embedders] Sets the quotas of roles atomically. An empty quota removes the role's quota; an
+ * identical one changes nothing.
  *
  * @param quotas one per role
  */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets the weights of the given roles atomically, and keeps all others. An identical weight changes
- * nothing.
+ * [For embedders] Sets the weights of the given roles atomically, and keeps all others. An
+ * identical weight changes nothing.
  *
  * @param weights one per role
  */

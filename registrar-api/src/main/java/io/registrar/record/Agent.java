@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An agent of the cluster, in exactly one of three states.
+ * [For embedders] An agent of the cluster, in exactly one of three states.
  *
  * @param id its id, unique in the registry
  * @param hostname the machine it runs on

@@ -3,7 +3,7 @@ package io.registrar.record;
 import java.util.Map;
 
 /**
- * The information that an agent reports when it registers.
+ * [For embedders] The information that an agent reports when it registers.
  *
  * @param hostname the machine it runs on, 1 to 255 characters
  * @param port where it listens, 1 to 65535

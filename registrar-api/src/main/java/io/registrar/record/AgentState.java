@@ -2,7 +2,7 @@ package io.registrar.record;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** An agent's registration state. */
+/** [For embedders] An agent's registration state. */
 public enum AgentState {
   /** Admitted and, as far as the master knows, reachable. */
   @JsonProperty("REGISTERED")

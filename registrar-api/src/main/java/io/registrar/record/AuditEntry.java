@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Who did what to which records, and when: written with the change itself, in the same commit.
+ * [For embedders] Who did what to which records, and when: written with the change itself, in the
+ * same commit.
  *
  * @param sequence its number, from 1, without gaps
  * @param at when, by the leader's clock, or its reference clock if that was later

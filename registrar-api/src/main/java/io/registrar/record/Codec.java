@@ -3,7 +3,8 @@ package io.registrar.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a record's value into the bytes that are stored, and back. Thread-safe; a pure function.
+ * [For embedders] Turns a record's value into the bytes that are stored, and back. Thread-safe; a
+ * pure function.
  *
  * @param <V> an immutable value with {@code equals} by content: two values that are equal are "no
  *     change"

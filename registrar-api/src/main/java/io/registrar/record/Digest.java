@@ -10,10 +10,10 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /**
- * A 128-bit hash of a set of records that does not depend on their order: the sum, modulo 2^128, of
- * the first 128 bits of each record's SHA-256 (an additive multiset hash; Clarke et al.,
- * "Incremental Multiset Hash Functions", ASIACRYPT 2003). It is updated incrementally by adding and
- * subtracting what changes.
+ * [For embedders] A 128-bit hash of a set of records that does not depend on their order: the sum,
+ * modulo 2^128, of the first 128 bits of each record's SHA-256 (an additive multiset hash; Clarke
+ * et al., "Incremental Multiset Hash Functions", ASIACRYPT 2003). It is updated incrementally by
+ * adding and subtracting what changes.
  *
  * <p>It reveals a record lost, changed or resurrected by accident. It does not protect against an
  * attacker who recomputes it.

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The draining of an agent's tasks.
+ * [For embedders] The draining of an agent's tasks.
  *
  * @param state its progress
  * @param maxGracePeriod how long each task may take to stop, 0 or more; if absent, the task's own

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A framework that runs its tasks on the cluster.
+ * [For embedders] A framework that runs its tasks on the cluster.
  *
  * @param id its id, never reused
  * @param name its display name, 1 to 255 characters

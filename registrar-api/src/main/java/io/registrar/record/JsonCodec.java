@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a Java {@code record} as JSON that a person can read. Absent fields are left out; times
- * are ISO-8601, of which a {@code ZonedDateTime} comes back in UTC; maps are in the order of their
- * keys.
+ * [For embedders] Stores a Java {@code record} as JSON that a person can read. Absent fields are
+ * left out; times are ISO-8601, of which a {@code ZonedDateTime} comes back in UTC; maps are in the
+ * order of their keys.
  *
  * <p>Fields that this program does not know, at any depth, survive when it rewrites the record. So
  * does a value that its enum does not have, if a constant marked {@code @JsonEnumDefaultValue}

@@ -3,7 +3,8 @@ package io.registrar.record;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A machine that is in a maintenance schedule. One that is in none has no record, and is up.
+ * [For embedders] A machine that is in a maintenance schedule. One that is in none has no record,
+ * and is up.
  *
  * @param id which machine
  * @param mode its maintenance mode

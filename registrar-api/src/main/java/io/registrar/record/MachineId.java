@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Identifies a machine by host name, IP address, or both.
+ * [For embedders] Identifies a machine by host name, IP address, or both.
  *
  * @param hostname in lower case, because host names are case-insensitive
  * @param ip an IPv4 or IPv6 address as text

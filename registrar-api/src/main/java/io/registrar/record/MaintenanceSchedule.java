@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A maintenance schedule, as it is put together from its machines. There may be several; a machine
- * is in one of them at most.
+ * [For embedders] A maintenance schedule, as it is put together from its machines. There may be
+ * several; a machine is in one of them at most.
  *
  * @param name 1 to 64 characters
  * @param windows its windows, each with at least one machine

@@ -3,7 +3,8 @@ package io.registrar.record;
 import java.util.List;
 
 /**
- * Machines that will be unavailable at the same time: a part of a maintenance schedule.
+ * [For embedders] Machines that will be unavailable at the same time: a part of a maintenance
+ * schedule.
  *
  * <p>Kept as one {@link Machine} record each, so that a schedule of many thousand machines is many
  * small records and not a large one.

@@ -1,8 +1,8 @@
 package io.registrar.record;
 
 /**
- * The master that leads now: written by every recovery, so that each leader's first commit fences
- * the one before, and operators see who leads.
+ * [For embedders] The master that leads now: written by every recovery, so that each leader's first
+ * commit fences the one before, and operators see who leads.
  *
  * @param id unique for each start of a master
  * @param hostname the machine it runs on

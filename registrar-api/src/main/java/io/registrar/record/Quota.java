@@ -3,7 +3,7 @@ package io.registrar.record;
 import java.util.Map;
 
 /**
- * How much of which resource a role is guaranteed at least, and may have at most.
+ * [For embedders] How much of which resource a role is guaranteed at least, and may have at most.
  *
  * @param role whose quota it is
  * @param guarantees amounts by resource

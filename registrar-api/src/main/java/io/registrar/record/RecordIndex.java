@@ -9,9 +9,9 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Finds the records of one type by something other than their ids. It is kept in memory only, and
- * built again at the first lookup after any record of that type has changed, so it suits types that
- * are read far more often than written. Keep it in a constant. Thread-safe.
+ * [For embedders] Finds the records of one type by something other than their ids. It is kept in
+ * memory only, and built again at the first lookup after any record of that type has changed, so it
+ * suits types that are read far more often than written. Keep it in a constant. Thread-safe.
  *
  * @param <V> the type of the values
  */

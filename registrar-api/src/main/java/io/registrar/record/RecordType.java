@@ -5,9 +5,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of record: its name in the storage, how its values become bytes, and which id a value has.
- * An embedding master declares its own as constants, beside the built-in ones, and names them in
- * {@code RegistrarOptions}.
+ * [For embedders] A kind of record: its name in the storage, how its values become bytes, and which
+ * id a value has. An embedding master declares its own as constants, beside the built-in ones, and
+ * names them in {@code RegistrarOptions}.
  *
  * @param <V> the value, with {@code equals} by content; best an immutable Java {@code record},
  *     since a value that could be changed is decoded at each read

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * An immutable set of records. A change returns a new set, which shares all but a few nodes with
- * the old one, at a cost that grows with the logarithm of its size. Thread-safe.
+ * [For embedders] An immutable set of records. A change returns a new set, which shares all but a
+ * few nodes with the old one, at a cost that grows with the logarithm of its size. Thread-safe.
  *
  * <p>Invariants: 1. at most one record per key; 2. {@link #digest()} is the sum of the records'
  * digests; 3. {@link #size()} and {@link #sizeBytes()} count exactly the records that are there; 4.

@@ -5,7 +5,9 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
 
-/** Applies the batches that another process commits. Thread-safe. */
+/**
+ * [Internal, kept for compatibility] Applies the batches that another process commits. Thread-safe.
+ */
 public final class RecordsFollower {
   private final EntryDecoder decoder;
 

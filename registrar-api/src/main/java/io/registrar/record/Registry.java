@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An immutable view of the records at one version. Any thread may retain and read it indefinitely.
+ * [For embedders] An immutable view of the records at one version. Any thread may retain and read
+ * it indefinitely.
  *
  * @param version the commit that made this state; it grows with every commit
  * @param epoch the epoch of the leader that holds this view

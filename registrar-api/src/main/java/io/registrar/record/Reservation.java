@@ -3,7 +3,7 @@ package io.registrar.record;
 import java.util.Map;
 
 /**
- * All resources that one role has reserved on one agent.
+ * [For embedders] All resources that one role has reserved on one agent.
  *
  * @param agent the id of the agent
  * @param role the reserving role

@@ -3,7 +3,7 @@ package io.registrar.record;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * A provider of resources beside the agents themselves, such as external storage.
+ * [For embedders] A provider of resources beside the agents themselves, such as external storage.
  *
  * @param id its id, never reused
  * @param type what sort of provider it is; may be empty

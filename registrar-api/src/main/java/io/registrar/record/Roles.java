@@ -1,6 +1,9 @@
 package io.registrar.record;
 
-/** Validates role names, as used for quotas and weights: paths such as {@code eng/build}. */
+/**
+ * [Internal, kept for compatibility] Validates role names, as used for quotas and weights: paths
+ * such as {@code eng/build}.
+ */
 public final class Roles {
   private static final int MAX_LENGTH = 255;
 

@@ -4,8 +4,9 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Quarantine for undecodable records that were declared dispensable. They are preserved byte for
- * byte under a kind that is never decoded, and appear in {@code Registry.stored()}.
+ * [Internal, kept for compatibility] Quarantine for undecodable records that were declared
+ * dispensable. They are preserved byte for byte under a kind that is never decoded, and appear in
+ * {@code Registry.stored()}.
  */
 public final class SetAside {
   /** The kind of every record that was set aside. */

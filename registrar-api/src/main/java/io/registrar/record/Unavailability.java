@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A period during which a machine will be unavailable.
+ * [For embedders] A period during which a machine will be unavailable.
  *
  * @param start from when
  * @param duration for how long, 0 or more; absent for an end that is not known

@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Records of a known kind cannot be decoded. The message names them. */
+/**
+ * [Internal, kept for compatibility] Records of a known kind cannot be decoded. The message names
+ * them.
+ */
 public final class UnreadableRecordsException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
   private static final int NAMED = 10;

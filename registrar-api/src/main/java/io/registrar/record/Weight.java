@@ -1,7 +1,7 @@
 package io.registrar.record;
 
 /**
- * How much a role counts when resources are shared out.
+ * [For embedders] How much a role counts when resources are shared out.
  *
  * @param role whose weight it is
  * @param weight more than 0; a role without a record has 1

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Settings for a leader's scheduled backups.
+ * [For embedders] Settings for a leader's scheduled backups.
  *
  * @param directory the destination; created if missing
  * @param interval the time between backups, even across a failover; positive

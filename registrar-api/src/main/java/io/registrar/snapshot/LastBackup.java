@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest backup, stored as a record so that it survives a failover.
+ * [For embedders] The latest backup, stored as a record so that it survives a failover.
  *
  * @param at when it started
  * @param version the saved version

@@ -8,9 +8,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Slows a save down while a registrar commits: a save at full speed takes processor time that the
- * commits need. Pass it to {@link SnapshotFile#save} as the progress, and the save pauses for two
- * thirds of the time. Use one instance per save.
+ * [For embedders] Slows a save down while a registrar commits: a save at full speed takes processor
+ * time that the commits need. Pass it to {@link SnapshotFile#save} as the progress, and the save
+ * pauses for two thirds of the time. Use one instance per save.
  */
 public final class SavePacer implements Progress {
   private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves periodic backups on its own thread, so that a full disk delays no commit. The time of the
- * last backup is stored in the registry, so the schedule survives a failover. Stops when its
- * registrar ends or it is closed.
+ * [For embedders] Saves periodic backups on its own thread, so that a full disk delays no commit.
+ * The time of the last backup is stored in the registry, so the schedule survives a failover. Stops
+ * when its registrar ends or it is closed.
  */
 public final class ScheduledBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);

@@ -4,7 +4,7 @@ import io.registrar.spi.RecordKey;
 import java.util.Optional;
 
 /**
- * A filter on a registry's records.
+ * [For embedders] A filter on a registry's records.
  *
  * @param kind the kind to select; empty for every kind
  * @param id the id to select; empty for every id

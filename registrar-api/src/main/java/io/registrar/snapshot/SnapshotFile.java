@@ -22,8 +22,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One version of a registry in a file. {@link #save} writes any {@link Snapshot}, from a storage or
- * a registrar, and {@link #open} reads it back.
+ * [For embedders] One version of a registry in a file. {@link #save} writes any {@link Snapshot},
+ * from a storage or a registrar, and {@link #open} reads it back.
  *
  * <p>Records are streamed, so memory use is constant. A partial file never appears under the final
  * name. A path may also be a link, a pipe, a device, or {@code -} for standard input or output.

@@ -10,7 +10,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first line of a snapshot file.
+ * [For embedders] The first line of a snapshot file.
  *
  * @param format how the file is laid out
  * @param registry the id of the registry

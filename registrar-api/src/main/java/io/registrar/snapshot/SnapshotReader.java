@@ -26,8 +26,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot file as a {@link Snapshot}. The end of the records is reported only after the
- * whole file is verified; until then, the records returned may be incomplete.
+ * [For embedders] Reads a snapshot file as a {@link Snapshot}. The end of the records is reported
+ * only after the whole file is verified; until then, the records returned may be incomplete.
  *
  * <p>Not thread-safe.
  */

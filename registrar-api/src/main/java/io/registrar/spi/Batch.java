@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The changes of one atomic commit (rule 2.1): a header and at least one put or delete. Each key
- * appears once.
+ * [For backend authors] The changes of one atomic commit (rule 2.1): a header and at least one put
+ * or delete. Each key appears once.
  *
  * <p>Immutable, except for the records' arrays, whose ownership follows rule 1.4.
  */

@@ -1,7 +1,7 @@
 package io.registrar.spi;
 
 /**
- * A batch size within the {@link Limits}.
+ * [For backend authors] A batch size within the {@link Limits}.
  *
  * @param bytes as {@link Batch#countedBytes()} counts them; 1 or more
  * @param keys 1 or more

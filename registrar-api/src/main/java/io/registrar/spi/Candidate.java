@@ -3,7 +3,7 @@ package io.registrar.spi;
 import java.util.Objects;
 
 /**
- * A candidate in a leader election.
+ * [For embedders and backend authors] A candidate in a leader election.
  *
  * @param id unique among running candidates, 1 to 256 characters
  * @param address where other masters and clients reach it when it leads, such as {@code

@@ -1,9 +1,9 @@
 package io.registrar.spi;
 
 /**
- * An optional guarantee beyond the base contract. A call that belongs to a capability that is not
- * declared fails with {@link NotSupportedException}; a capability that is declared is tested by the
- * kit and cannot be skipped (rule 10).
+ * [For backend authors] An optional guarantee beyond the base contract. A call that belongs to a
+ * capability that is not declared fails with {@link NotSupportedException}; a capability that is
+ * declared is tested by the kit and cannot be skipped (rule 10).
  */
 public enum Capability {
   /**

@@ -1,6 +1,6 @@
 package io.registrar.spi;
 
-/** An event from a {@link ChangeFeed}. */
+/** [For backend authors] An event from a {@link ChangeFeed}. */
 public sealed interface ChangeEvent {
   /**
    * The next durable commit after the last one that the feed returned (rule 9.1).

@@ -2,7 +2,10 @@ package io.registrar.spi;
 
 import java.time.Duration;
 
-/** The commits after a version, in order (rule 9). Driven by one thread at a time. */
+/**
+ * [For backend authors] The commits after a version, in order (rule 9). Driven by one thread at a
+ * time.
+ */
 public interface ChangeFeed extends AutoCloseable {
   /**
    * The next event.

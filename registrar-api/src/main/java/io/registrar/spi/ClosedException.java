@@ -3,8 +3,8 @@ package io.registrar.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The feed, snapshot, session or storage had been closed before the call, which had no effect (rule
- * 6.1).
+ * [For backend authors] The feed, snapshot, session or storage had been closed before the call,
+ * which had no effect (rule 6.1).
  */
 public final class ClosedException extends StorageException {
   private static final long serialVersionUID = 1L;

@@ -9,7 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and formats command-line durations: {@code 500ms}, {@code 1.5secs}, {@code 2weeks}. */
+/**
+ * [For backend authors] Parses and formats command-line durations: {@code 500ms}, {@code 1.5secs},
+ * {@code 2weeks}.
+ */
 public final class DurationText {
   private static final Pattern FORM = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?)\\s*([a-z]+)");
   private static final Map<String, Long> NANOS = new LinkedHashMap<>();

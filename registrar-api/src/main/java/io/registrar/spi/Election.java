@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Elects one leader among candidates by a lease (rule 8). It decides who tries to lead; safety
- * depends only on fencing. All methods may be called by any thread.
+ * [For backend authors] Elects one leader among candidates by a lease (rule 8). It decides who
+ * tries to lead; safety depends only on fencing. All methods may be called by any thread.
  */
 public interface Election {
   /**

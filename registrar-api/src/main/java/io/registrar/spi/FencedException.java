@@ -3,8 +3,8 @@ package io.registrar.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A later {@code acquire} has taken over: this session has ended permanently, and the call had no
- * effect (rule 3.3). Its holder is no longer the leader.
+ * [For backend authors] A later {@code acquire} has taken over: this session has ended permanently,
+ * and the call had no effect (rule 3.3). Its holder is no longer the leader.
  */
 public final class FencedException extends StorageException {
   private static final long serialVersionUID = 1L;

@@ -1,9 +1,9 @@
 package io.registrar.spi;
 
 /**
- * An exclusive lower bound for a new session: the epoch that {@link Storage#acquire} gives is
- * greater than the floor's (rule 3.1), and the session's first commit gets a version greater than
- * the floor's (rule 2.3).
+ * [For backend authors] An exclusive lower bound for a new session: the epoch that {@link
+ * Storage#acquire} gives is greater than the floor's (rule 3.1), and the session's first commit
+ * gets a version greater than the floor's (rule 2.3).
  *
  * <p>The engine stores the epoch immediately. The version applies only to the session acquired with
  * this floor, so a restore must keep passing the floor until a commit succeeds.

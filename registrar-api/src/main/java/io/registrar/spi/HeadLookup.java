@@ -3,9 +3,9 @@ package io.registrar.spi;
 import java.time.Duration;
 
 /**
- * Optionally implemented by a {@link Storage} whose {@code read} must fetch all records before it
- * returns. The registrar uses it to validate a registry before it fences, and to find out whether a
- * standby's copy is current.
+ * [For backend authors] Optionally implemented by a {@link Storage} whose {@code read} must fetch
+ * all records before it returns. The registrar uses it to validate a registry before it fences, and
+ * to find out whether a standby's copy is current.
  */
 public interface HeadLookup {
   /** The version, epoch and header that a {@link Snapshot} would have. */

@@ -3,8 +3,8 @@ package io.registrar.spi;
 import java.util.Arrays;
 
 /**
- * The small header that every batch carries and every snapshot returns: at most 4 KiB, opaque to
- * storages, stored in the head and updated atomically with it (rule 2.1).
+ * [For backend authors] The small header that every batch carries and every snapshot returns: at
+ * most 4 KiB, opaque to storages, stored in the head and updated atomically with it (rule 2.1).
  *
  * <p>The registry that has never been written has the {@linkplain #EMPTY empty} header.
  */

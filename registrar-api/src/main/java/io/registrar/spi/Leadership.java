@@ -3,8 +3,8 @@ package io.registrar.spi;
 import java.time.Duration;
 
 /**
- * A lease that was won, renewed by the storage until it is resigned, lost, or its storage closed.
- * All methods may be called by any thread.
+ * [For backend authors] A lease that was won, renewed by the storage until it is resigned, lost, or
+ * its storage closed. All methods may be called by any thread.
  */
 public interface Leadership extends AutoCloseable {
   /**

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value or a batch is over one of the storage's {@link Limits}; nothing was written, and the
- * session remains usable (rule 1.3).
+ * [For backend authors] A value or a batch is over one of the storage's {@link Limits}; nothing was
+ * written, and the session remains usable (rule 1.3).
  */
 public final class LimitExceededException extends StorageException {
   private static final long serialVersionUID = 1L;

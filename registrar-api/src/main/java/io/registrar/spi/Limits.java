@@ -1,8 +1,8 @@
 package io.registrar.spi;
 
 /**
- * The largest value and batch that a storage accepts (rules 1.2, 2.4). A batch over a limit is
- * refused before anything is written (rule 1.3).
+ * [For backend authors] The largest value and batch that a storage accepts (rules 1.2, 2.4). A
+ * batch over a limit is refused before anything is written (rule 1.3).
  *
  * @param maxValueBytes the largest value, in bytes; at least {@value #LEAST_VALUE_BYTES}
  * @param maxBatchBytes the largest batch as {@link Batch#countedBytes()} counts it; at least

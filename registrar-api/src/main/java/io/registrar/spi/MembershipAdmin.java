@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Membership administration for a replicated {@link Storage} whose members can change at runtime.
- * Optional: callers check whether a storage implements it. Calls block, each with a timeout.
- * Thread-safe.
+ * [For embedders and backend authors] Membership administration for a replicated {@link Storage}
+ * whose members can change at runtime. Optional: callers check whether a storage implements it.
+ * Calls block, each with a timeout. Thread-safe.
  */
 public interface MembershipAdmin {
   /** A member's role in consensus. */

@@ -2,7 +2,10 @@ package io.registrar.spi;
 
 import org.jspecify.annotations.Nullable;
 
-/** The call belongs to a {@link Capability} that this storage does not declare (rule 10). */
+/**
+ * [For backend authors] The call belongs to a {@link Capability} that this storage does not declare
+ * (rule 10).
+ */
 public final class NotSupportedException extends StorageException {
   private static final long serialVersionUID = 1L;
 

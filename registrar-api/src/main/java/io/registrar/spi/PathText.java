@@ -9,8 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses paths from command lines and configuration files that no shell has expanded: {@code
- * ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code file:///var/data}.
+ * [Internal, kept for compatibility] Parses paths from command lines and configuration files that
+ * no shell has expanded: {@code ~/data}, {@code $HOME/data}, {@code "/var/data"}, {@code
+ * file:///var/data}.
  */
 public final class PathText {
   private static final Pattern AT_HOME = Pattern.compile("(?:~|\\$HOME|\\$\\{HOME\\})(?:/+(.*))?");

@@ -5,10 +5,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Adaptive spinning for a thread that waits for another thread's result. It spins before parking
- * only if recent results came so quickly that a wake-up would add noticeable latency. At most one
- * thread spins, and none on a single processor. The registrar uses this for callers that await an
- * outcome; a storage may use it for its own thread hand-offs.
+ * [Internal, kept for compatibility] An adaptive spin-wait for a thread that waits for another
+ * thread's result. It spins before parking only if recent results came so quickly that a wake-up
+ * would add noticeable latency. At most one thread spins, and none on a single processor. The
+ * registrar uses this for callers that await an outcome. It is unrelated to {@code
+ * LeaderOptions.patience}, a lease's grace period.
  *
  * <p>Thread-safe.
  */

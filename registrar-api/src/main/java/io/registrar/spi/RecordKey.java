@@ -5,7 +5,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * The name of one record: a kind (such as {@code agent}) and an id within the kind (rule 1.1).
+ * [For embedders and backend authors] The name of one record: a kind (such as {@code agent}) and an
+ * id within the kind (rule 1.1).
  *
  * <p>The kind is 1 to 32 characters of {@code [a-z][a-z0-9_-]*}. The id is 1 to 512 bytes of UTF-8:
  * any well-formed Unicode but U+0000. Keys are the same only if their bytes are: there is no case

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * The name of a registry within its engine: 1 to 64 characters of {@code A-Z a-z 0-9 . _ -}, but
- * not {@code .} and {@code ..}. Two registries in one engine are isolated, even if their names
- * differ in case or punctuation alone (rule 6.5).
+ * [For embedders and backend authors] The name of a registry within its engine: 1 to 64 characters
+ * of {@code A-Z a-z 0-9 . _ -}, but not {@code .} and {@code ..}. Two registries in one engine are
+ * isolated, even if their names differ in case or punctuation alone (rule 6.5).
  *
  * @param text the name
  */

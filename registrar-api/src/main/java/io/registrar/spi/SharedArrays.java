@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An optional way around the copies of rule 1.4, for a storage that holds all records on the heap.
- * Through these interfaces the storage and its caller may both keep an array, and <b>neither ever
- * changes it</b>. Each record is then in memory once.
+ * [For backend authors] An optional way around the copies of rule 1.4, for a storage that holds all
+ * records on the heap. Through these interfaces the storage and its caller may both keep an array,
+ * and <b>neither ever changes it</b>. Each record is then in memory once.
  *
  * <p>The static methods work with every storage. The ordinary methods always follow rule 1.4.
  */

@@ -3,7 +3,8 @@ package io.registrar.spi;
 import java.util.Optional;
 
 /**
- * All records of a registry as of one version (rules 4.1 to 4.3), streamed.
+ * [For embedders and backend authors] All records of a registry as of one version (rules 4.1 to
+ * 4.3), streamed.
  *
  * <p>It is read once, by one thread, in no promised order, and must be exhausted or closed before
  * the first commit of the session that it came from. It may be closed before its end: a backend

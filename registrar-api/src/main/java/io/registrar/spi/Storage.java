@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An open registry in a storage engine.
+ * [For embedders and backend authors] An open registry in a storage engine.
  *
  * <p>The rules that every implementation keeps are numbered; this Javadoc cites them and {@code
  * docs/storage-contract.md} explains each. Calls block, each with a timeout; {@code acquire},
@@ -142,10 +142,10 @@ public interface Storage extends AutoCloseable {
   }
 
   /**
-   * A few numbers to persist outside the engine, so that the storage can detect a stale copy of the
-   * engine replacing the one last used. Names follow the rules of {@link #gauges}. The leading
-   * registrar saves them with the version in the witness file. Reads from memory, does not block,
-   * and also works after {@link #close()}. May be called by any thread.
+   * High-water marks: a few numbers to persist outside the engine, so that the storage can detect a
+   * stale copy of the engine replacing the one last used. Names follow the rules of {@link
+   * #gauges}. The leading registrar saves them with the version in the witness file. Reads from
+   * memory, does not block, and also works after {@link #close()}. May be called by any thread.
    *
    * @return empty by default
    */
@@ -154,10 +154,10 @@ public interface Storage extends AutoCloseable {
   }
 
   /**
-   * Supplies the values that {@link #toRemember} returned in an earlier run on this machine,
-   * possibly of another release. Called before the registry is recovered or read, possibly several
-   * times. Does not block. If the storage then detects a stale copy of the engine, its calls fail
-   * with {@link UnavailableException} until it reaches the current one.
+   * Restores the high-water marks that {@link #toRemember} returned in an earlier run on this
+   * machine, possibly of another release. Called before the registry is recovered or read, possibly
+   * several times. Does not block. If the storage then detects a stale copy of the engine, its
+   * calls fail with {@link UnavailableException} until it reaches the current one.
    */
   default void recall(Map<String, Long> remembered) {}
 

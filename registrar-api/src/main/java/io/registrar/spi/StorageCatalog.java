@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The storage providers on the class path, by name. Immutable.
+ * [For embedders] The storage providers on the class path, by name. Immutable.
  *
  * <p>A provider becomes known by being on the class path, with its class named in {@code
  * META-INF/services/io.registrar.spi.StorageProvider}.

@@ -3,8 +3,9 @@ package io.registrar.spi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed storage call. Each subclass requires a different reaction from the caller. The message
- * says what was tried, against what, for how long, and what to do next (rule 5.4).
+ * [For embedders and backend authors] A failed storage call. Each subclass requires a different
+ * reaction from the caller. The message says what was tried, against what, for how long, and what
+ * to do next (rule 5.4).
  */
 public abstract sealed class StorageException extends Exception
     permits LimitExceededException,

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed option of a storage provider or a master. It parses its own value, so only the command
- * line handles text. Declare it as a constant; a provider passes it to {@link StorageSettings#get}.
+ * [For backend authors] A typed option of a storage provider or a master. It parses its own value,
+ * so only the command line handles text. Declare it as a constant; a provider passes it to {@link
+ * StorageSettings#get}.
  *
  * @param <T> the type of the parsed value
  */

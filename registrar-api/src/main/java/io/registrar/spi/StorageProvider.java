@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A kind of storage, found by {@link java.util.ServiceLoader} and chosen by name: the {@code X} of
- * {@code --registry=X}. Has a public constructor without arguments that does nothing.
+ * [For embedders and backend authors] A kind of storage, found by {@link java.util.ServiceLoader}
+ * and chosen by name: the {@code X} of {@code --registry=X}. Has a public constructor without
+ * arguments that does nothing.
  */
 public interface StorageProvider {
   /** The version of the contract that this program's kit tests and its registrar speaks. */

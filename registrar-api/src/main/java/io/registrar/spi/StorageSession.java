@@ -3,8 +3,8 @@ package io.registrar.spi;
 import java.time.Duration;
 
 /**
- * The right to write a registry, from {@link Storage#acquire} until a later {@code acquire} by
- * anyone takes it away.
+ * [For backend authors] The right to write a registry, from {@link Storage#acquire} until a later
+ * {@code acquire} by anyone takes it away.
  *
  * <p>A session is driven by one thread at a time; only {@link #close()} may be called by any.
  *

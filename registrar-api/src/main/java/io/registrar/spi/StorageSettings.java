@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The input to a provider: the registry's name, the master's work directory and the provider's
- * parsed options. Immutable.
+ * [For embedders and backend authors] The input to a provider: the registry's name, the master's
+ * work directory and the provider's parsed options. Immutable.
  */
 public final class StorageSettings {
   private final RegistryName registry;

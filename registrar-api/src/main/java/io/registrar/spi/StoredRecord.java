@@ -3,7 +3,7 @@ package io.registrar.spi;
 import java.util.Objects;
 
 /**
- * A key and the bytes stored under it.
+ * [For backend authors] A key and the bytes stored under it.
  *
  * <p>The array is not copied (rule 1.4). A storage that receives one must copy it, or not access it
  * after the call returns. An array returned by a storage belongs to the caller. An empty value is a

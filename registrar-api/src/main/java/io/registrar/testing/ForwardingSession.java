@@ -7,8 +7,8 @@ import io.registrar.spi.StorageSession;
 import java.time.Duration;
 
 /**
- * Forwards every call, default methods included, to another {@link StorageSession}. A test
- * overrides the calls that it wants to observe or make fail.
+ * [For embedders] Forwards every call, default methods included, to another {@link StorageSession}.
+ * A test overrides the calls that it wants to observe or make fail.
  */
 public abstract class ForwardingSession implements StorageSession {
   private final StorageSession delegate;

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Forwards every call, default methods included, to another {@link Storage}. A test overrides the
- * calls that it wants to observe or make fail. A subclass that lowers {@link #limits} must lower
- * {@link #usualBatch} too.
+ * [For embedders] Forwards every call, default methods included, to another {@link Storage}. A test
+ * overrides the calls that it wants to observe or make fail. A subclass that lowers {@link #limits}
+ * must lower {@link #usualBatch} too.
  */
 public abstract class ForwardingStorage implements Storage {
   private final Storage delegate;

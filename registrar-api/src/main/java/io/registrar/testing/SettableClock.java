@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A UTC clock that moves only when advanced explicitly. Thread-safe. */
+/** [For embedders] A UTC clock that moves only when advanced explicitly. Thread-safe. */
 public final class SettableClock extends Clock {
   private volatile Instant now;
 

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An in-memory registrar with a manual clock, for unit tests of operations:
+ * [For embedders] An in-memory registrar with a manual clock, for unit tests of operations:
  *
  * <pre>{@code
  * try (TestRegistrar registry = TestRegistrar.of(Job.TYPE)) {

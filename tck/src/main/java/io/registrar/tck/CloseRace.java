@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process that repeatedly closes a storage while one thread commits and another reads, and prints
- * {@code ok} at the end. It is a separate process so that a crash is detected as such.
+ * [Internal] A process that repeatedly closes a storage while one thread commits and another reads,
+ * and prints {@code ok} at the end. It is a separate process so that a crash is detected as such.
  */
 public final class CloseRace {
   private static final int ROUNDS = 25;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Every rule of the storage contract: those that have tests, and those that have none, and why. */
+/**
+ * [Internal] Every rule of the storage contract: those that have tests, and those that have none,
+ * and why.
+ */
 public final class ContractRules {
   /** All numbers, as the contract counts them, and the histories, which check many together. */
   static final List<String> NUMBERS =

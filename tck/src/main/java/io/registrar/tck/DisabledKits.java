@@ -18,9 +18,9 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Refuses to begin a run in which a backend's test of the kit is disabled as a whole, or could be
- * by a condition such as {@code @DisabledOnOs} or {@code @EnabledIf}: such a class is never
- * invoked, so it could not fail by itself. JUnit finds this by its service file.
+ * [Internal] Refuses to begin a run in which a backend's test of the kit is disabled as a whole, or
+ * could be by a condition such as {@code @DisabledOnOs} or {@code @EnabledIf}: such a class is
+ * never invoked, so it could not fail by itself. JUnit finds this by its service file.
  */
 public final class DisabledKits implements PostDiscoveryFilter {
   /** For JUnit. */

@@ -11,12 +11,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Runs an {@link EnduringHolder} in a separate process, because a failing engine may crash its
- * process. Reads one command per line: {@code until-one-fails} (commits until one does, with a time
- * limit), {@code try COUNT} (that many more commits, whatever their outcome), {@code close}. Prints
- * {@code told} with each batch's number and outcome, twice if that was unknown; {@code done} after
- * each command; and {@code broken} with the reason on a contract violation. Exits at the end of its
- * input.
+ * [Internal] Runs an {@link EnduringHolder} in a separate process, because a failing engine may
+ * crash its process. Reads one command per line: {@code until-one-fails} (commits until one does,
+ * with a time limit), {@code try COUNT} (that many more commits, whatever their outcome), {@code
+ * close}. Prints {@code told} with each batch's number and outcome, twice if that was unknown;
+ * {@code done} after each command; and {@code broken} with the reason on a contract violation.
+ * Exits at the end of its input.
  */
 public final class EnduringProcess {
   /** How long an engine may keep writing into preallocated space. */

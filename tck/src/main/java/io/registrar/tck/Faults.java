@@ -7,8 +7,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backend lets the kit do to its engine, beyond what the kit can do by itself. The rules
- * that need a fault which is not offered are shown as not applicable, with this reason. Immutable.
+ * [For backend authors] What a backend lets the kit do to its engine, beyond what the kit can do by
+ * itself. The rules that need a fault which is not offered are shown as not applicable, with this
+ * reason. Immutable.
  */
 public final class Faults {
   private static final Faults NONE = new Faults(null, 0, null, null);

@@ -2,7 +2,10 @@ package io.registrar.tck;
 
 import java.util.Optional;
 
-/** A storage has broken a rule: which one, what happened, what was expected, and where to look. */
+/**
+ * [Internal] A storage has broken a rule: which one, what happened, what was expected, and where to
+ * look.
+ */
 public final class RuleBroken extends AssertionError {
   private static final long serialVersionUID = 1L;
 

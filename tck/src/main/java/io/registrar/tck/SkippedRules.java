@@ -15,10 +15,10 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Tracks tests that JUnit skips because of a condition that applies to the whole run. A kit with
- * skipped rules fails when it finishes. A kit skipped entirely has no such callback, so the JUnit
- * session fails when it closes. JUnit loads this class from its service files, once for each of its
- * two interfaces.
+ * [Internal] Tracks tests that JUnit skips because of a condition that applies to the whole run. A
+ * kit with skipped rules fails when it finishes. A kit skipped entirely has no such callback, so
+ * the JUnit session fails when it closes. JUnit loads this class from its service files, once for
+ * each of its two interfaces.
  */
 public final class SkippedRules implements TestExecutionListener, LauncherSessionListener {
   private static final Map<String, Set<String>> RULES = new ConcurrentHashMap<>();

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A textual description of a registry, so that it can be opened in this JVM, opened again, and
- * opened in a child JVM. Immutable.
+ * [For backend authors] A textual description of a registry, so that it can be opened in this JVM,
+ * opened again, and opened in a child JVM. Immutable.
  *
  * @param provider a public class with a public constructor without arguments
  * @param options values by option name

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The compatibility test kit: a storage keeps the contract if a class that extends this one passes.
+ * [For backend authors] The compatibility test kit: a storage keeps the contract if a class that
+ * extends this one passes.
  *
  * <pre>{@code
  * class MyStorageTest extends StorageTck {

@@ -25,14 +25,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that runs commands against a registry, one per line: {@code open}, {@code acquire},
- * {@code commit N}, {@code stream N} (N, N+1, ... until one fails), {@code hold N} (the same, and
- * no new acquire after an unknown outcome), {@code race N COUNT} (acquire before each of N, N+2,
- * ..., and again where another was faster), {@code follow N} (stream, and print change events
- * instead of acknowledgements), {@code confirm}, {@code campaign}, {@code await-end MILLIS}, {@code
- * resign} (unanswered), {@code read}, {@code release} (closes the session), {@code close}. Each
- * call is answered by a line, a failed one by {@code failed}, the exception's simple name and its
- * message. Exits at the end of its input.
+ * [Internal] A process that runs commands against a registry, one per line: {@code open}, {@code
+ * acquire}, {@code commit N}, {@code stream N} (N, N+1, ... until one fails), {@code hold N} (the
+ * same, and no new acquire after an unknown outcome), {@code race N COUNT} (acquire before each of
+ * N, N+2, ..., and again where another was faster), {@code follow N} (stream, and print change
+ * events instead of acknowledgements), {@code confirm}, {@code campaign}, {@code await-end MILLIS},
+ * {@code resign} (unanswered), {@code read}, {@code release} (closes the session), {@code close}.
+ * Each call is answered by a line, a failed one by {@code failed}, the exception's simple name and
+ * its message. Exits at the end of its input.
  */
 public final class TargetProcess {
   /** How many shared records its batches write. */

@@ -2,7 +2,7 @@ package io.registrar.log.net;
 
 import java.nio.file.Path;
 
-/** Which peers may connect, and how they are authenticated. */
+/** [For embedders] Which peers may connect, and how they are authenticated. */
 public sealed interface Security {
 
   /** No authentication; listens on and connects to loopback addresses only. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The configuration of a log member.
+ * [For embedders] The configuration of a log member.
  *
  * @param directory the log's directory; created if missing
  * @param memory a file outside that directory that records the ensemble and its members, so that a

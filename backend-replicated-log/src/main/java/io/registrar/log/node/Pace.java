@@ -4,7 +4,7 @@ import io.registrar.log.paxos.Timing;
 import java.time.Duration;
 
 /**
- * The timing of leader failure detection.
+ * [For embedders] The election timeout and heartbeat interval, which detect a failed leader.
  *
  * @param election the election timeout, from the last heartbeat received. The coordinator's own
  *     lease is three quarters of it, which tolerates clock drift of a quarter

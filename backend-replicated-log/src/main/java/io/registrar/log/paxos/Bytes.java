@@ -5,8 +5,9 @@ import java.util.HexFormat;
 import java.util.Objects;
 
 /**
- * An immutable byte sequence with value equality, for payloads, owners and frames. Arrays are
- * copied on the way in and out, so that callers cannot change what has been promised or accepted.
+ * [Internal, kept for compatibility] An immutable byte sequence with value equality, for payloads,
+ * owners and frames. Arrays are copied on the way in and out, so that callers cannot change what
+ * has been promised or accepted.
  */
 public final class Bytes {
   /** No bytes at all, which is not the same as no value. */

@@ -3,7 +3,8 @@ package io.registrar.log.paxos;
 import java.util.HexFormat;
 
 /**
- * Identifies an ensemble; generated at random at bootstrap. Other ensembles' messages are rejected.
+ * [For embedders] Identifies an ensemble; generated at random at bootstrap. Other ensembles'
+ * messages are rejected.
  */
 public record EnsembleId(long high, long low) {
   @Override

@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * Identifies one lifetime of a member's disk: random, and never reused. An acceptor's promises and
- * votes belong to its incarnation, because a new disk has none of them.
+ * [For embedders] Identifies one lifetime of a member's disk: random, and never reused. An
+ * acceptor's promises and votes belong to its incarnation, because a new disk has none of them.
  */
 public record Incarnation(long value) implements Comparable<Incarnation> {
   @Override

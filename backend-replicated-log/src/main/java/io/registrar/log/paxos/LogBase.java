@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * The consensus state that summarizes all positions before {@link #begin}. The bootstrap record
- * provides the first base; each effective truncation entry carries the next.
+ * [For embedders] The consensus state that summarizes all positions before {@link #begin}. The
+ * bootstrap record provides the first base; each effective truncation entry carries the next.
  *
  * @param ensemble the ensemble that owns the log
  * @param begin the first position that is kept

@@ -1,9 +1,9 @@
 package io.registrar.log.paxos;
 
 /**
- * A member id and its incarnation (disk identity). A vote counts only if the current membership
- * names both. Apache Mesos has no incarnations, and can lose a chosen value to a late vote from a
- * lost disk.
+ * [For embedders] A member id and its incarnation (disk identity). A vote counts only if the
+ * current membership names both. Apache Mesos has no incarnations, and can lose a chosen value to a
+ * late vote from a lost disk.
  */
 public record Member(MemberId id, Incarnation incarnation) implements Comparable<Member> {
   @Override

@@ -1,8 +1,8 @@
 package io.registrar.log.paxos;
 
 /**
- * A member's operator-assigned id, 1 to 65535. It survives the loss of the member's disk; the
- * {@link Incarnation} does not.
+ * [For embedders] A member's operator-assigned id, 1 to 65535. It survives the loss of the member's
+ * disk; the {@link Incarnation} does not.
  */
 public record MemberId(int value) implements Comparable<MemberId> {
   /** Refuses a number out of range. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The set of voters and the position at which it was chosen.
+ * [For embedders] The set of voters and the position at which it was chosen.
  *
  * <ol>
  *   <li>The membership chosen at a position governs every position after it, up to and including

@@ -1,6 +1,6 @@
 package io.registrar.log.paxos;
 
-/** A replica's lifecycle state. */
+/** [For embedders] A replica's lifecycle state. */
 public enum Phase implements Coded {
   /** Has no log or bootstrap record. It may bootstrap, recover, or wait to be added. */
   EMPTY(0),

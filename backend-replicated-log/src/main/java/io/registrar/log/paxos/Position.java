@@ -1,6 +1,6 @@
 package io.registrar.log.paxos;
 
-/** A log index. The first entry is at 1; 0 represents the bootstrap record. */
+/** [For embedders] A log index. The first entry is at 1; 0 represents the bootstrap record. */
 public record Position(long value) implements Comparable<Position> {
   /** Before the first entry. */
   public static final Position ZERO = new Position(0);

@@ -1,6 +1,8 @@
 package io.registrar.log.paxos;
 
-/** Why a replica has stopped permanently. An operator must decide how to proceed. */
+/**
+ * [For embedders] Why a replica has stopped permanently. An operator must decide how to proceed.
+ */
 public enum StopReason implements Coded {
   /** Another incarnation has replaced this one. */
   REPLACED(0),

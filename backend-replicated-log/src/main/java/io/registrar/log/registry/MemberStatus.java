@@ -3,7 +3,7 @@ package io.registrar.log.registry;
 import java.util.Map;
 
 /**
- * The status of a member.
+ * [For embedders] The status of a member.
  *
  * @param sentence a human-readable summary
  * @param figures metrics, named as in {@code docs/replicated-log.md}

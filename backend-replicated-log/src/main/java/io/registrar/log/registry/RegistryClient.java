@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A client of one running member, for processes outside the ensemble. It reads the registry,
- * follows changes and changes the membership, but cannot write records. Each request opens its own
- * connection. Thread-safe.
+ * [For embedders] A client of one running member, for processes outside the ensemble. It reads the
+ * registry, follows changes and changes the membership, but cannot write records. Each request
+ * opens its own connection. Thread-safe.
  *
  * <pre>{@code
  * try (RegistryClient client = RegistryClient.open(address, new Security.LoopbackOnly());

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code --registry=replicated_log}: a log replicated across the masters' own disks, with no
- * external system. It can start with one member and grow while running.
+ * [For embedders] {@code --registry=replicated_log}: a log replicated across the masters' own
+ * disks, with no external system. It can start with one member and grow while running.
  */
 public final class ReplicatedLogStorageProvider implements StorageProvider {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLogStorageProvider.class);

@@ -2,7 +2,10 @@ package io.registrar.log.replica;
 
 import org.jspecify.annotations.Nullable;
 
-/** The replica is no longer running: it was closed, its store has failed, or it has stopped. */
+/**
+ * [For embedders] The replica is no longer running: it was closed, its store has failed, or it has
+ * stopped.
+ */
 public final class ReplicaEndedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's status, as last published by its thread.
+ * [For embedders] A replica's status, as last published by its thread.
  *
  * @param member its id and incarnation
  * @param phase its lifecycle state

@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar credential}: adds logins to the masters' credentials file. */
+/** [Internal] {@code registrar credential}: adds logins to the masters' credentials file. */
 @Command(
     name = "credential",
     sortOptions = false,

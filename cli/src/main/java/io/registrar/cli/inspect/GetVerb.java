@@ -13,7 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar get}: one record, as it is stored. */
+/** [Internal] {@code registrar get}: one record, as it is stored. */
 @Command(
     name = "get",
     customSynopsis = "registrar get KIND ID [--master=URL | --registry=NAME OPTION...]",

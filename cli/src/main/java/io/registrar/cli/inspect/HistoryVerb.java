@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code registrar history}: who did what to which records. */
+/** [Internal] {@code registrar history}: who did what to which records. */
 @Command(
     name = "history",
     customSynopsis = "registrar history [--id=ID] [--master=URL | --registry=NAME OPTION...]",

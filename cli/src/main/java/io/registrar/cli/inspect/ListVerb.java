@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar list}: the record kinds, or the records of one kind. */
+/** [Internal] {@code registrar list}: the record kinds, or the records of one kind. */
 @Command(
     name = "list",
     customSynopsis = "registrar list [KIND] [--master=URL | --registry=NAME OPTION...]",

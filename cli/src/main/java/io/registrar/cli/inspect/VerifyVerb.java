@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-/** {@code registrar verify}: checks the integrity of a whole registry. */
+/** [Internal] {@code registrar verify}: checks the integrity of a whole registry. */
 @Command(
     name = "verify",
     customSynopsis = "registrar verify [--master=URL | --registry=NAME OPTION...]",

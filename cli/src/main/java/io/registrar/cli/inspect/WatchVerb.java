@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar watch}: polls the registry and prints its changes. */
+/** [Internal] {@code registrar watch}: polls the registry and prints its changes. */
 @Command(
     name = "watch",
     customSynopsis = "registrar watch [KIND] [--master=URL | --registry=NAME OPTION...]",

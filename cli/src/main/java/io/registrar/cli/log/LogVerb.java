@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code registrar log}: inspects a replicated log member's files. Only {@link RecoverVerb} writes.
+ * [Internal] {@code registrar log}: inspects a replicated log member's files. Only {@link
+ * RecoverVerb} writes.
  */
 @Command(
     name = "log",

@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar log recover}: lets an operator make a surviving member the only member. */
+/**
+ * [Internal] {@code registrar log recover}: lets an operator make a surviving member the only
+ * member.
+ */
 @Command(
     name = "recover",
     sortOptions = false,

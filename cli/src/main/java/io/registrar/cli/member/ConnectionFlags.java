@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 
-/** The flags by which a verb finds a master, and logs in there. */
+/** [Internal] The flags by which a verb finds a master, and logs in there. */
 public final class ConnectionFlags {
   private static final URI DEFAULT_MASTER = URI.create("http://127.0.0.1:5050");
 

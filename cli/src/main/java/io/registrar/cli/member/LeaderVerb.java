@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar leader}: transfers leadership to another master. */
+/** [Internal] {@code registrar leader}: transfers leadership to another master. */
 @Command(
     name = "leader",
     sortOptions = false,

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar logging}: shows and changes a running master's log levels. */
+/** [Internal] {@code registrar logging}: shows and changes a running master's log levels. */
 @Command(
     name = "logging",
     sortOptions = false,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP client for a master. Follows a standby's redirect to the leader. */
+/** [Internal] An HTTP client for a master. Follows a standby's redirect to the leader. */
 public final class MasterClient {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);

@@ -15,7 +15,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar member}: lists a storage's members, and changes them one at a time. */
+/**
+ * [Internal] {@code registrar member}: lists a storage's members, and changes them one at a time.
+ */
 @Command(
     name = "member",
     sortOptions = false,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code registrar status}: an overview of a whole cluster, from any of its masters. */
+/** [Internal] {@code registrar status}: an overview of a whole cluster, from any of its masters. */
 @Command(
     name = "status",
     sortOptions = false,

@@ -8,7 +8,9 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code registrar upgrade}: shows a registry's feature level, and finishes an upgrade. */
+/**
+ * [Internal] {@code registrar upgrade}: shows a registry's feature level, and finishes an upgrade.
+ */
 @Command(
     name = "upgrade",
     sortOptions = false,

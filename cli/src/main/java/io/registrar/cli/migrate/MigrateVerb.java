@@ -37,7 +37,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code registrar migrate}: moves a registry through the leader, or offline. */
+/** [Internal] {@code registrar migrate}: moves a registry through the leader, or offline. */
 @Command(
     name = "migrate",
     customSynopsis = {

@@ -25,7 +25,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code registrar accept-loss}: lets all masters lead a storage that lacks commits they saw. */
+/**
+ * [Internal] {@code registrar accept-loss}: lets all masters lead a storage that lacks commits they
+ * saw.
+ */
 @Command(
     name = "accept-loss",
     customSynopsis =

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar snapshot}: saves, inspects and restores snapshot files. */
+/** [Internal] {@code registrar snapshot}: saves, inspects and restores snapshot files. */
 @Command(
     name = "snapshot",
     sortOptions = false,

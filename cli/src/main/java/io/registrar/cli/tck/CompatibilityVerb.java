@@ -22,7 +22,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code registrar compatibility}: the kit's reports of several storages, side by side. */
+/**
+ * [Internal] {@code registrar compatibility}: the kit's reports of several storages, side by side.
+ */
 @Command(
     name = "compatibility",
     sortOptions = false,

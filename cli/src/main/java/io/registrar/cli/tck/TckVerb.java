@@ -26,7 +26,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code registrar tck}: checks that a storage on the class path meets the storage contract. */
+/**
+ * [Internal] {@code registrar tck}: checks that a storage on the class path meets the storage
+ * contract.
+ */
 @Command(
     name = "tck",
     customSynopsis =

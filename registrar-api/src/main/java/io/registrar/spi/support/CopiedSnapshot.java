@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of records that are in memory: copied out of the engine in one step, or part of an
- * immutable state. Each value is cloned when it is handed out (rule 1.4).
+ * [For backend authors] A snapshot of records that are in memory: copied out of the engine in one
+ * step, or part of an immutable state. Each value is cloned when it is handed out (rule 1.4).
  */
 public final class CopiedSnapshot implements Snapshot {
   private final long version;

@@ -3,7 +3,10 @@ package io.registrar.spi.support;
 import io.registrar.spi.DurationText;
 import java.time.Duration;
 
-/** The moment by which a call must end (rule 5.4), on the monotonic clock. Immutable. */
+/**
+ * [For backend authors] The moment by which a call must end (rule 5.4), on the monotonic clock.
+ * Immutable.
+ */
 public final class Deadline {
   /** Short enough for differences of {@link System#nanoTime()} not to overflow. */
   private static final Duration LONGEST = Duration.ofDays(100 * 365);

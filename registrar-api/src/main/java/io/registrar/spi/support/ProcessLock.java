@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a second process, or a second opening in this one, out of a store, and names the holder
- * (rule 6.3). It is an {@link OwnerFile} that fails with the contract's exceptions; the operating
- * system releases it when the process dies.
+ * [For backend authors] Keeps a second process, or a second opening in this one, out of a store,
+ * and names the holder (rule 6.3). It is an {@link OwnerFile} that fails with the contract's
+ * exceptions; the operating system releases it when the process dies.
  */
 public final class ProcessLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessLock.class);

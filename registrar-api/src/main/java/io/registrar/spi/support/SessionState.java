@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a session may still be used, and what its calls throw once it has ended (rules 3.3, 4.3,
- * 5.3 and 6.1). A session passes its calls through it:
+ * [For backend authors] Whether a session may still be used, and what its calls throw once it has
+ * ended (rules 3.3, 4.3, 5.3 and 6.1). A session passes its calls through it:
  *
  * <pre>{@code
  * public long commit(Batch batch, Duration timeout) throws StorageException {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waiting that an interrupt does not cut short (rule 5.4). The thread's interrupt flag is set again
- * on return.
+ * [For backend authors] Waiting that an interrupt does not cut short (rule 5.4). The thread's
+ * interrupt flag is set again on return.
  */
 public final class Uninterruptibly {
   /** A wait with a timeout, such as {@code lock::tryLock} or {@code latch::await}. */

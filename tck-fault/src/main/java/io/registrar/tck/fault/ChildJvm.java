@@ -19,9 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A main class that runs in a JVM of its own, with this one's class path, locale and charset, and
- * with the properties and modules that this one was started with. It communicates through lines on
- * its standard input and output, and can be killed and stopped by real signals.
+ * [For backend authors] A main class that runs in a JVM of its own, with this one's class path,
+ * locale and charset, and with the properties and modules that this one was started with. It
+ * communicates through lines on its standard input and output, and can be killed and stopped by
+ * real signals.
  *
  * <pre>{@code
  * try (ChildJvm child = ChildJvm.start(Master.class, Duration.ofSeconds(30), "--port=0")) {

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * The moment by which something must have happened, on the monotonic clock.
+ * [For backend authors] The moment by which something must have happened, on the monotonic clock.
  *
  * <p>Lengths are multiplied by the system property {@code registrar.tck.timeFactor} (default 1), so
  * that one setting fits all tests to a slow machine. Immutable.

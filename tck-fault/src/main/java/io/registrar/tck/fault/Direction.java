@@ -1,6 +1,6 @@
 package io.registrar.tck.fault;
 
-/** Which way bytes go through a {@link TcpProxy}. */
+/** [For backend authors] Which way bytes go through a {@link TcpProxy}. */
 public enum Direction {
   /** Requests: from the client to the server. */
   TO_SERVER,

@@ -14,7 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Damages closed files: changed bytes, lost tails, older copies. */
+/** [For backend authors] Damages closed files: changed bytes, lost tails, older copies. */
 public final class FileDamage {
   private FileDamage() {}
 

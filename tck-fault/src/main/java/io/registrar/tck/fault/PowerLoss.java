@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates a power loss for a directory. A library preloaded into a process keeps a shadow copy of
- * what the process has synced there. Images made afterwards contain all synced bytes, while all or
- * a random part of the unsynced bytes revert to their last synced value. File names and lengths are
- * never lost, because journaling file systems keep them consistent.
+ * [For backend authors] Simulates a power loss for a directory. A library preloaded into a process
+ * keeps a shadow copy of what the process has synced there. Images made afterwards contain all
+ * synced bytes, while all or a random part of the unsynced bytes revert to their last synced value.
+ * File names and lengths are never lost, because journaling file systems keep them consistent.
  *
  * <p>Needs gcc on Linux. Where it is missing, {@link #of} fails with {@link FaultNotAvailable}, and
  * so the test is aborted with the reason. Not thread-safe.

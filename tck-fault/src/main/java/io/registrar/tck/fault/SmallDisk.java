@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A disk that is easy to fill: a tmpfs of a given size, mounted on a directory.
+ * [For backend authors] A disk that is easy to fill: a tmpfs of a given size, mounted on a
+ * directory.
  *
  * <p>Needs permission to mount. Where it is missing, {@link #mount} fails with {@link
  * FaultNotAvailable}, and so the test is aborted with the reason. Not thread-safe.

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A network between a client and a server on this machine that can be cut, held back and slowed
- * down: by direction, and by bytes.
+ * [For backend authors] A network between a client and a server on this machine that can be cut,
+ * held back and slowed down: by direction, and by bytes.
  *
  * <pre>{@code
  * try (TcpProxy proxy = TcpProxy.to(server)) {

@@ -16,9 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs long histories concurrently, each on its own registry and checked separately. A history
- * mostly waits for a disk or a server, so they overlap well. The first has the seed that is given,
- * each further one the seed after it; any of them can be repeated by giving its own. Immutable.
+ * [Internal] Runs long histories concurrently, each on its own registry and checked separately. A
+ * history mostly waits for a disk or a server, so they overlap well. The first has the seed that is
+ * given, each further one the seed after it; any of them can be repeated by giving its own.
+ * Immutable.
  *
  * @param targets fresh registries, one for each history
  * @param steady the storage for a history's own commits, between its segments: one whose sessions

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A process that runs a workload, prints each call as it begins and ends, and is killed. */
+/**
+ * [Internal] A process that runs a workload, prints each call as it begins and ends, and is killed.
+ */
 public final class HistoryProcess {
   /** Printed once its last call is a commit that was acknowledged; nothing follows but the kill. */
   static final String LAST_WORD = "acknowledged";

@@ -21,8 +21,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A process that contributes to a history while faults are injected into it and its peers. It reads
- * one command per line ({@link JoinedHistory}):
+ * [Internal] A process that contributes to a history while faults are injected into it and its
+ * peers. It reads one command per line ({@link JoinedHistory}):
  *
  * <ul>
  *   <li>{@code run SEED FIRST-BATCH FIRST-CLIENT MILLIS}: clients begin, each call with that

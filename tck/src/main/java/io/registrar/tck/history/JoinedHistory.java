@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What several {@link HistoryWorker}s have done to one registry, put together from their lines, and
- * checked against rules H1 to H11. A segment begins with {@link #begin} and ends with {@link
- * #check}, both with a state that nobody was writing to.
+ * [Internal] What several {@link HistoryWorker}s have done to one registry, put together from their
+ * lines, and checked against rules H1 to H11. A segment begins with {@link #begin} and ends with
+ * {@link #check}, both with a state that nobody was writing to.
  *
  * <p>Each start of a worker's clients is given numbers of its own ({@link #nextRun}), so that batch
  * and client numbers stay unique even if workers are killed. Thread-safe.

@@ -1,7 +1,7 @@
 package io.registrar.tck.report;
 
 /**
- * How one test of the kit ended.
+ * [Internal] How one test of the kit ended.
  *
  * @param rule the rule's number
  * @param test the test's name

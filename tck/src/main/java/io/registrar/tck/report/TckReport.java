@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What the kit found out about a storage, as one page for people, with JSON and Markdown beside it.
+ * [Internal] What the kit found out about a storage, as one page for people, with JSON and Markdown
+ * beside it.
  *
  * @param storage its name, as in {@code --registry=}
  * @param provider the provider's class

@@ -1,6 +1,9 @@
 package io.registrar.tck.report;
 
-/** How a test of the kit ended; of a rule's several tests, the latest in this order counts. */
+/**
+ * [Internal] How a test of the kit ended; of a rule's several tests, the latest in this order
+ * counts.
+ */
 public enum Verdict {
   /** The storage does not declare what it needs, or offers no such fault. */
   NOT_APPLICABLE("not applicable"),
