@@ -79,8 +79,9 @@
          refuses whatever takes them from there without saying so. -->
     <compiler.surroundings>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:UnsafeLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</compiler.surroundings>
 
-    <!-- Tests that take long, or measure, are tagged "full" and run by -Pfull alone. -->
-    <test.excluded>full</test.excluded>
+    <!-- Tests that take more than a few seconds, or need Chromium or promtool, are tagged "slow" and run by -Pslow.
+         Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
+    <test.excluded>slow | full</test.excluded>
 
     <!-- How often a test that has failed is run again before it counts as failed. -->
     <test.secondGoes>1</test.secondGoes>
@@ -618,6 +619,13 @@
       <modules>
         <module>benchmarks/peers</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- Runs only the tests tagged "slow": .ci/run has run the ordinary ones before. -->
+      <id>slow</id>
+      <properties>
+        <test.excluded>!slow</test.excluded>
+      </properties>
     </profile>
     <profile>
       <id>full</id>

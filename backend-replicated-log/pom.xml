@@ -80,7 +80,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <tests.run>campaign | replay | full</tests.run>
+        <tests.run>campaign | replay | full | slow</tests.run>
       </properties>
     </profile>
   </profiles>

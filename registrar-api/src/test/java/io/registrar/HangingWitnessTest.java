@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class HangingWitnessTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void aStorageIsGivenUpAndTheMasterToldAllTheSame() throws Exception {
     ScriptedStorage storage = new ScriptedStorage(Capability.DURABLE);
@@ -82,6 +84,7 @@ class HangingWitnessTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void recoveryGivesUpIfTheFirstWriteHangs() throws Exception {
     Path pipe = directory.resolve(Witness.FILE_NAME + ".new");

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules 8.1 to 8.3. */
@@ -32,6 +33,7 @@ class ElectionTest {
   private static final Candidate A = new Candidate("a", "http://a:5050");
   private static final Candidate B = new Candidate("b", "http://b:5050");
 
+  @Tag("slow")
   @Test
   void oneOfTwoLeadsAndTheOtherFollowsAtOnceWhenItResigns() throws Exception {
     TestDatabase database = TestDatabase.fresh();

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -103,6 +104,7 @@ class FailoverTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void whoIsOnTheNewOneNeverGoesBack() throws Exception {
     try (TcpProxy way = TcpProxy.to(promoted.address());

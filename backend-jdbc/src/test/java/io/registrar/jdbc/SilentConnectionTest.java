@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections from which nothing comes any more, while the server answers new ones. */
@@ -32,6 +33,7 @@ class SilentConnectionTest {
         and state = 'idle' and state_change < clock_timestamp() - interval '1 s'
       """;
 
+  @Tag("slow")
   @Test
   void aCandidateWhoseQuestionIsLostLearnsItLongBeforeItsCampaignIsOver() throws Exception {
     TestDatabase database = TestDatabase.fresh();
@@ -105,6 +107,7 @@ class SilentConnectionTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aTakeoverThatFindsTheHeadLockedFreesItByAnotherConnection() throws Exception {
     TestDatabase database = TestDatabase.fresh();

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class TlsTest {
    * The socket's buffers are full, and the writer waits while it holds TLS's lock, for which an
    * ordinary close would wait too.
    */
+  @Tag("slow")
   @Test
   void aCommitThatTheServerStopsReadingEndsInTimeAndSoDoesTheNext() throws Exception {
     TestDatabase database = TestDatabase.on(server);

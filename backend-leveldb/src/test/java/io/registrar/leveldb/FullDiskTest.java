@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class FullDiskTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void an_opening_asks_for_room_to_merge_everything_while_a_snapshot_is_read() throws Exception {
     mountDisk(200);
@@ -78,6 +80,7 @@ class FullDiskTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void a_second_snapshot_needs_room_and_what_the_first_has_kept_is_room_again() throws Exception {
     mountDisk(200);

@@ -18,6 +18,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers, each a process of its own: some are stopped, some killed. */
@@ -86,6 +87,7 @@ class LagTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aSessionGoesOnWhenTheLeadingServerIsKilled() throws Exception {
     try (Storage storage = Registries.open("zk://" + quorum.addresses() + "/kills")) {

@@ -156,6 +156,7 @@ class LostAnswersTest {
     assertThat(Registries.commit(session, "a", "2")).isEqualTo(1);
   }
 
+  @Tag("slow")
   @Test
   void manyCutsAtRandom() throws Exception {
     cutAtRandom(6, 42);

@@ -23,6 +23,7 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -217,6 +218,7 @@ class RefusalsTest {
         .hasMessageContaining("missing");
   }
 
+  @Tag("slow")
   @Test
   void aBufferThatTheServersDoNotHave() {
     assertThatThrownBy(() -> Registries.open(at("/large"), Map.of("zk_max_buffer", "3000000")))

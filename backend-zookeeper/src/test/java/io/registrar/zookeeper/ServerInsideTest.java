@@ -17,6 +17,7 @@ import java.util.Map;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class ServerInsideTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aSessionOutlivesTheExpiryOfTheZooKeeperSession() throws Exception {
     try (Storage storage = open()) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class AlertsTest {
     assertThat(found("^## (Registrar.*)", MANUAL)).isEqualTo(alerts);
   }
 
+  @Tag("slow")
   @Test
   void eachFiresWhenItShouldAndIsQuietOtherwise() throws Exception {
     assertThat(found("alertname: (.*)", SCENES).stream().distinct().toList())
@@ -56,6 +58,7 @@ class AlertsTest {
   }
 
   /** Its panels ask in Prometheus' language too: as rules they can be checked. */
+  @Tag("slow")
   @Test
   void theDashboardAsksWhatPrometheusUnderstands() throws Exception {
     StringBuilder rules = new StringBuilder("groups:\n  - name: panels\n    rules:\n");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -34,6 +35,7 @@ class BrokenStoragesTest {
     return KillMatrix.rows().stream().map(row -> Arguments.of(row.rule(), row.storage()));
   }
 
+  @Tag("slow")
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "rule {0} rejects {1}")
   @MethodSource("broken")

@@ -51,6 +51,7 @@ class SurroundingsTest {
         Arguments.of("C, US-ASCII, in parallel", ASCII, BESIDE_EACH_OTHER));
   }
 
+  @Tag("slow")
   @ParameterizedTest(name = "{0}")
   @MethodSource("surroundings")
   void whatTextsAreInItsWayIsTheSame(String name, List<String> jvm, List<String> junit)

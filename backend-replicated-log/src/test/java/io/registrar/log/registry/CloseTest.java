@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +103,7 @@ class CloseTest {
   }
 
   /** Not so long for the commit in flight, and then once more for the replica. */
+  @Tag("slow")
   @Test
   void aCloseWaitsForADiskThatHangsNoLongerThanItsReplicaDoes() throws Exception {
     CompletableFuture<Void> diskGoesOn = new CompletableFuture<>();

@@ -39,6 +39,7 @@ class DiskUseTest {
 
   @TempDir private Path root;
 
+  @Tag("slow")
   @Test
   void tenThousandUpdatesOfAHundredRecords() throws Exception {
     assertThat(mostOver(10_000, 100, 8_000, DiskUseTest::letItBeCut)).isLessThan(1);

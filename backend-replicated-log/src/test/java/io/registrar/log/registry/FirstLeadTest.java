@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +135,7 @@ class FirstLeadTest {
     EnsembleTest.put(EnsembleTest.lead(listed(1)), "master", "2");
   }
 
+  @Tag("slow")
   @Test
   void anEmptyLogOfOneMemberDoesNotKeepItsDirectoryFromJoining() throws Exception {
     restore(1);
@@ -150,6 +152,7 @@ class FirstLeadTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void norDoesALearnersCopyOfOne() throws Exception {
     try (LogStorage empty = open(settings(2, Map.of("log_listen", addresses.get(0))));

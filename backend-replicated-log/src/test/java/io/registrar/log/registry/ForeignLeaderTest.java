@@ -10,6 +10,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class ForeignLeaderTest {
 
   @TempDir private Path root;
 
+  @Tag("slow")
   @Test
   void theLeaderOfAnotherLogIsNotTakenForOurs() throws Exception {
     try (TestEnsemble ours = new TestEnsemble(root.resolve("ours"), PACE);

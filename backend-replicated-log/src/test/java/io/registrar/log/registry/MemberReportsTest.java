@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ class MemberReportsTest {
 
   @TempDir private Path root;
 
+  @Tag("slow")
   @Test
   void aDeadVoterIsSilentAndARemovedOneIsNotListed() throws Exception {
     try (TestEnsemble ensemble = three()) {

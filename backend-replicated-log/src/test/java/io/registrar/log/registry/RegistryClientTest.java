@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,7 @@ class RegistryClientTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void theAuthorityAndAllCertificatesAreExchangedUnderWay() throws Exception {
     StorageSession session = EnsembleTest.lead(members.get(0));

@@ -7,6 +7,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ class ShortLeaseTest {
 
   @TempDir private Path root;
 
+  @Tag("slow")
   @Test
   void oneThatIsGivenBackAtOnceIsNotAnnounced() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {
@@ -30,6 +32,7 @@ class ShortLeaseTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void oneWhoseReplicaEndsAtOnceIsOver() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class SnapshotTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aNewMemberLearnsFromTheSnapshot() throws Exception {
     Pace pace = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class StoppedMemberTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void oneWhosePlaceWasFilledTakesIt() throws Exception {
     try (TestEnsemble ensemble = three();

@@ -3,6 +3,7 @@ package io.registrar.log.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ class SimulationTest {
   private static final long SEEDS = Long.getLong("sim.build.seeds", 2_000);
   private static final Set<FaultClass> ALL = FaultClass.all();
 
+  @Tag("slow")
   @Test
   void noSeedBreaksAnInvariant() {
     Campaign campaign = new Campaign(1, SEEDS, ALL, Long.MAX_VALUE);

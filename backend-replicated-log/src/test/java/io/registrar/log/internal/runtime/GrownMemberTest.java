@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ class GrownMemberTest {
 
   private final Lines lines = new Lines();
 
+  @Tag("slow")
   @Test
   void itAsksTheOthersThoughItHadNoneWhenItsProcessBegan() throws Exception {
     try (ReplicaLoop first = start(FIRST, FIRST);

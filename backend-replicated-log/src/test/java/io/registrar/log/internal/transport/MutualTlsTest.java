@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -240,6 +241,7 @@ class MutualTlsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aConnectedMemberIsLockedOutWithItsAuthority() throws IOException {
     for (boolean dials : new boolean[] {true, false}) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.example.fleet.MasterCluster.Member;
 import io.registrar.jdbc.PostgresServer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FailoverTest {
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void anotherLeadsWhenTheLeaderIsKilledAndWhenItIsToldToStop() throws Exception {
     try (MasterCluster cluster = MasterCluster.on(PostgresServer.shared(), directory)) {

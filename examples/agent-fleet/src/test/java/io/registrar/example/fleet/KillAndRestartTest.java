@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class KillAndRestartTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void aMasterThatIsToldToStopAnswersWhatIsInFlightAndEndsWithZero() throws Exception {
     Path work = directory.resolve("work");

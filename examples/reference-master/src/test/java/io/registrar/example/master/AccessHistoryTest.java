@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class AccessHistoryTest {
   }
 
   /** A master that led then has noted the change; the next one, which has seen it too, does not. */
+  @Tag("slow")
   @Test
   void whatIsNotedIsNotNotedAgain() throws Exception {
     try (RunningMaster first = start();

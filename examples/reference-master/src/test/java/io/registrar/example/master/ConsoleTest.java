@@ -14,11 +14,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console in a real browser, at a leader and at a standby. Needs {@code chromium}. */
+@Tag("slow")
 @Timeout(120)
 class ConsoleTest {
   private static final String MARKUP = "<img src=x onerror=document.title='taken'>";

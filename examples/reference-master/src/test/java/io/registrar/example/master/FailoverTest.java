@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class FailoverTest {
 
   @TempDir private Path directory;
 
+  @Tag("slow")
   @Test
   void whoDoesNotComeBackIsUnreachableAndWhoDoesIsNot() throws Exception {
     withAgents(4);

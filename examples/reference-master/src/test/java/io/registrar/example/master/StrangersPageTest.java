@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A stranger's web page, open in a real browser on the master's machine, with the package's sample
  * flags. Needs {@code chromium} on the PATH.
  */
-@Tag("full")
+@Tag("slow")
 @Timeout(240)
 class StrangersPageTest {
   private static final String STRANGER = "stranger.example";

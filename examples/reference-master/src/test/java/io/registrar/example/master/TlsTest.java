@@ -31,6 +31,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class TlsTest {
     certificates = Certificates.make(directory);
   }
 
+  @Tag("slow")
   @Test
   void anAgentLogsInByItsCertificateAndIsRefusedAtTheLog() throws Exception {
     int port = freePort();
@@ -111,6 +113,7 @@ class TlsTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void replacedFilesHoldOnAnOpenConnection() throws Exception {
     Path own = Files.writeString(work.resolve("own.pem"), both("master-1"));
