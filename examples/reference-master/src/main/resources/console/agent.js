@@ -1,59 +1,59 @@
 /** One agent's details, history and actions. */
 import {element} from "./element.js";
-import {path, tryToAsk} from "./ask.js";
-import {to} from "./place.js";
-import {facts, known, moment, part, standing, table} from "./part.js";
-import {duration, machine, pairs, rough, time} from "./words.js";
+import {path, tryGet} from "./http.js";
+import {link} from "./router.js";
+import {agentState, orError, properties, section, table, timestamp} from "./components.js";
+import {duration, machine, pairs, rounded, time} from "./format.js";
 import {attribute} from "./agents.js";
-import {deeds} from "./deed.js";
-import {deedsOf} from "./agent-deeds.js";
-import {planFor} from "./maintenance-deeds.js";
+import {actionBar} from "./actions.js";
+import {actionsFor} from "./agent-actions.js";
+import {scheduleMaintenance} from "./maintenance-actions.js";
 import {entries} from "./history.js";
 
-export async function agent({id}, {master, again}) {
+export async function agent({id}, {master, refresh}) {
   const [record, history, reserved, machines] = await Promise.all([
     path("agent", {id}), path("history", {agent: id, latest: 100}), path("reservations", {agent: id}), "maintenance/status",
-  ].map(tryToAsk));
+  ].map(tryGet));
   return {
     title: `Agent ${id}`,
     content: [
-      known(record, ({agent}) => [
-        deeds(master, agent.state === "GONE" ? [] : [...deedsOf(agent), planFor({hostname: agent.hostname})], again),
-        all(agent),
-        part("Its machine", known(machines, answer => itsMachine(agent.hostname, answer))),
-        part("Reserved on it", known(reserved, ({reservations}) => table("reservations", ["Role", "Resources", "Labels"],
+      orError(record, ({agent}) => [
+        actionBar(master, agent.state === "GONE" ? [] : [...actionsFor(agent), scheduleMaintenance({hostname: agent.hostname})], refresh),
+        details(agent),
+        section("Machine", orError(machines, response => machineStatus(agent.hostname, response))),
+        section("Reservations", orError(reserved, ({reservations}) => table("reservations", ["Role", "Resources", "Labels"],
           reservations.map(one => [one.role, one.role, amounts(one.resources), texts(one.labels)])))),
       ]),
-      part("What was done to it", known(history, entries)),
-      record instanceof Error ? null : element("details", null, element("summary", null, "The record as it is stored"),
+      section("Agent history", orError(history, entries)),
+      record instanceof Error ? null : element("details", null, element("summary", null, "Raw record"),
         element("pre", null, JSON.stringify(record.agent, null, 2))),
     ],
   };
 }
 
-function all(agent) {
-  return facts([
-    ["State", element("span", null, standing(agent), agent.since && [", since ", moment(agent.since)])],
-    ["Work", agent.drain ? drain(agent.drain) : agent.deactivated ? "it is offered none" : undefined],
-    ["Listens at", `${agent.hostname}:${agent.port}`],
+function details(agent) {
+  return properties([
+    ["State", element("span", null, agentState(agent), agent.since && [", since ", timestamp(agent.since)])],
+    ["Scheduling", agent.drain ? drain(agent.drain) : agent.deactivated ? "deactivated" : undefined],
+    ["Address", `${agent.hostname}:${agent.port}`],
     ["Attributes", pairs(agent.attributes).length === 0 ? "none" : pairs(agent.attributes).map(([name, value]) => attribute(name, value))],
     ["Resources", amounts(agent.resources) || "none"],
   ]);
 }
 
 function drain({state, maxGracePeriod, markGone}) {
-  return (state === "DRAINED" ? "it is empty" : "it is being emptied")
-    + (maxGracePeriod ? `; its tasks have ${duration(maxGracePeriod)} to end` : "")
-    + (markGone ? "; then it is marked gone" : "");
+  return (state === "DRAINED" ? "drained" : "draining")
+    + (maxGracePeriod ? `; maximum grace period ${duration(maxGracePeriod)}` : "")
+    + (markGone ? "; will be marked gone" : "");
 }
 
-function itsMachine(hostname, {draining, down}) {
+function machineStatus(hostname, {draining, down}) {
   const own = [...draining, ...down].find(({id}) => [id.hostname, id.ip].includes(hostname.toLowerCase()));
-  const others = element("a", {href: to("agents", undefined, {machine: hostname})}, "All agents on it");
-  if (own === undefined) return element("p", null, `${hostname} is in no maintenance. `, others);
+  const others = element("a", {href: link("agents", undefined, {machine: hostname})}, "All agents on this machine");
+  if (own === undefined) return element("p", null, `No maintenance is scheduled for ${hostname}. `, others);
   return element("p", {class: "warn"},
-    `${machine(own.id)} ${own.mode === "DOWN" ? "is down for maintenance" : "is to go down"} from ${time(own.unavailability.start)}. `, others);
+    `${machine(own.id)} ${own.mode === "DOWN" ? "is down for maintenance" : "is scheduled for maintenance"} from ${time(own.unavailability.start)}. `, others);
 }
 
-const amounts = resources => pairs(resources).map(([name, amount]) => `${rough(amount)} ${name}`).join(", ");
+const amounts = resources => pairs(resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", ");
 const texts = labels => pairs(labels).map(([name, value]) => `${name}=${value}`).join(", ");

@@ -1,19 +1,19 @@
 /** The agent list. The master searches, filters and paginates, because it may be long. */
 import {element} from "./element.js";
-import {ask, path} from "./ask.js";
-import {to} from "./place.js";
-import {standing, table} from "./part.js";
-import {number, pairs, rough} from "./words.js";
+import {get, path} from "./http.js";
+import {link} from "./router.js";
+import {agentState, table} from "./components.js";
+import {number, pairs, rounded} from "./format.js";
 
-const ON_A_PAGE = 50;
-const TYPING_MILLIS = 250;
+const PAGE_SIZE = 50;
+const DEBOUNCE_MILLIS = 250;
 const STATES = ["registered", "unreachable", "gone", "deactivated", "draining", "drained"];
 const FILTERS = ["search", "state", "attribute", "machine"];
 
 export async function agents({parameters}) {
   const filters = Object.fromEntries(FILTERS.map(name => [name, parameters[name] ?? ""]));
   const skip = Math.max(0, Number.parseInt(parameters.skip ?? "0", 10) || 0);
-  const found = await ask(path("agents", {...filters, skip, limit: ON_A_PAGE}));
+  const found = await get(path("agents", {...filters, skip, limit: PAGE_SIZE}));
   return {
     title: "Agents",
     content: [
@@ -21,11 +21,11 @@ export async function agents({parameters}) {
       pager(filters, skip, found),
       table("agents", ["Agent", "State", "Machine", "Attributes", "Resources"], found.agents.map(agent => [
         agent.id,
-        element("a", {href: to("agents", agent.id)}, agent.id),
-        standing(agent),
-        element("a", {href: to("agents", undefined, {machine: agent.hostname})}, agent.hostname),
+        element("a", {href: link("agents", agent.id)}, agent.id),
+        agentState(agent),
+        element("a", {href: link("agents", undefined, {machine: agent.hostname})}, agent.hostname),
         pairs(agent.attributes).map(([name, value]) => attribute(name, value)),
-        pairs(agent.resources).map(([name, amount]) => `${rough(amount)} ${name}`).join(", "),
+        pairs(agent.resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", "),
       ])),
     ],
   };
@@ -33,7 +33,7 @@ export async function agents({parameters}) {
 
 /** An attribute, linked to all agents that have it. */
 export function attribute(name, value) {
-  return [element("a", {class: "chip", href: to("agents", undefined, {attribute: `${name}=${value}`})}, `${name}=${value}`), " "];
+  return [element("a", {class: "chip", href: link("agents", undefined, {attribute: `${name}=${value}`})}, `${name}=${value}`), " "];
 }
 
 /** Filters are kept in the URL, so that results can be shared. */
@@ -41,41 +41,41 @@ function form(filters) {
   const field = (name, label, input) => element("label", null, element("span", null, label), input);
   const typed = (name, label, hint) => field(name, label,
     element("input", {name, type: "search", value: filters[name], placeholder: hint, autocomplete: "off", spellcheck: "false"}));
-  return element("form", {class: "filters", role: "search", "data-key": "filters", oninput: soon, onsubmit: now},
-    typed("search", "Search", "a part of id or host name"),
+  return element("form", {class: "filters", role: "search", "data-key": "filters", oninput: debounce, onsubmit: submit},
+    typed("search", "Search", "agent ID or host name"),
     field("state", "State", element("select", {name: "state"}, element("option", {value: ""}, "any"),
       STATES.map(state => element("option", {value: state, selected: state === filters.state}, state)))),
     typed("attribute", "Attribute", "rack=r1, or rack"),
-    typed("machine", "Machine", "the whole host name"));
+    typed("machine", "Machine", "exact host name"));
 }
 
-let waiting;
+let timer;
 
-function soon(event) {
+function debounce(event) {
   const form = event.currentTarget;
-  clearTimeout(waiting);
-  waiting = setTimeout(() => go(form), TYPING_MILLIS);
+  clearTimeout(timer);
+  timer = setTimeout(() => applyFilters(form), DEBOUNCE_MILLIS);
 }
 
-function now(event) {
+function submit(event) {
   event.preventDefault();
-  clearTimeout(waiting);
-  go(event.currentTarget);
+  clearTimeout(timer);
+  applyFilters(event.currentTarget);
 }
 
-function go(form) {
+function applyFilters(form) {
   const wanted = Object.fromEntries(FILTERS.map(name => [name, form.elements[name].value.trim()]));
-  if (form.isConnected) location.replace(to("agents", undefined, wanted));
+  if (form.isConnected) location.replace(link("agents", undefined, wanted));
 }
 
 function pager(filters, skip, {matching, agents}) {
-  const last = Math.max(0, Math.ceil(matching / ON_A_PAGE) - 1) * ON_A_PAGE;
+  const last = Math.max(0, Math.ceil(matching / PAGE_SIZE) - 1) * PAGE_SIZE;
   const step = (name, skip, isPossible) => isPossible
-    ? element("a", {href: to("agents", undefined, {...filters, skip: skip || undefined})}, name)
+    ? element("a", {href: link("agents", undefined, {...filters, skip: skip || undefined})}, name)
     : element("span", {class: "soft", "aria-hidden": "true"}, name);
   const shown = agents.length === 0 ? "none" : `${number(skip + 1)}–${number(skip + agents.length)}`;
   return element("nav", {class: "pager", "aria-label": "Pages of agents", "data-key": "pager"},
     element("span", {role: "status"}, `${shown} of ${number(matching)}`),
-    step("First", 0, skip > 0), step("Previous", Math.max(0, skip - ON_A_PAGE), skip > 0),
-    step("Next", skip + ON_A_PAGE, skip + agents.length < matching), step("Last", last, skip < last));
+    step("First", 0, skip > 0), step("Previous", Math.max(0, skip - PAGE_SIZE), skip > 0),
+    step("Next", skip + PAGE_SIZE, skip + agents.length < matching), step("Last", last, skip < last));
 }

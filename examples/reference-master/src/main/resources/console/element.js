@@ -4,27 +4,27 @@
  * undefined are left out.
  */
 export function element(name, attributes, ...children) {
-  return filled(document.createElement(name), attributes, children);
+  return populate(document.createElement(name), attributes, children);
 }
 
 /** Creates SVG elements. */
-export function drawn(name, attributes, ...children) {
-  return filled(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
+export function svgElement(name, attributes, ...children) {
+  return populate(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
 }
 
-function filled(made, attributes, children) {
+function populate(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes ?? {})) {
     if (typeof value === "function") {
-      made[name] = value;
+      node[name] = value;
     } else if (value !== false && value !== null && value !== undefined) {
-      made.setAttribute(name, value === true ? "" : value);
+      node.setAttribute(name, value === true ? "" : value);
     }
   }
-  made.append(...present(children));
-  return made;
+  node.append(...flatten(children));
+  return node;
 }
 
 /** Flattens nested children, dropping null, undefined and false. */
-export function present(children) {
+export function flatten(children) {
   return [children].flat(Infinity).filter(child => child !== null && child !== undefined && child !== false);
 }

@@ -1,11 +1,11 @@
 /** Renders the page that the URL names, and refreshes it while it is visible. */
 import {element} from "./element.js";
-import {show} from "./become.js";
-import {here} from "./place.js";
-import {ask, Problem, tryToAsk} from "./ask.js";
-import {say} from "./deed.js";
-import {sentence} from "./words.js";
-import {showCopy, showMaster, showPages, showSilence} from "./head.js";
+import {patch} from "./patch.js";
+import {currentRoute} from "./router.js";
+import {get, RequestError, tryGet} from "./http.js";
+import {showResult} from "./actions.js";
+import {sentence} from "./format.js";
+import {showCopy, showMaster, showPages, showUnreachable} from "./header.js";
 import {overview} from "./overview.js";
 import {agents} from "./agents.js";
 import {agent} from "./agent.js";
@@ -14,79 +14,79 @@ import {roles} from "./roles.js";
 import {frameworks} from "./frameworks.js";
 import {history} from "./history.js";
 
-const PAUSE_MILLIS = 3_000;
+const REFRESH_MILLIS = 3_000;
 const PAGES = {overview, agents, maintenance, roles, frameworks, history};
 
 const main = document.getElementById("main");
-let turn = 0;
+let latestRefresh = 0;
 let timer;
-let answeredAt;
+let updatedAt;
 
 /** Each page maps the location and the shared context to a title and content. */
-function page(place) {
-  return place.page === "agents" && place.id !== undefined ? agent : PAGES[place.page] ?? nowhere;
+function page(route) {
+  return route.page === "agents" && route.id !== undefined ? agent : PAGES[route.page] ?? notFound;
 }
 
-function nowhere(place) {
-  return {title: "Nothing here", content: element("p", null, `There is no page '${place.page}'.`)};
+function notFound(route) {
+  return {title: "Page not found", content: element("p", null, `There is no page '${route.page}'.`)};
 }
 
 /** The page for a location, or an error page. */
-async function shownAt(place, shared) {
+async function load(route, shared) {
   try {
-    return await page(place)(place, shared);
-  } catch (problem) {
-    if (!(problem instanceof Problem) || problem.status === 0) throw problem;
-    return {title: "This cannot be shown", content: element("p", null, sentence(problem.message))};
+    return await page(route)(route, shared);
+  } catch (error) {
+    if (!(error instanceof RequestError) || error.status === 0) throw error;
+    return {title: "Cannot load this page", content: element("p", null, sentence(error.message))};
   }
 }
 
 /** Fetches and renders; only the latest refresh may render. */
-async function again() {
+async function refresh() {
   clearTimeout(timer);
-  const mine = ++turn;
-  const place = here();
+  const thisRefresh = ++latestRefresh;
+  const route = currentRoute();
   try {
-    const coming = tryToAsk("state-summary"); // may be slow on a standby
-    const master = await ask("master");
-    if (mine !== turn) return;
+    const pendingSummary = tryGet("state-summary"); // may be slow on a standby
+    const master = await get("master");
+    if (thisRefresh !== latestRefresh) return;
     showMaster(master);
-    const summary = await coming;
-    const shown = await shownAt(place, {master, summary, again});
-    if (mine !== turn) return;
-    answeredAt = Date.now();
+    const summary = await pendingSummary;
+    const shown = await load(route, {master, summary, refresh});
+    if (thisRefresh !== latestRefresh) return;
+    updatedAt = Date.now();
     showCopy(master, summary);
-    show(main, [element("h1", null, shown.title), shown.content]);
+    patch(main, [element("h1", null, shown.title), shown.content]);
     main.dataset.shows = location.hash; // signals that the page has rendered
-  } catch (problem) {
-    if (mine !== turn) return;
-    showSilence(problem, answeredAt);
-    if (!(problem instanceof Problem)) throw problem;
+  } catch (error) {
+    if (thisRefresh !== latestRefresh) return;
+    showUnreachable(error, updatedAt);
+    if (!(error instanceof RequestError)) throw error;
   } finally {
-    if (mine === turn && !document.hidden) timer = setTimeout(again, PAUSE_MILLIS);
+    if (thisRefresh === latestRefresh && !document.hidden) timer = setTimeout(refresh, REFRESH_MILLIS);
   }
 }
 
 /** Scrolls to the top for a new page, but not when only parameters change. */
-let shownPage = here().page + here().id;
+let shownPage = currentRoute().page + currentRoute().id;
 
 addEventListener("hashchange", async () => {
-  const next = here().page + here().id;
+  const next = currentRoute().page + currentRoute().id;
   const isAnother = next !== shownPage;
   shownPage = next;
   showPages();
-  if (isAnother) say("");
-  await again();
+  if (isAnother) showResult("");
+  await refresh();
   if (isAnother) {
     scrollTo(0, 0);
     main.focus({preventScroll: true});
   }
 });
-document.addEventListener("visibilitychange", () => document.hidden ? clearTimeout(timer) : again());
+document.addEventListener("visibilitychange", () => document.hidden ? clearTimeout(timer) : refresh());
 document.getElementById("skip").onclick = event => {
   event.preventDefault();
   main.focus();
 };
 
 showPages();
-again();
+refresh();

@@ -1,29 +1,29 @@
 /** Machines that are scheduled for maintenance or down. */
 import {element} from "./element.js";
-import {ask} from "./ask.js";
-import {to} from "./place.js";
-import {moment, part, table} from "./part.js";
-import {duration, machine} from "./words.js";
-import {buttons, deeds} from "./deed.js";
-import {bringUp, callOff, planFor, takeDown} from "./maintenance-deeds.js";
+import {get} from "./http.js";
+import {link} from "./router.js";
+import {section, table, timestamp} from "./components.js";
+import {duration, machine} from "./format.js";
+import {actionBar, buttons} from "./actions.js";
+import {bringUp, cancelMaintenance, scheduleMaintenance, takeDown} from "./maintenance-actions.js";
 
-export async function maintenance(place, {master, again}) {
-  const {draining, down} = await ask("maintenance/status");
+export async function maintenance(route, {master, refresh}) {
+  const {draining, down} = await get("maintenance/status");
   const all = [...draining, ...down];
-  const list = (machines, deedsOf) => table("machines", ["Machine", "From", "For", "Schedule", "To do"], machines.map(one => [
+  const list = (machines, actionsFor) => table("machines", ["Machine", "Start", "Duration", "Schedule", "Actions"], machines.map(one => [
     machine(one.id),
-    one.id.hostname ? element("a", {href: to("agents", undefined, {machine: one.id.hostname})}, machine(one.id)) : machine(one.id),
-    moment(one.unavailability.start),
-    one.unavailability.duration ? duration(one.unavailability.duration) : "an end that is not known",
+    one.id.hostname ? element("a", {href: link("agents", undefined, {machine: one.id.hostname})}, machine(one.id)) : machine(one.id),
+    timestamp(one.unavailability.start),
+    one.unavailability.duration ? duration(one.unavailability.duration) : "indefinite",
     one.schedule,
-    buttons(master, deedsOf(one), again),
+    buttons(master, actionsFor(one), refresh),
   ]));
   return {
     title: "Maintenance",
     content: [
-      deeds(master, [planFor({})], again),
-      part("To go down", list(draining, one => [takeDown(one), callOff(one, all.filter(other => other.schedule === one.schedule && other !== one))])),
-      part("Down", list(down, one => [bringUp(one)])),
+      actionBar(master, [scheduleMaintenance({})], refresh),
+      section("Scheduled", list(draining, one => [takeDown(one), cancelMaintenance(one, all.filter(other => other.schedule === one.schedule && other !== one))])),
+      section("Down", list(down, one => [bringUp(one)])),
     ],
   };
 }

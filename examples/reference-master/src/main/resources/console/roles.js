@@ -1,19 +1,19 @@
 /** The quotas and weights of roles. */
-import {tryToAsk} from "./ask.js";
-import {known, part, table} from "./part.js";
-import {pairs, rough} from "./words.js";
+import {tryGet} from "./http.js";
+import {orError, section, table} from "./components.js";
+import {pairs, rounded} from "./format.js";
 
 export async function roles() {
-  const [quota, weights] = await Promise.all(["quota", "weights"].map(tryToAsk));
+  const [quota, weights] = await Promise.all(["quota", "weights"].map(tryGet));
   return {
     title: "Quota and weights",
     content: [
-      part("Quota", known(quota, ({quotas}) => table("quotas", ["Role", "Guaranteed at least", "At most"],
+      section("Quota", orError(quota, ({quotas}) => table("quotas", ["Role", "Guarantee", "Limit"],
         quotas.map(one => [one.role, one.role, amounts(one.guarantees), amounts(one.limits)])))),
-      part("Weights", known(weights, ({weights}) => table("weights", ["Role", "Weight"],
-        weights.map(one => [one.role, one.role, rough(one.weight)])))),
+      section("Weights", orError(weights, ({weights}) => table("weights", ["Role", "Weight"],
+        weights.map(one => [one.role, one.role, rounded(one.weight)])))),
     ],
   };
 }
 
-const amounts = resources => pairs(resources).map(([name, amount]) => `${rough(amount)} ${name}`).join(", ") || "–";
+const amounts = resources => pairs(resources).map(([name, amount]) => `${rounded(amount)} ${name}`).join(", ") || "–";

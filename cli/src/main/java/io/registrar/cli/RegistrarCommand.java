@@ -65,7 +65,7 @@ final class RegistrarCommand implements Callable<Integer> {
         .version("registrar " + Main.class.getPackage().getImplementationVersion());
     Map<String, List<Object>> tasks = new LinkedHashMap<>();
     tasks.put(
-        "Look at a cluster",
+        "Inspect a cluster",
         List.of(
             new StatusVerb(),
             new ListVerb(catalog).spec(),
@@ -73,7 +73,7 @@ final class RegistrarCommand implements Callable<Integer> {
             new HistoryVerb(catalog).spec(),
             new WatchVerb(catalog).spec()));
     tasks.put(
-        "Run a cluster",
+        "Operate a cluster",
         List.of(
             new LeaderVerb(),
             new MemberVerb(),

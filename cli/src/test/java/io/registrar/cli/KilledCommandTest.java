@@ -133,7 +133,7 @@ class KilledCommandTest {
 
   private void requireWhole(Path work) throws Exception {
     assertThat(terminal.succeed("verify", LEVELDB, "--work_dir=" + work))
-        .contains("ACTIVE", "all is as it must be");
+        .contains("ACTIVE", "no problems found");
   }
 
   private static boolean isActive(Optional<RegistryHead> head) {

@@ -109,7 +109,7 @@ class LookCommandTest {
 
   @Test
   void whatIsDamagedIsNamed() throws Exception {
-    assertThat(terminal.succeed("verify", LEVELDB, there)).contains("all is as it must be");
+    assertThat(terminal.succeed("verify", LEVELDB, there)).contains("no problems found");
     try (Storage storage = LevelDbMaster.open(work);
         StorageSession session = storage.acquire("tamperer", Floor.NONE, TIMEOUT)) {
       Header header = session.snapshot().header();

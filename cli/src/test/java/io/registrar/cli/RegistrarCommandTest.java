@@ -24,8 +24,8 @@ class RegistrarCommandTest {
     run("--help");
     assertThat(out.toString())
         .containsSubsequence(
-            "Look at a cluster:\n  status ",
-            "Run a cluster:\n  leader ",
+            "Inspect a cluster:\n  status ",
+            "Operate a cluster:\n  leader ",
             "repair:\n  snapshot ",
             "Test a storage:\n  tck ",
             "\n  compatibility ");

@@ -58,7 +58,7 @@ class SharedStorageTest {
     }
     succeed(back);
     succeed("verify");
-    assertThat(said.toString()).endsWith("ACTIVE: all is as it must be\n");
+    assertThat(said.toString()).endsWith("ACTIVE: no problems found\n");
   }
 
   private Storage open(RegistryName name) throws Exception {

@@ -59,7 +59,7 @@ public final class VerifyVerb extends InspectVerb {
                 head.registry(),
                 found.snapshot().version(),
                 head.state(),
-                findings.isEmpty() ? "all is as it must be" : findings.size() + " damages"));
+                findings.isEmpty() ? "no problems found" : "problems found: " + findings.size()));
     return findings.isEmpty() ? ExitStatus.OK : ExitStatus.NOT_KEPT;
   }
 }

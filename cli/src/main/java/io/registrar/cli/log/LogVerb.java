@@ -83,7 +83,7 @@ public final class LogVerb extends VerbGroup {
     }
     out()
         .println(
-            "A member with other members sets this log aside by itself when it starts, and recovers"
+            "If there are other members, this one moves the log aside at its next start and recovers"
                 + " from them. Keep a copy of the directory.");
     return ExitStatus.NOT_KEPT.status();
   }

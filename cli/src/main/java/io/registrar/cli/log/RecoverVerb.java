@@ -61,7 +61,7 @@ public final class RecoverVerb implements Callable<Integer> {
       log.findings().forEach(out()::println);
       if (mode.decided) {
         Path old = log.forceNewEnsemble();
-        out().println("The old log is kept in " + old + "; what was done is written in");
+        out().println("The old log is kept in " + old + "; the recovery is recorded in");
         out().println(directory.resolve(OfflineLog.RecoveryPlan.NOTE) + ".");
         out()
             .println(
@@ -73,9 +73,9 @@ public final class RecoverVerb implements Callable<Integer> {
       } else {
         out()
             .println(
-                "It would go on alone from there, in a new ensemble. Nothing was written. If no");
-        out().println("other member that is left has a higher version, and a majority is lost for");
-        out().println("good, decide it with --the-others-are-lost-for-good.");
+                "Dry run: nothing was written. This member would become the only one. If no");
+        out().println("other survivor has a higher version, and a majority is permanently lost,");
+        out().println("run this again with --the-others-are-lost-for-good.");
       }
       return ExitStatus.OK.status();
     } catch (IOException e) {

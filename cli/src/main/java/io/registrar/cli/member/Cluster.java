@@ -38,7 +38,7 @@ record Cluster(List<MasterReport> masters) {
     if (leaders.size() > 1) {
       splits.add(
           leaders.size()
-              + " masters lead at once: "
+              + " masters claim to be the leader: "
               + String.join(", ", leaders.values())
               + "; stop all but the one whose records you keep");
     }

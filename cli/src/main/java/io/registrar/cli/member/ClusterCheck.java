@@ -34,19 +34,19 @@ final class ClusterCheck {
   private void lead() {
     found.addAll(cluster.splits());
     if (cluster.leader().isEmpty()) {
-      found.add("no master that answers leads");
+      found.add("no leader among the reachable masters");
     }
   }
 
   private void master(MasterReport master) {
     if (!master.responded()) {
       found.add(
-          "the master at " + master.asked() + " does not tell how it is: " + master.failure());
+          "the master at " + master.asked() + " did not report its status: " + master.failure());
       return;
     }
     String trouble = master.status().path("trouble").asText();
     if (!trouble.isEmpty()) {
-      found.add("the master at " + master.address() + " is kept from standing by: " + trouble);
+      found.add("the master at " + master.address() + " cannot become a standby: " + trouble);
     }
     Duration clock = cluster.clockOffset(master);
     if (clock.abs().compareTo(MAX_CLOCK_SKEW.plus(cluster.clockErrorBound(master))) > 0) {
@@ -85,7 +85,7 @@ final class ClusterCheck {
     int free = Cluster.freePercent(master, flag);
     if (free < MIN_FREE_DISK_PERCENT) {
       found.add(
-          "the disk of --" + flag + " of " + master.address() + " has only " + free + " % left");
+          "the disk of --" + flag + " of " + master.address() + " has only " + free + " % free");
     }
   }
 
@@ -114,8 +114,8 @@ final class ClusterCheck {
 
   private static String meaning(String state) {
     return state.equals("behind")
-        ? "it is catching up, or cannot write to its disk; stop no other one meanwhile"
-        : "it was not heard of late; stop no other one before it is back";
+        ? "it is catching up, or cannot write to its disk; do not stop another member meanwhile"
+        : "no recent contact; do not stop another member until it is back";
   }
 
   /** Allows twice the interval, because a backup may be in progress. */
@@ -132,10 +132,10 @@ final class ClusterCheck {
       long most = 2 * backup.get("intervalSeconds").asLong();
       if (Duration.between(last, now).toSeconds() > most) {
         found.add(
-            "no backup was made since " + last + ", and one is due every " + most / 2 + " seconds");
+            "no backup was made since " + last + ", although the interval is " + most / 2 + " seconds");
       } else if (Duration.between(now, last).toSeconds() > Math.max(most, 60)) {
         found.add(
-            "the last backup is dated " + last + ", in the leader's future: check the clocks");
+            "the last backup is dated " + last + ", ahead of the leader's clock: check the clocks");
       }
     }
   }

@@ -22,7 +22,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
   void print(PrintWriter out) {
     List<String> splits = cluster.splits();
     printProblems(out, splits);
-    line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK LEFT", "CLOCK", "CERTIFICATE");
+    line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK FREE", "CLOCK", "CERTIFICATE");
     for (MasterReport master : cluster.masters()) {
       if (master.responded()) {
         line(
@@ -51,7 +51,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
   }
 
   static void printProblems(PrintWriter out, List<String> problems) {
-    problems.forEach(sentence -> out.println("to look after: " + sentence));
+    problems.forEach(sentence -> out.println("problem: " + sentence));
   }
 
   static ObjectNode problemsAsJson(List<String> problems) {
@@ -79,7 +79,7 @@ record ClusterReport(Cluster cluster, List<String> found) {
         "last backup: "
             + (backup.has("at")
                 ? backup.get("at").asText() + ", version " + backup.path("version").asLong()
-                : backup.has("intervalSeconds") ? "none yet" : "none; --backup_dir makes them"));
+                : backup.has("intervalSeconds") ? "none yet" : "none; set --backup_dir to enable backups"));
   }
 
   private static String diskLeft(MasterReport master) {

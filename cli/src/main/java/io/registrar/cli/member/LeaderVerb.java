@@ -73,7 +73,7 @@ public final class LeaderVerb extends MasterVerb {
               + " seconds; it may lead again. Check with 'registrar status'",
           null);
     }
-    out().println(next.get() + " leads");
+    out().println(next.get() + " is now the leader");
     String requested = handed.path("to").asText(next.get());
     if (!requested.equals(next.get())) {
       err().println("it was elected instead of " + requested + ", the requested successor");

@@ -171,7 +171,7 @@ public final class MasterClient {
       throw new CannotRunException(
           "the master at "
               + master
-              + " cannot be reached, or does not answer ("
+              + " cannot be reached, or does not respond ("
               + e
               + "); is it running, and is --master=URL its address?",
           e);
@@ -182,7 +182,7 @@ public final class MasterClient {
     return new CannotRunException(
         "the response from "
             + master
-            + " broke off, so the outcome is unknown; check with '"
+            + " was interrupted, so the outcome is unknown; check with '"
             + checkCommand
             + "'",
         cause);
@@ -219,7 +219,7 @@ public final class MasterClient {
       throw new CannotRunException(
           "the master at "
               + master
-              + " has not answered ("
+              + " did not respond ("
               + e
               + "), so the outcome is unknown; check with '"
               + checkCommand

@@ -11,7 +11,7 @@ final class MemberTable {
   private MemberTable() {}
 
   static void print(PrintWriter out, JsonNode members) {
-    line(out, "ID", "ROLE", "ADDRESS", "POSITION", "LAG", "HEARD", "STATE", "MASTER");
+    line(out, "ID", "ROLE", "ADDRESS", "POSITION", "LAG", "LAST SEEN", "STATE", "MASTER");
     for (JsonNode member : members) {
       line(
           out,

@@ -110,8 +110,8 @@ public final class MemberVerb extends MasterVerb {
     String flags = answer.path("flags").asText();
     out().println("  " + flags);
     if (flags.contains("@HOST:")) {
-      out().println("with the address at which that member is reached in place of HOST.");
-      out().println("'registrar member move ID@HOST:PORT' tells it to all members once for all.");
+      out().println("Replace HOST with that member's address.");
+      out().println("'registrar member move ID@HOST:PORT' announces it to all members permanently.");
     }
     out().println("Then: registrar member promote " + id);
     return ExitStatus.OK.status();
@@ -143,8 +143,8 @@ public final class MemberVerb extends MasterVerb {
     }
     int id = id("move", place.substring(0, at));
     JsonNode answer = client().ask("PUT", "/members/" + id + "/address", address(place, at));
-    out().println("the members look for member " + id + " at " + place.substring(at + 1));
-    out().println("Its own flags from its next start on:");
+    out().println("member " + id + " now has the address " + place.substring(at + 1));
+    out().println("Use these flags at its next start:");
     out().println("  " + answer.path("flags").asText());
     return ExitStatus.OK.status();
   }
@@ -160,7 +160,7 @@ public final class MemberVerb extends MasterVerb {
           int seconds)
       throws CannotRunException, InterruptedException {
     change("promote", "POST", id, "/promote", seconds);
-    out().println("member " + id + " votes");
+    out().println("member " + id + " is now a voter");
     return ExitStatus.OK.status();
   }
 
@@ -175,7 +175,7 @@ public final class MemberVerb extends MasterVerb {
           int seconds)
       throws CannotRunException, InterruptedException {
     change("remove", "DELETE", id, "", seconds);
-    out().println("member " + id + " does not vote any more; it can be stopped");
+    out().println("member " + id + " is no longer a voter; it can be stopped");
     return ExitStatus.OK.status();
   }
 

@@ -61,14 +61,14 @@ public final class UpgradeVerb extends MasterVerb {
   private void show(JsonNode answer) {
     String level = "the registry is at feature level " + answer.path("level").asInt();
     if (answer.path("finished").asBoolean()) {
-      out().println(level + ", the newest that its master knows; there is nothing to finish");
+      out().println(level + ", the newest that the leader supports; there is nothing to finish");
       return;
     }
-    out().println(level + ", and its master knows level " + answer.path("newest").asInt());
+    out().println(level + "; the leader supports level " + answer.path("newest").asInt());
     answer.path("olderMembers").forEach(member -> out().println(member.asText()));
     if (answer.has("waitsFor")) {
-      out().println("its storage is not there yet: " + answer.path("waitsFor").asText());
+      out().println("the storage is not ready: " + answer.path("waitsFor").asText());
     }
-    out().println("once no older release takes part any more: registrar upgrade finish");
+    out().println("once no master runs an older release, run: registrar upgrade finish");
   }
 }

@@ -163,7 +163,7 @@ public final class MigrateVerb implements Callable<Integer> {
     requireNoLeader(destination); // one that kept leading may not have changed a record yet
     RegistryHead head =
         new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).takeBack(old.place());
-    out().println("the registry " + head.registry() + " is at its old place again");
+    out().println("the registry " + head.registry() + " is back in its old storage");
     out().println(Sharing.UNKNOWN.advice());
     out().println("start the masters with " + old.flags());
   }
@@ -172,7 +172,7 @@ public final class MigrateVerb implements Callable<Integer> {
       throws CannotRunException, StorageException, RegistrarException, InterruptedException {
     if (hasLeft) {
       RegistryHead head = new MovedRegistry(source, destination, RegistryLocation.TIMEOUT).finish();
-      out().println("the registry " + head.registry() + " is at its new place");
+      out().println("the registry " + head.registry() + " is in its new storage");
     } else {
       Progress progress = new ProgressReporter(spec.commandLine().getErr(), "sent");
       try (Registrar registrar = Registrar.recover(source, old.options())) {
@@ -191,7 +191,7 @@ public final class MigrateVerb implements Callable<Integer> {
         .println(
             String.format(
                 Locale.ROOT,
-                "%,d records are at their new place, as registry %s",
+                "%,d records were moved to the new storage, as registry %s",
                 moved.records(),
                 moved.registry()));
   }

@@ -96,7 +96,7 @@ public final class AcceptLossVerb implements Callable<Integer> {
       }
       return ExitStatus.OK.status();
     } catch (StorageException e) {
-      throw new CannotRunException("the loss may not be accepted yet: " + e.getMessage(), e);
+      throw new CannotRunException("the loss may not have been accepted: " + e.getMessage(), e);
     }
   }
 

@@ -139,8 +139,8 @@ final class RestoreVerb implements Callable<Integer> {
             imported.version()));
     out.println(
         replaces()
-            ? "masters that know the registry that was saved accept it, if they have seen no more"
-            : "masters that know the registry that was saved refuse it");
+            ? "masters of the original registry will accept it, unless they saw a later version"
+            : "masters of the original registry will refuse it");
     refusal.ifPresent(
         e -> out.println("the master of this --work_dir refuses it: " + e.getMessage()));
     out.println("start a master: reference-master " + place.flags());

@@ -65,7 +65,7 @@ public final class SnapshotVerb extends VerbGroup {
       throws CannotRunException {
     try {
       SnapshotHeader header = SnapshotFile.verify(file, new ProgressReporter(err(), "verified"));
-      out().println(file + " is whole: " + SnapshotTable.sentence(header));
+      out().println(file + " is valid: " + SnapshotTable.sentence(header));
       return ExitStatus.OK.status();
     } catch (DamagedException e) {
       err().println("registrar snapshot verify: " + e.getMessage());

@@ -56,13 +56,13 @@ final class KitRun implements TestExecutionListener {
     switch (result.getStatus()) {
       case SUCCESSFUL -> {
         if (test.isTest()) {
-          out.println("kept    " + name(test));
+          out.println("passed  " + name(test));
         }
       }
-      case ABORTED -> out.println("------- " + name(test) + ": " + why(result));
+      case ABORTED -> out.println("skipped " + name(test) + ": " + why(result));
       case FAILED -> {
         failures.incrementAndGet();
-        out.println("BROKEN  " + name(test) + ": " + why(result));
+        out.println("FAILED  " + name(test) + ": " + why(result));
       }
     }
   }

@@ -27,11 +27,11 @@ class LeaderVerbTest {
     String master = masters.start(answers);
     assertThat(masters.run(new LeaderVerb(), "transfer", "http://m2", "--master=" + master))
         .isEqualTo(ExitStatus.OK.status());
-    assertThat(masters.printed()).contains("http://m2 leads");
+    assertThat(masters.printed()).contains("http://m2 is now the leader");
     answers.to("GET /status", "{'leader':'http://m3'}");
     assertThat(masters.run(new LeaderVerb(), "transfer", "http://m2", "--master=" + master))
         .isEqualTo(ExitStatus.NOT_KEPT.status());
-    assertThat(masters.printed()).contains("http://m3 leads", "elected instead of http://m2");
+    assertThat(masters.printed()).contains("http://m3 is now the leader", "elected instead of http://m2");
     answers
         .to("GET /status", "{'leader':'http://m1'}")
         .to("POST /leader/transfer", "{'from':'http://m1'}");

@@ -136,7 +136,7 @@ class MemberVerbTest {
   void oneThatMovesIsToldToAll() {
     assertThat(run(standby, "move", "4@h9:4")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("PUT /members/4/address{\"address\":\"h9:4\"}");
-    assertThat(out.toString()).contains("look for member 4 at h9:4", "--log_replica_id=4");
+    assertThat(out.toString()).contains("member 4 now has the address h9:4", "--log_replica_id=4");
   }
 
   @Test
@@ -150,7 +150,7 @@ class MemberVerbTest {
   void aChangeShowsWhatItWaitsFor() {
     assertThat(run(leader, "promote", "4", "--seconds=7")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("POST /members/4/promote?seconds=7");
-    assertThat(out.toString()).contains("it is 9 behind", "member 4 votes");
+    assertThat(out.toString()).contains("it is 9 behind", "4 is now a voter");
   }
 
   @Test
@@ -164,7 +164,7 @@ class MemberVerbTest {
   @Test
   void anAnswerThatBreaksOffIsNotTakenForDone() {
     assertThat(run(leader, "remove", "1")).isEqualTo(ExitStatus.CANNOT_RUN.status());
-    assertThat(err.toString()).contains("broke off", "registrar member list");
+    assertThat(err.toString()).contains("was interrupted", "registrar member list");
     assertThat(out.toString()).doesNotContain("does not vote");
   }
 

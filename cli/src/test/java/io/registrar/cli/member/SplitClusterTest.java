@@ -35,10 +35,10 @@ class SplitClusterTest {
     second.to("GET /status", status("leading", "a", 2));
     assertThat(masters.run(new StatusVerb(), both)).isEqualTo(PROBLEM);
     assertThat(masters.printed())
-        .startsWith("to look after: 2 masters lead at once")
-        .containsOnlyOnce("to look after");
+        .startsWith("problem: 2 masters claim to be the leader")
+        .containsOnlyOnce("problem: ");
     assertThat(masters.run(new MemberVerb(), "list", "--check", both)).isEqualTo(PROBLEM);
-    assertThat(masters.printed()).startsWith("to look after: 2 masters lead at once");
+    assertThat(masters.printed()).startsWith("problem: 2 masters claim to be the leader");
   }
 
   @Test

@@ -41,7 +41,7 @@ class StatusVerbTest {
         .containsPattern("(?m)^" + second + " +standby ")
         .containsPattern("(?m)^2 +voter +h2:2 +9 +0 +0.1s ago +healthy +" + second)
         .contains("replicated_log, version 8, epoch 2, 7 records", "last backup: 2026-")
-        .doesNotContain("to look after");
+        .doesNotContain("problem: ");
     assertThat(masters.asked).as("each once").hasSize(2);
   }
 
@@ -63,10 +63,10 @@ class StatusVerbTest {
         .extracting(JsonNode::asText)
         .anySatisfy(said -> assertThat(said).contains("member 2 is silent"))
         .anySatisfy(said -> assertThat(said).contains("--tls_cert", "expires in 2 days"))
-        .anySatisfy(said -> assertThat(said).contains("--work_dir", "only 5 % left"))
+        .anySatisfy(said -> assertThat(said).contains("--work_dir", "only 5 % free"))
         .anySatisfy(said -> assertThat(said).contains("no backup was made since"))
         .anySatisfy(said -> assertThat(said).contains("clock of " + second, "behind the leader's"))
-        .anySatisfy(said -> assertThat(said).contains(gone, "does not tell how it is"))
+        .anySatisfy(said -> assertThat(said).contains(gone, "did not report its status"))
         .hasSize(6);
   }
 
@@ -78,7 +78,7 @@ class StatusVerbTest {
     standby.to("GET /status", standingBy(first, second, Instant.now()));
     assertThat(masters.run(new StatusVerb(), "--master=" + first))
         .isEqualTo(ExitStatus.NOT_KEPT.status());
-    assertThat(masters.printed()).contains("in the leader's future");
+    assertThat(masters.printed()).contains("ahead of the leader's clock");
   }
 
   @Test
@@ -102,7 +102,7 @@ class StatusVerbTest {
     standby.to("GET /status", standingBy("", alone, Instant.now()));
     assertThat(masters.run(new StatusVerb(), "--master=" + alone))
         .isEqualTo(ExitStatus.NOT_KEPT.status());
-    assertThat(masters.printed()).contains("to look after: no master that answers leads");
+    assertThat(masters.printed()).contains("problem: no leader among the reachable masters");
     assertThat(masters.run(new StatusVerb(), "--master=http://127.0.0.1:1"))
         .isEqualTo(ExitStatus.CANNOT_RUN.status());
     assertThat(masters.printed()).contains("cannot be reached");

@@ -60,7 +60,7 @@ class UpgradeVerbTest {
         "{'level':1,'newest':2,'finished':false,'olderMembers':['member 3 is old'],'waitsFor':'x'}";
     assertThat(run("status")).isEqualTo(ExitStatus.OK.status());
     assertThat(out.toString())
-        .contains("level 1, and its master knows level 2", "member 3 is old", "not there yet: x")
+        .contains("level 1; the leader supports level 2", "member 3 is old", "not ready: x")
         .contains("registrar upgrade finish");
     assertThat(run("finish", "--seconds=7")).isEqualTo(ExitStatus.NOT_KEPT.status());
     assertThat(asked).containsExactly("GET /upgrade", "POST /upgrade?seconds=7");

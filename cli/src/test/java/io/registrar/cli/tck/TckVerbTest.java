@@ -24,7 +24,7 @@ class TckVerbTest {
   void aStorageKnownByItsNameIsKilledInProcessesOfItsOwn() throws Exception {
     String said =
         tck(ExitStatus.NOT_KEPT, "--registry=leveldb", "--only=1.2,2.2", "--time_factor=4");
-    assertThat(said).contains("kept    " + A_RULE).doesNotContain("BROKEN");
+    assertThat(said).contains("passed  " + A_RULE).doesNotContain("FAILED");
     TckReport report = TckReport.read(directory.resolve("report/report.json"));
     assertThat(report.storage()).isEqualTo("leveldb");
     assertThat(report.verdict("2.2")).contains(Verdict.KEPT);
@@ -45,7 +45,7 @@ class TckVerbTest {
     // Only a storage in files can be damaged; one that keeps none is not what it was told to be.
     String said =
         tck(ExitStatus.NOT_KEPT, "--registry=in_memory", "--only=7.1,2.5", "--files=data");
-    assertThat(said).contains("BROKEN  rule_7_1_", "the same command with --only=rule_7_1_");
+    assertThat(said).contains("FAILED  rule_7_1_", "the same command with --only=rule_7_1_");
     assertThat(said).contains("tests show a broken rule");
   }
 

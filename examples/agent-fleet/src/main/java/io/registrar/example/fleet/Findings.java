@@ -57,8 +57,8 @@ final class Findings {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%,d as acknowledged, %,d of unknown outcome and as they may be, %,d given up since they did"
-            + " not come back, %,d wrong; %,d agents of others not compared (%s)",
+        "%,d match, %,d consistent with an unanswered request, %,d marked unreachable after a"
+            + " failover, %,d wrong; %,d agents outside this fleet ignored (%s)",
         certain,
         either,
         markedUnreachable,

@@ -158,13 +158,13 @@ final class Fleet {
         }
         case VIOLATION -> {
           fleetCounters.broken(
-              "the master answered "
+              "invalid response "
                   + answer
-                  + " to agent "
+                  + " for agent "
                   + agent
-                  + ", which it knew as "
+                  + ": its state was "
                   + expected.before()
-                  + " and was asked to make "
+                  + ", and the request was for "
                   + expected.target());
           busy.remove(agent);
         }

@@ -75,9 +75,9 @@ final class FleetCheck {
     if (!population.claims(id)) {
       findings.others++;
     } else if (number.isEmpty() || !expectedStates.knows(number.getAsInt())) {
-      findings.problem("forged: " + id + " is in the registry, and never asked to be");
+      findings.problem("unexpected: " + id + " is in the registry, but never registered");
     } else if (!seen.add(number.getAsInt())) {
-      findings.problem("forged: " + id + " is in the registry twice");
+      findings.problem("unexpected: " + id + " is in the registry twice");
     } else {
       compare(number.getAsInt(), record);
     }
@@ -96,7 +96,7 @@ final class FleetCheck {
               + population.id(agent)
               + " should be "
               + account.possible()
-              + ", and is "
+              + ", but is "
               + record);
     }
   }
@@ -132,7 +132,7 @@ final class FleetCheck {
               + population.id(agent)
               + " was acknowledged as "
               + account.possible()
-              + ", and is not in the registry");
+              + ", but is not in the registry");
     }
   }
 

@@ -199,8 +199,8 @@ public final class Main implements Callable<Integer> {
     double seconds = (System.nanoTime() - start) / 1e9;
     System.out.printf(
         Locale.ROOT,
-        "agent-fleet: %,d acknowledged in %.1f s (%,.0f/s), %d unanswered and asked again,"
-            + " %d restarts seen, %d answers that cannot be%n",
+        "agent-fleet: %,d acknowledged in %.1f s (%,.0f/s), %d unanswered and retried,"
+            + " %d restarts seen, %d invalid responses%n",
         fleetCounters.acknowledged,
         seconds,
         fleetCounters.acknowledged / seconds,

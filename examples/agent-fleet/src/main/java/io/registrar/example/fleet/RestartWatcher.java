@@ -107,7 +107,7 @@ final class RestartWatcher {
             fleetCounters.unknown,
             fleetCounters.restarts,
             fleetCounters.violationCount() > 0
-                ? ", " + fleetCounters.violationCount() + " answers that cannot be"
+                ? ", " + fleetCounters.violationCount() + " invalid responses"
                 : "",
             fleet.isPaused() ? "; the master is unavailable" : "");
     progress.println(TimedLine.now(TimedLine.Level.INFO, text));

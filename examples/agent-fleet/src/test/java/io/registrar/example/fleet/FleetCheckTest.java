@@ -38,7 +38,7 @@ class FleetCheckTest {
     assertThat(findings.problems()).isEmpty();
     assertThat(findings.isClean()).isTrue();
     assertThat(findings.others).isEqualTo(1);
-    assertThat(findings.toString()).contains("3 as acknowledged", "version 9");
+    assertThat(findings.toString()).contains("3 match", "version 9");
   }
 
   @Test
@@ -50,7 +50,7 @@ class FleetCheckTest {
   @Test
   void anAgentThatNeverAskedIsForged() throws IOException {
     record(1, 0, "REGISTERED");
-    assertThat(check().problems()).singleElement().asString().startsWith("forged: fleet-1-S1 ");
+    assertThat(check().problems()).singleElement().asString().startsWith("unexpected: fleet-1-S1 ");
   }
 
   @Test
@@ -87,7 +87,7 @@ class FleetCheckTest {
     acknowledge(1, FIRST);
     record(1, 0, "UNREACHABLE").put("since", "2026-01-01T00:00:00Z");
     assertThat(check().problems()).isEmpty();
-    assertThat(check().toString()).contains("0 as acknowledged", "1 given up");
+    assertThat(check().toString()).contains("0 match", "1 marked unreachable");
     acknowledge(2, new AgentStatus(Presence.REGISTERED, 1));
     record(2, 0, "UNREACHABLE").put("since", "2026-01-01T00:00:00Z");
     assertThat(check().problems()).singleElement().asString().startsWith("changed: fleet-1-S2 ");

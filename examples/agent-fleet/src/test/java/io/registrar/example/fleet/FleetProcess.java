@@ -95,7 +95,7 @@ final class FleetProcess implements AutoCloseable {
   Findings check() throws IOException, InterruptedException {
     process.stop();
     try {
-      if (process.errorText().contains("answers that cannot be")) {
+      if (process.errorText().contains("invalid responses")) {
         throw new AssertionError("a master broke its word: " + process.errorText());
       }
       Findings findings = fleetCommands.check();

@@ -50,7 +50,7 @@ class KillAndRestartTest {
       assertThat(fleetCounters.restarts).isEqualTo(2);
       Findings findings = fleetCommands.check();
       assertThat(findings.problems()).isEmpty();
-      assertThat(findings.toString()).startsWith(AGENTS + " as acknowledged, 0 of unknown");
+      assertThat(findings.toString()).startsWith(AGENTS + " match, 0 consistent");
       assertThat(master.terminate()).isZero();
     } finally {
       master.close();

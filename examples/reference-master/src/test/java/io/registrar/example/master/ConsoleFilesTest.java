@@ -55,7 +55,7 @@ class ConsoleFilesTest {
           .filter(named -> !files.containsKey(named) && !next.contains(named))
           .forEach(next::add);
     }
-    assertThat(files).hasSizeGreaterThan(20).containsKeys("/console/style.css", "/console/ask.js");
+    assertThat(files).hasSizeGreaterThan(20).containsKeys("/console/style.css", "/console/http.js");
     files.forEach(
         (path, text) ->
             assertThat(text.replace(DRAWINGS, "")).as(path).doesNotContain("://", "innerHTML"));

@@ -82,9 +82,9 @@ class ConsoleTest {
   @Test
   void theFirstPageSaysWhoLeadsAndHowManyAgentsThereAre() {
     browser.open(leader.address() + "/");
-    assertThat(browser.awaitText("Done last"))
-        .contains("leads", "registered\n61", "Agents registered", "agent draining")
-        .contains("electing has no members of its own");
+    assertThat(browser.awaitText("Recent changes"))
+        .contains("leader", "registered\n61", "Agents registered", "agent draining")
+        .contains("electing storage has no member list");
   }
 
   @Test
@@ -111,25 +111,25 @@ class ConsoleTest {
     browser.open(leader.address() + "/#/agents?search=img");
     browser.awaitText("1–1 of 1");
     browser.press("a/b " + MARKUP);
-    assertThat(browser.awaitText("What was done to it"))
+    assertThat(browser.awaitText("Agent history"))
         .contains("Agent a/b " + MARKUP, "rack=" + MARKUP, "agent draining");
   }
 
   @Test
   void anAgentIsDeactivatedByWhoHasLoggedInOnceTheQuestionIsAnswered() {
     browser.open(leader.address() + "/#/agents/agent-7");
-    assertThat(browser.awaitText("Log in to change something")).contains("Deactivate…");
-    assertThat(browser.run("document.querySelector('.deeds button').disabled").asBoolean())
+    assertThat(browser.awaitText("Log in to make changes")).contains("Deactivate…");
+    assertThat(browser.run("document.querySelector('.actions button').disabled").asBoolean())
         .isTrue();
     browser.sendWith(Map.of("Authorization", keys.header("operator").orElseThrow()));
-    browser.awaitText("you are operator");
+    browser.awaitText("logged in as operator");
     browser.press("Deactivate…");
     browser.awaitText("Deactivate agent-7?");
     browser.press("Cancel");
     browser.press("Deactivate…");
     assertThat(deactivated()).as("it was only asked").isFalse();
-    browser.press("Deactivate it");
-    browser.awaitText("agent-7 is offered no new work.");
+    browser.press("Deactivate agent");
+    browser.awaitText("agent-7 is deactivated.");
     assertThat(deactivated()).isTrue();
     await().untilAsserted(() -> assertThat(browser.awaitText("Reactivate…")).contains("operator"));
     assertThat(leader.get("/history?agent=agent-7").json().at("/entries/0/principal").asText())
@@ -143,11 +143,11 @@ class ConsoleTest {
   @Test
   void aStandbyShowsItsCopyAndItsAgeAndWhereTheLeaderIs() {
     browser.open(standby.address() + "/#/agents/agent-3");
-    assertThat(browser.awaitText("What you see is a copy"))
-        .contains("stands by", "s old", "The leader is at " + leader.address())
-        .contains("Changes are made at the leader", "rack=r0");
+    assertThat(browser.awaitText("Showing a cached copy"))
+        .contains("standby", "s old", "The leader is at " + leader.address())
+        .contains("Make changes on the leader", "rack=r0");
     browser.open(standby.address() + "/#/overview");
-    assertThat(browser.awaitText("Done last")).contains("registered\n61", "Only the leader knows");
+    assertThat(browser.awaitText("Recent changes")).contains("registered\n61", "only on the leader");
   }
 
   @Test

@@ -148,7 +148,7 @@ final class MigrateResource implements Resource {
   private static String summary(Moved moved) {
     return String.format(
         Locale.ROOT,
-        "%,d records are at their new place, as registry %s; changes were held for %d ms",
+        "%,d records were moved to the new storage, as registry %s; changes were held for %d ms",
         moved.records(),
         moved.registry(),
         moved.held().toMillis());

@@ -1,12 +1,12 @@
-/** Numbers, times and amounts as people read them. */
-const NOT_KNOWN = "–";
+/** Formats numbers, times and sizes. */
+const UNKNOWN = "–";
 const SECOND = 1;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
 export function number(value, digits = 0) {
-  return value === undefined || value === null ? NOT_KNOWN : value.toLocaleString("en", {maximumFractionDigits: digits});
+  return value === undefined || value === null ? UNKNOWN : value.toLocaleString("en", {maximumFractionDigits: digits});
 }
 
 /** Turns a master's message, which is lower case with no full stop, into a sentence. */
@@ -19,37 +19,37 @@ export function count(value, noun) {
   return `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
 
-/** To three places at most, however large it is. */
-export function rough(value) {
+/** Rounds to about three significant digits. */
+export function rounded(value) {
   return number(value, value >= 100 ? 0 : value >= 10 ? 1 : 2);
 }
 
 export function bytes(value) {
-  return value >= 1e9 ? `${rough(value / 1e9)} GB` : value >= 1e6 ? `${rough(value / 1e6)} MB` : `${rough(value / 1e3)} kB`;
+  return value >= 1e9 ? `${rounded(value / 1e9)} GB` : value >= 1e6 ? `${rounded(value / 1e6)} MB` : `${rounded(value / 1e3)} kB`;
 }
 
 /** Formats a duration in the most suitable unit. */
-export function span(seconds) {
+export function elapsed(seconds) {
   if (seconds < 2 * MINUTE) return `${number(seconds)} s`;
   if (seconds < 2 * HOUR) return `${number(seconds / MINUTE)} min`;
   return seconds < 2 * DAY ? `${number(seconds / HOUR)} h` : `${number(seconds / DAY)} days`;
 }
 
-/** A time of the registry, in the zone that all masters share. */
+/** Formats a timestamp in UTC. */
 export function time(iso) {
   return iso.replace("T", " ").replace(/(\.\d+)?Z$/, " UTC");
 }
 
 export function ago(iso) {
   const seconds = (Date.now() - Date.parse(iso)) / 1000;
-  return seconds < 0 ? `in ${span(-seconds)}` : `${span(seconds)} ago`;
+  return seconds < 0 ? `in ${elapsed(-seconds)}` : `${elapsed(seconds)} ago`;
 }
 
 /** A duration such as PT1H30M, as the master writes it. */
 export function duration(iso) {
   const parts = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?)?$/.exec(iso);
   if (parts === null) return iso;
-  const named = ["days", "h", "min", "s"].map((unit, place) => parts[place + 1] && `${parts[place + 1]} ${unit}`);
+  const named = ["days", "h", "min", "s"].map((unit, index) => parts[index + 1] && `${parts[index + 1]} ${unit}`);
   return named.filter(Boolean).join(" ") || "0 s";
 }
 

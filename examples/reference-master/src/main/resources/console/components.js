@@ -1,16 +1,16 @@
 /** Reusable page components. */
 import {element} from "./element.js";
-import {ago, time} from "./words.js";
+import {ago, time} from "./format.js";
 
-/** A part of a page under a heading of its own. */
-export function part(title, ...content) {
+/** A page section with a heading. */
+export function section(title, ...content) {
   return element("section", {"data-key": title}, element("h2", null, title), content);
 }
 
 /** Renders a response or its error, so that an unknown value never appears as zero. */
-export function known(answer, tell) {
-  if (!(answer instanceof Error)) return tell(answer);
-  return element("p", {class: "soft"}, answer.isTheLeaders ? "Only the leader knows this." : `Not known: ${answer.message}.`);
+export function orError(response, render) {
+  if (!(response instanceof Error)) return render(response);
+  return element("p", {class: "soft"}, response.isLeaderOnly ? "Available only on the leader." : `Unavailable: ${response.message}.`);
 }
 
 /** Numbers with their names: [name, text, address or nothing, tone or nothing]. */
@@ -21,7 +21,7 @@ export function tiles(numbers) {
 }
 
 /** A list of names and values. */
-export function facts(rows) {
+export function properties(rows) {
   return element("dl", {class: "facts"}, rows.filter(([, value]) => value !== undefined).map(([name, value]) =>
     [element("dt", null, name), element("dd", null, value)]));
 }
@@ -36,23 +36,23 @@ export function facts(rows) {
 export function table(caption, columns, rows) {
   if (rows.length === 0) return element("p", {class: "soft"}, `No ${caption}.`);
   return element("table", {role: "table"},
-    element("caption", {class: "heard"}, caption),
+    element("caption", {class: "sr-only"}, caption),
     element("thead", {role: "rowgroup"}, element("tr", {role: "row"},
       columns.map(name => element("th", {role: "columnheader", scope: "col"}, name)))),
     element("tbody", {role: "rowgroup"}, rows.map(([key, ...values]) =>
-      element("tr", {role: "row", "data-key": key}, values.map((value, place) =>
-        element("td", {role: "cell", "data-name": columns[place]}, element("div", null, value)))))));
+      element("tr", {role: "row", "data-key": key}, values.map((value, index) =>
+        element("td", {role: "cell", "data-name": columns[index]}, element("div", null, value)))))));
 }
 
 /** A time, and how long ago that was. */
-export function moment(iso) {
+export function timestamp(iso) {
   return element("time", {datetime: iso, title: time(iso)}, ago(iso));
 }
 
 /** An agent's state as text; the colour adds no information. */
-export function standing(agent) {
+export function agentState(agent) {
   const tones = {REGISTERED: "good", UNREACHABLE: "warn", GONE: "soft"};
-  const work = agent.drain ? agent.drain.state.toLowerCase() : agent.deactivated ? "deactivated" : undefined;
+  const scheduling = agent.drain ? agent.drain.state.toLowerCase() : agent.deactivated ? "deactivated" : undefined;
   return element("span", null, element("span", {class: `state ${tones[agent.state] ?? ""}`}, agent.state.toLowerCase()),
-    work && `, ${work}`);
+    scheduling && `, ${scheduling}`);
 }

@@ -1,5 +1,5 @@
 /** The location within the console, taken from the URL fragment, such as #/agents?state=gone. */
-export function here() {
+export function currentRoute() {
   const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const [page, ...rest] = path.split("/");
   return {
@@ -10,14 +10,14 @@ export function here() {
 }
 
 /** The address of a page, or of one thing on it. */
-export function to(page, id, parameters) {
+export function link(page, id, parameters) {
   const given = Object.entries(parameters ?? {}).filter(([, value]) => value !== undefined && value !== "");
   return "#/" + page + (id === undefined ? "" : "/" + encodeURIComponent(id))
     + (given.length > 0 ? "?" + new URLSearchParams(given) : "");
 }
 
 /** The same page on another master's console. Only web addresses become links. */
-export function at(master) {
+export function linkOn(master) {
   return /^https?:/.test(master) ? master.replace(/\/$/, "") + "/" + location.hash : undefined;
 }
 

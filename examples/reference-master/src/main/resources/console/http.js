@@ -1,0 +1,67 @@
+/** The HTTP client. It contacts only this master. */
+const READ_TIMEOUT_MILLIS = 10_000;
+
+/** Longer than the commit timeout, so that the outcome of a change is known. */
+const WRITE_TIMEOUT_MILLIS = 60_000;
+
+/** Omits any credentials in the URL that the page was opened with. */
+const BASE_URL = location.origin + location.pathname;
+
+/** A failed request with a readable message; the status is 0 if there was no response. */
+export class RequestError extends Error {
+  constructor(message, status) {
+    super(message);
+    this.status = status;
+  }
+
+  /** Whether only the leader can answer. */
+  get isLeaderOnly() {
+    return this.status === 307;
+  }
+}
+
+/** A path with parameters; those that are empty are left out. */
+export function path(name, parameters) {
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined && value !== "");
+  return name + (given.length > 0 ? "?" + new URLSearchParams(given) : "");
+}
+
+/** Reads a resource; throws a RequestError. */
+export function get(resource) {
+  return send("GET", resource);
+}
+
+/** Reads a resource; returns a RequestError on failure. */
+export function tryGet(resource) {
+  return get(resource).catch(error => {
+    if (error instanceof RequestError) return error;
+    throw error;
+  });
+}
+
+/** Sends a change as the logged-in user; throws a RequestError. */
+export function change(method, resource, body) {
+  return send(method, resource, body);
+}
+
+async function send(method, resource, body) {
+  let response;
+  try {
+    response = await fetch(new URL(resource, BASE_URL), {
+      method,
+      body: body === undefined ? undefined : JSON.stringify(body),
+      headers: body === undefined ? {} : {"Content-Type": "application/json"},
+      cache: "no-store",
+      redirect: "manual",
+      signal: AbortSignal.timeout(method === "GET" ? READ_TIMEOUT_MILLIS : WRITE_TIMEOUT_MILLIS),
+    });
+  } catch (failure) {
+    throw new RequestError(`no response from this master (${failure.message.toLowerCase()})`, 0);
+  }
+  if (response.type === "opaqueredirect") {
+    throw new RequestError("this master is not the leader", 307);
+  }
+  const json = await response.json().catch(() => ({error: `the response (HTTP ${response.status}) is not JSON`}));
+  if (!response.ok) throw new RequestError(json.error ?? `HTTP ${response.status}`, response.status);
+  return json;
+}

@@ -1,0 +1,27 @@
+/** The local status of this master, as opposed to the shared records. */
+import {element} from "./element.js";
+import {properties, timestamp} from "./components.js";
+import {bytes, elapsed} from "./format.js";
+
+const EXPIRY_WARNING_SECONDS = 14 * 86_400;
+const MIN_FREE_FRACTION = 0.1;
+
+export function masterStatus({state, since, release, trouble, backup, certificates = {}, disks = {}}) {
+  return properties([
+    ["Warning", trouble && element("span", {class: "warn"}, trouble)],
+    [state === "leading" ? "Became leader" : "Became standby", since && timestamp(since)],
+    ["Version", release],
+    ["Last backup", backup && (backup.at ? timestamp(backup.at) : "none yet")],
+    ...Object.entries(disks).map(([flag, disk]) => [`Disk (${flag})`, free(disk)]),
+    ...Object.entries(certificates).map(([flag, until]) => [`Certificate (${flag})`, validUntil(until)]),
+  ]);
+}
+
+function free({freeBytes, totalBytes}) {
+  return element("span", {class: freeBytes < MIN_FREE_FRACTION * totalBytes && "bad"}, `${bytes(freeBytes)} of ${bytes(totalBytes)} free`);
+}
+
+function validUntil(until) {
+  const left = (Date.parse(until) - Date.now()) / 1000;
+  return element("span", {class: left < EXPIRY_WARNING_SECONDS && "bad"}, left < 0 ? "expired" : `expires in ${elapsed(left)}`);
+}
