@@ -84,7 +84,7 @@
     <test.excluded>slow | full</test.excluded>
 
     <!-- How often a test that has failed is run again before it counts as failed. -->
-    <test.secondGoes>1</test.secondGoes>
+    <test.reruns>1</test.reruns>
 
     <!-- The published version that -Prelease compares the API with, once there is one. The module "releases"
          compares it with the released commits in every build. -->
@@ -545,7 +545,7 @@
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <!-- What fails and then passes is printed as a flake, and is a defect to be looked at first: see CONTRIBUTING.md. -->
-          <rerunFailingTestsCount>${test.secondGoes}</rerunFailingTestsCount>
+          <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
           <systemPropertyVariables>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
             <junit.jupiter.execution.parallel.enabled>${test.rulesBesideEachOther}</junit.jupiter.execution.parallel.enabled>
@@ -631,7 +631,7 @@
       <id>full</id>
       <properties>
         <test.excluded>none</test.excluded>
-        <test.secondGoes>0</test.secondGoes>
+        <test.reruns>0</test.reruns>
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>

@@ -42,7 +42,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void aLoneCallerPerformsItItself() throws Exception {
+  void singleCallerCommitsOnItsOwnThread() throws Exception {
     recover();
     assertThat(registrar.applyAndWait(edit -> whoAmI(edit, "a1"), Principal.MASTER).toString())
         .contains(Thread.currentThread().getName());
@@ -52,7 +52,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void theWriterPerformsItWhereAnInterruptCouldDoHarm() throws Exception {
+  void writerThreadCommitsIfInterruptsAreUnsafe() throws Exception {
     Registrar careful =
         Registrar.recover(
             new ScriptedStorage(),
@@ -106,7 +106,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void whatHappensToTheCommitIsToldAsEver() throws Exception {
+  void commitFailuresReachTheCaller() throws Exception {
     recover();
     storage.thenFail(new UnavailableException("the cable is out"));
     assertThatThrownBy(() -> admit("a1"))
@@ -126,7 +126,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void aFencedLeaderEndsByIt() throws Exception {
+  void fencingEndsTheRegistrar() throws Exception {
     recover();
     storage.thenFail(new FencedException("epoch 9 leads"));
     assertThatThrownBy(() -> admit("a1")).isInstanceOf(RegistrarEndedException.class);
@@ -137,7 +137,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void whoCameMeanwhileIsToldThatItEnded() throws Exception {
+  void queuedCallerSeesTheRegistrarEnd() throws Exception {
     recover();
     ScriptedStorage.Gate gate = new ScriptedStorage.Gate();
     storage.then(
@@ -156,7 +156,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void whoeverDrivesAStorageThatIsGivenUpIsToldWhatTheOthersAre() throws Exception {
+  void committingCallerGetsTheSameErrorWhenTheStorageIsAbandoned() throws Exception {
     recover(Duration.ofMillis(50));
     ScriptedStorage.Gate gate = new ScriptedStorage.Gate();
     storage.then(
@@ -179,7 +179,7 @@ class ApplyAndWaitTest {
   }
 
   @Test
-  void whoIsInterruptedBeforeDoesNothing() throws Exception {
+  void alreadyInterruptedCallerAppliesNothing() throws Exception {
     recover();
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> admit("a1")).isInstanceOf(InterruptedException.class);

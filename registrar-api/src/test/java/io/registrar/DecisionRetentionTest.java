@@ -47,7 +47,7 @@ class DecisionRetentionTest {
   }
 
   @Test
-  void thoseOfAnEarlierReleaseAreNotThinnedEvenBetweenNewOnes() {
+  void decisionsOfAnEarlierReleaseAreNotPruned() {
     decide("set", "new", "a");
     decide("set", "new", "a");
     decide("set", "last", "a");
@@ -64,7 +64,7 @@ class DecisionRetentionTest {
   }
 
   @Test
-  void oneFromTheFutureExpiresWithTheNextAndNotBefore() {
+  void futureDatedDecisionExpiresWithTheNext() {
     registry.clock().advance(Duration.ofDays(3650));
     for (int i = 0; i < 40; i++) {
       decide("set", "future", "absent");

@@ -31,7 +31,7 @@ class HangingWitnessTest {
 
   @Tag("slow")
   @Test
-  void aStorageIsGivenUpAndTheMasterToldAllTheSame() throws Exception {
+  void storageIsAbandonedAndTheMasterIsStillNotified() throws Exception {
     ScriptedStorage storage = new ScriptedStorage(Capability.DURABLE);
     Registrar registrar = recover(storage);
     Path pipe = directory.resolve(Witness.FILE_NAME + ".new");
@@ -72,7 +72,7 @@ class HangingWitnessTest {
   }
 
   @Test
-  void whoIsToldOfTheEndFindsTheWitnessWritten() throws Exception {
+  void witnessIsWrittenBeforeTheEndIsReported() throws Exception {
     ScriptedStorage storage = new ScriptedStorage(Capability.DURABLE);
     try (Registrar registrar = recover(storage)) {
       registrar.apply(new AdmitAgent("a1", INFO), Principal.MASTER).get(10, TimeUnit.SECONDS);

@@ -44,7 +44,7 @@ class HistoryTest {
   }
 
   @Test
-  void whatCannotBeRememberedIsTheFaultOfItsOperationAlone() throws Exception {
+  void unstorableEntryFailsOnlyItsOperation() throws Exception {
     try (Registrar registrar = Registrar.recover(storage, options().build())) {
       ScriptedStorage.Gate gate = storage.thenWait();
       registrar.apply(new AdmitAgent("a0", INFO), Principal.MASTER);
@@ -88,7 +88,7 @@ class HistoryTest {
 
   /** Pushed out of the ring by routine, a decision is still told, until its time has come. */
   @Test
-  void whoDecidedIsKnownLongAfterRoutineWork() throws Exception {
+  void decisionsOutliveRoutineEntries() throws Exception {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2030-01-01T00:00:00Z"));
     Clock clock =
         new Clock() {

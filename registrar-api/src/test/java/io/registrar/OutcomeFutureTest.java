@@ -17,7 +17,7 @@ class OutcomeFutureTest {
   private final OutcomeFuture<String> future = new OutcomeFuture<>(new Patience());
 
   @Test
-  void whoWaitsIsToldWhenItIsSettledAndWhatIsChainedRunsWhenItCompletes() throws Exception {
+  void waitersWakeOnSettleAndCallbacksRunOnComplete() throws Exception {
     List<Thread> ranOn = new ArrayList<>();
     CompletableFuture<Void> all =
         CompletableFuture.allOf(future).thenRun(() -> ranOn.add(Thread.currentThread()));
@@ -38,7 +38,7 @@ class OutcomeFutureTest {
   }
 
   @Test
-  void aFailureReachesWhoWaits() {
+  void failureReachesWaiters() {
     future.completeExceptionally(new IllegalStateException("no"));
     assertThatThrownBy(future::get)
         .isInstanceOf(ExecutionException.class)
@@ -46,7 +46,7 @@ class OutcomeFutureTest {
   }
 
   @Test
-  void whoWaitsIsWokenWithoutBeingSettledFirst() throws Exception {
+  void waitersWakeOnCompleteWithoutSettle() throws Exception {
     Thread teller = new Thread(() -> future.complete("late"));
     CompletableFuture<String> got = CompletableFuture.supplyAsync(future::join);
     teller.start();

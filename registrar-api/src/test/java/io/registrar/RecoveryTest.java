@@ -115,7 +115,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aStoreSetBackIsRefused() throws Exception {
+  void rolledBackStoreIsRefused() throws Exception {
     admitThree();
     ScriptedStorage old = storage;
     storage = new ScriptedStorage(Capability.DURABLE);
@@ -143,7 +143,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aStorageThatForgetsKeepsNoWitness() throws Exception {
+  void nonDurableStorageKeepsNoWitness() throws Exception {
     storage = new ScriptedStorage();
     admitThree();
     assertThat(work.resolve("registry.witness")).doesNotExist();

@@ -113,7 +113,7 @@ class RegistrarFailureTest {
   }
 
   @Test
-  void anUnknownOutcomeEndsItAndEveryoneIsToldWhich() throws Exception {
+  void unknownOutcomeEndsTheRegistrarAndEachCallerGetsItsOutcome() throws Exception {
     recover();
     ScriptedStorage.Gate gate = new ScriptedStorage.Gate();
     storage.then(

@@ -56,7 +56,7 @@ class RegistrarTest {
   }
 
   @Test
-  void whatWaitsDuringACommitGoesIntoTheNextOneTogether() throws Exception {
+  void operationsQueuedDuringACommitAreBatched() throws Exception {
     recover();
     ScriptedStorage.Gate gate = storage.thenWait();
     CompletableFuture<Outcome<Agent>> first = registrar.apply(new AdmitAgent("a0", INFO), ALICE);
@@ -206,7 +206,7 @@ class RegistrarTest {
   }
 
   @Test
-  void whatMakesHistoryIsRememberedWithWhoDidIt() throws Exception {
+  void historyRecordsThePrincipal() throws Exception {
     recover();
     perform(new AdmitAgent("a1", INFO));
     perform(new RemoveAgent("a1"));

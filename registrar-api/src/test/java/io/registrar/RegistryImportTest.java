@@ -68,7 +68,7 @@ class RegistryImportTest {
   }
 
   @Test
-  void allRecordsComeIntoARegistryOfItsOwnFarAhead() throws Exception {
+  void importCreatesANewRegistryAtAMuchHigherVersion() throws Exception {
     Imported imported = fill(target, Role.COPY);
     assertThat(imported.head().registry()).isNotEqualTo(RegistryHead.of(source()).registry());
     assertThat(imported.head().origin())
@@ -136,7 +136,7 @@ class RegistryImportTest {
   }
 
   @Test
-  void whatIsNotEmptyIsLeftAsItIs() throws Exception {
+  void nonEmptyTargetIsLeftUnchanged() throws Exception {
     long version = old.read(TIMEOUT).version();
     long epoch = old.read(TIMEOUT).epoch();
     assertThatThrownBy(() -> fill(old, Role.SUCCESSOR))
@@ -148,7 +148,7 @@ class RegistryImportTest {
 
   /** Cut off after each of its commits in turn, it goes on there, and nobody leads a part. */
   @Test
-  void whatWasCutOffIsFinishedByTheSameSourceAlone() throws Exception {
+  void interruptedImportResumesOnlyFromTheSameSource() throws Exception {
     for (int commits = 0; commits < 4; commits++) {
       ScriptedStorage broken = new ScriptedStorage(Capability.DURABLE);
       broken.usualBatch(new BatchSize(Limits.LEAST_BATCH_BYTES, 2));

@@ -167,7 +167,7 @@ class RegistryMoveTest {
 
   /** The target fails at each of its commits in turn, the last of which makes it active. */
   @Test
-  void whateverIsCutOffIsFinishedByTheSameAgain() throws Exception {
+  void interruptedMoveIsFinishedByARerun() throws Exception {
     for (int commits = 0; commits < 4; commits++) {
       ScriptedStorage from = new ScriptedStorage(Capability.DURABLE);
       ScriptedStorage to = small();
@@ -199,7 +199,7 @@ class RegistryMoveTest {
   }
 
   @Test
-  void aMoveThatNobodyHasLedAfterIsTakenBack() throws Exception {
+  void moveCanBeUndoneBeforeTheTargetIsLed() throws Exception {
     Registrar leader = Registrar.recover(old, in("old"));
     admit(leader, "a1");
     move(target).run(leader);

@@ -14,7 +14,7 @@ class SubmissionQueueTest {
   private final SubmissionQueue queue = new SubmissionQueue(3);
 
   @Test
-  void isBoundedByWhatWaits() {
+  void isBoundedByQueuedOperations() {
     assertThat(offer()).isTrue();
     assertThat(offer()).isTrue();
     assertThat(offer()).isTrue();
@@ -24,7 +24,7 @@ class SubmissionQueueTest {
   }
 
   @Test
-  void companyIsWaitedForUntilItIsThere() throws Exception {
+  void lingersUntilMoreOperationsArrive() throws Exception {
     offer();
     Thread writer = new Thread(() -> queue.awaitAtLeast(2, AN_HOUR));
     writer.start();
@@ -35,7 +35,7 @@ class SubmissionQueueTest {
   }
 
   @Test
-  void companyIsNotWaitedForLongerThanSaid() {
+  void lingerTimesOut() {
     offer();
     long start = System.nanoTime();
     queue.awaitAtLeast(2, TimeUnit.MILLISECONDS.toNanos(2));
@@ -44,7 +44,7 @@ class SubmissionQueueTest {
   }
 
   @Test
-  void companyIsNotWaitedForOnceItIsClosed() {
+  void closeEndsLingering() {
     offer();
     queue.close();
     queue.awaitAtLeast(2, AN_HOUR);

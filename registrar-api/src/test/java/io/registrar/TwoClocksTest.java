@@ -23,7 +23,7 @@ class TwoClocksTest {
   }
 
   @Test
-  void aloneNothingIsOldBeforeItWasWatchedForSoLong() {
+  void withOneClockNothingExpiresBeforeItWasObservedThatLong() {
     own.advance(MONTH);
     assertThat(clocks.oldBefore(WEEK)).isEqualTo(Instant.MIN);
     pass(WEEK.minusNanos(1));
@@ -34,7 +34,7 @@ class TwoClocksTest {
   }
 
   @Test
-  void ofTwoClocksTheOneThatIsBehindCounts() {
+  void earlierOfTwoClocksCounts() {
     clocks.read(BEGIN.minus(MONTH));
     assertThat(clocks.oldBefore(WEEK)).isEqualTo(BEGIN.minus(MONTH).minus(WEEK));
     assertThat(clocks.ahead()).contains(MONTH);
@@ -46,7 +46,7 @@ class TwoClocksTest {
   }
 
   @Test
-  void anOperatorsWordCountsBeforeTheOtherClock() {
+  void operatorConfirmationOverridesTheOtherClock() {
     clocks.read(BEGIN.minus(MONTH));
     clocks.confirm(BEGIN);
     clocks.read(BEGIN.minus(MONTH));

@@ -40,7 +40,7 @@ class UpgradeTest {
   }
 
   @Test
-  void programsTakeTurnsUntilTheOperatorsWord() throws Exception {
+  void releasesAlternateUntilTheUpgradeIsFinished() throws Exception {
     for (int program : new int[] {NOW, NEXT, NOW, NEXT}) {
       try (Registrar registrar = lead(program)) {
         write(registrar, storage.committed.size());
@@ -85,7 +85,7 @@ class UpgradeTest {
   }
 
   @Test
-  void aWordThatWasNotWrittenWasNotGiven() throws Exception {
+  void uncommittedFinishHasNoEffect() throws Exception {
     lead(NOW).close();
     try (Registrar registrar = lead(NEXT)) {
       storage.thenFail(new UnavailableException("cut off"));
@@ -97,7 +97,7 @@ class UpgradeTest {
   }
 
   @Test
-  void theNextLeaderCompletesWhatTheStorageWasKeptFrom() throws Exception {
+  void nextLeaderCompletesAnInterruptedStorageUpgrade() throws Exception {
     lead(NOW).close();
     try (Registrar registrar = lead(NEXT)) {
       storage.upgradesFail.add(new UnavailableException("cut off"));
@@ -114,7 +114,7 @@ class UpgradeTest {
   }
 
   @Test
-  void aRegistryBeginsAtTheNewestLevelOfWhoFoundsIt() throws Exception {
+  void newRegistryStartsAtItsCreatorsNewestLevel() throws Exception {
     try (Registrar registrar = lead(NEXT)) {
       assertThat(registrar.upgradeStatus().isFinished()).isTrue();
       assertThat(registrar.applyAndWait(new RemoveFramework("none"), Principal.MASTER))

@@ -38,7 +38,7 @@ class WarmRegistryTest {
   }
 
   @Test
-  void whatWasFollowedIsNotReadAgain() throws Exception {
+  void followedRecordsAreNotReadAgain() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
       first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
       first.applyAndWait(new AdmitAgent("a2", INFO), ALICE);
@@ -60,7 +60,7 @@ class WarmRegistryTest {
   }
 
   @Test
-  void aCopyThatIsNotTheRegistryIsNotBelieved() throws Exception {
+  void divergentCopyIsDiscarded() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
       warm = WarmRegistry.follow(storage, options("m2"));
       awaitCopy(copy -> copy.version() > 0);
@@ -76,7 +76,7 @@ class WarmRegistryTest {
   }
 
   @Test
-  void whoIsTooFarBehindReadsAnew() throws Exception {
+  void laggingFollowerReloads() throws Exception {
     try (Registrar first = Registrar.recover(storage, options("m1"))) {
       warm = WarmRegistry.follow(storage, options("m2"));
       awaitCopy(copy -> copy.version() > 0);
@@ -90,7 +90,7 @@ class WarmRegistryTest {
   }
 
   @Test
-  void whoWaitsForACopyIsToldThatItMustNotBeLed() throws Exception {
+  void waiterLearnsThatTheRegistryMustNotBeLed() throws Exception {
     Registrar.recover(storage, options("m1")).close();
     storage.loseHeaders();
     warm = WarmRegistry.follow(storage, options("m2"));
@@ -99,7 +99,7 @@ class WarmRegistryTest {
 
   /** It asks the storage nothing: the leader may have taken the majority with it. */
   @Test
-  void whoFollowsLearnsThatTheRegistryHasMoved() throws Exception {
+  void followerLearnsThatTheRegistryHasMoved() throws Exception {
     Registrar first = Registrar.recover(storage, options("m1"));
     warm = WarmRegistry.follow(storage, options("m2"));
     assertThat(warm.awaitCopy(PATIENCE)).isTrue();
@@ -121,7 +121,7 @@ class WarmRegistryTest {
   }
 
   @Test
-  void whoWaitsForACopyGetsIt() throws Exception {
+  void waiterGetsTheCopy() throws Exception {
     Registrar.recover(storage, options("m1")).close();
     warm = WarmRegistry.follow(storage, options("m2"));
     assertThat(warm.awaitCopy(PATIENCE)).isTrue();

@@ -55,7 +55,7 @@ class WrongClockTest {
   }
 
   @Test
-  void norDoThoseFromBeforeTheClockWasCorrected() throws Exception {
+  void stampsFromBeforeAClockCorrectionDoNotExpireEarly() throws Exception {
     SettableClock clock = new SettableClock(SLOW);
     try (Registrar slow = lead(clock)) {
       apply(slow, NOTE);
@@ -69,7 +69,7 @@ class WrongClockTest {
   }
 
   @Test
-  void norDoThoseOfAClockThatWasSetBack() throws Exception {
+  void stampsOfAClockThatWasSetBackDoNotExpireEarly() throws Exception {
     SettableClock clock = new SettableClock(RIGHT);
     try (Registrar slow = lead(clock)) {
       clock.advance(LAG.negated());

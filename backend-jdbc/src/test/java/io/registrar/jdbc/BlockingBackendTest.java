@@ -45,7 +45,7 @@ class BlockingBackendTest {
   }
 
   @Test
-  void anothersForgottenTransactionIsEndedOnceThatIsGranted() throws Exception {
+  void idleTransactionOfAnotherUserIsTerminatedOnceGranted() throws Exception {
     try (Connection holding = logIn(person);
         Statement statement = holding.createStatement();
         Waiting waiting = new Waiting(logIn(master));
@@ -71,7 +71,7 @@ class BlockingBackendTest {
   }
 
   @Test
-  void aCommitThatWaitsForAStandbyIsLetBe() throws Exception {
+  void commitWaitingForAStandbyIsNotTerminated() throws Exception {
     try (Waiting committing = new Waiting(logIn(master));
         Waiting waiting = new Waiting(logIn(master));
         Handle looking = Jdbi.open(logIn(master))) {

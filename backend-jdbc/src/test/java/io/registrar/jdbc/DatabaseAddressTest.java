@@ -36,7 +36,7 @@ class DatabaseAddressTest {
   }
 
   @Test
-  void theOrderIsAnyWhereTheLoadIsToBeBalanced() {
+  void loadBalancingRandomizesTheHostOrder() {
     String hosts = IntStream.range(0, 50).mapToObj(i -> "h" + i).collect(Collectors.joining(","));
     DatabaseAddress ordered = DatabaseAddress.parse("jdbc:postgresql://" + hosts + "/db");
     DatabaseAddress balanced =

@@ -113,7 +113,7 @@ class ElectionTest {
   }
 
   @Test
-  void aLeaseThatNobodyRenewsIsTakenThoughAClockThatWasSetBackLetsItRunOn() throws Exception {
+  void unrenewedLeaseIsTakenOverAfterTheClockIsSetBack() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     database.open().close();
     database.sql(
@@ -137,7 +137,7 @@ class ElectionTest {
   }
 
   @Test
-  void aCampaignInVainAsksNothingForWhichNoTimeIsLeft() {
+  void failedCampaignSendsNoQueryAfterItsDeadline() {
     for (int millis = 0; millis <= 1000; millis++) {
       Duration left = Duration.ofMillis(millis);
       Duration forAnswer = left.minus(LeaseElection.pauseOf(left));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** TLS is told how long a closing may take; a plain one waits for nobody ({@code TlsTest} too). */
 class EndableSocketsTest {
   @Test
-  void onlyTlsGoesByTheBound() throws Exception {
+  void lingerAppliesOnlyToTls() throws Exception {
     try (Socket socket = new EndableSockets().createSocket()) {
       assertThat(socket.getSoLinger()).isEqualTo(1);
       assertThat(socket.getOption(StandardSocketOptions.SO_LINGER)).as("the kernel's").isNegative();

@@ -52,7 +52,7 @@ class FailoverTest {
   }
 
   @Test
-  void theNewOneIsTakenWhoeverComesFirst() throws Exception {
+  void newPrimaryIsChosenInAnyHostOrder() throws Exception {
     for (String hosts : List.of(hosts(old, promoted), hosts(promoted, old))) {
       try (Storage storage = open(hosts)) {
         assertThat(TestDatabase.records(storage)).containsEntry("a", "after");
@@ -61,7 +61,7 @@ class FailoverTest {
   }
 
   @Test
-  void oneThatIsSilentKeepsNobodyFromTheNewOne() throws Exception {
+  void unresponsiveHostDoesNotBlockTheNewPrimary() throws Exception {
     old.suspend();
     try (Storage storage = open(hosts(old, promoted))) {
       assertThat(TestDatabase.records(storage)).containsEntry("a", "after");
@@ -71,7 +71,7 @@ class FailoverTest {
   }
 
   @Test
-  void whoRemembersTheNewOneWaitsForIt() throws Exception {
+  void masterThatSawTheNewPrimaryWaitsForIt() throws Exception {
     Map<String, Long> remembered;
     try (Storage storage = open(hosts(promoted))) {
       remembered = storage.toRemember();
@@ -90,7 +90,7 @@ class FailoverTest {
   }
 
   @Test
-  void theOldOneIsAcceptedOnPurpose() throws Exception {
+  void oldPrimaryCanBeAcceptedExplicitly() throws Exception {
     Map<String, Long> remembered;
     try (Storage storage = open(hosts(promoted))) {
       remembered = storage.toRemember();
@@ -106,7 +106,7 @@ class FailoverTest {
 
   @Tag("slow")
   @Test
-  void whoIsOnTheNewOneNeverGoesBack() throws Exception {
+  void masterNeverReturnsToTheOldPrimary() throws Exception {
     try (TcpProxy way = TcpProxy.to(promoted.address());
         Storage storage = open("127.0.0.1:" + way.address().getPort() + "," + hosts(old))) {
       StorageSession session = TestDatabase.lead(storage);

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 /** A pooler between the master and the server. */
 class PoolerProbeTest {
   @Test
-  void oneThatKeepsSessionsIsAsGoodAsNone() throws Exception {
+  void sessionPoolerIsAccepted() throws Exception {
     TestDatabase database = TestDatabase.fresh();
-    try (PoolingRelay pooler = pooler(database, PoolingRelay.Mode.SESSION);
+    try (PoolingProxy pooler = pooler(database, PoolingProxy.Mode.SESSION);
         Storage storage = database.open(through(pooler, database));
         Connection person = database.server().connect(database.name());
         Statement statement = person.createStatement()) {
@@ -31,9 +31,9 @@ class PoolerProbeTest {
   }
 
   @Test
-  void oneThatHandsOutSessionsByTransactionIsRefused() throws Exception {
+  void transactionPoolerIsRefused() throws Exception {
     TestDatabase database = TestDatabase.fresh();
-    try (PoolingRelay pooler = pooler(database, PoolingRelay.Mode.TRANSACTION)) {
+    try (PoolingProxy pooler = pooler(database, PoolingProxy.Mode.TRANSACTION)) {
       for (int attempt = 0; attempt < 3; attempt++) {
         assertThatThrownBy(() -> database.open(through(pooler, database)).close())
             .isInstanceOf(IncompatibleException.class)
@@ -44,7 +44,7 @@ class PoolerProbeTest {
   }
 
   @Test
-  void whatItDoesNotKnowIsToBeIgnoredThere() {
+  void unknownStartupParametersMustBeIgnoredByThePooler() {
     SQLException refused =
         new SQLException("FATAL: unsupported startup parameter: search_path", "08P01");
     assertThat(PoolerProbe.explained(refused).getMessage())
@@ -69,12 +69,12 @@ class PoolerProbeTest {
     }
   }
 
-  private static PoolingRelay pooler(TestDatabase database, PoolingRelay.Mode mode)
+  private static PoolingProxy pooler(TestDatabase database, PoolingProxy.Mode mode)
       throws Exception {
-    return new PoolingRelay(database.server().address(), mode);
+    return new PoolingProxy(database.server().address(), mode);
   }
 
-  private static Map<String, String> through(PoolingRelay pooler, TestDatabase database) {
+  private static Map<String, String> through(PoolingProxy pooler, TestDatabase database) {
     return Map.of("jdbc_url", PostgresServer.url(pooler.address(), database.name()));
   }
 }

@@ -49,7 +49,7 @@ class ServerFailureTest {
           CompletableFuture.supplyAsync(committing::untilStopped);
       for (Fault fault : new Fault[] {server::kill, server::stopImmediately, this::killBackends}) {
         committing.awaitMore(30);
-        fault.strike();
+        fault.inject();
         server.resume();
         committing.awaitMore(30);
       }
@@ -82,7 +82,7 @@ class ServerFailureTest {
   }
 
   @Test
-  void whoeverWaitsForAServerIsConnectedWhenItIsBack() throws Exception {
+  void waitingCallerReconnectsWhenTheServerReturns() throws Exception {
     JdbcSettings settings =
         JdbcSettings.of(TestDatabase.on(server).settings(Map.of()), TableVersion.ALL);
     ServerIdentityGuard system = new ServerIdentityGuard("registry", Optional.empty());
@@ -196,7 +196,7 @@ class ServerFailureTest {
 
   /** What a test does to a server. */
   private interface Fault {
-    void strike() throws Exception;
+    void inject() throws Exception;
   }
 
   /** Commits again and again, and keeps what it was told. */

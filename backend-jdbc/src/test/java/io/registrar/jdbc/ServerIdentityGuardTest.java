@@ -32,7 +32,7 @@ class ServerIdentityGuardTest {
   }
 
   @Test
-  void whatAnEarlierStartHasSeenCounts() throws Exception {
+  void timelineSeenBeforeARestartCounts() throws Exception {
     guard.expect(head(7, 2), server(7, 2));
     guard.recall(Map.of("system_id", 7L, "timeline", 4L));
     assertThat(guard.isReplaced(server(7, 2))).isTrue();
@@ -44,7 +44,7 @@ class ServerIdentityGuardTest {
 
   /** An upgrade to a new major version begins a new system at timeline 1. */
   @Test
-  void whatWasSeenOfAnotherSystemDoesNot() throws Exception {
+  void timelineOfAnotherSystemIsIgnored() throws Exception {
     guard.expect(head(8, 1), server(8, 1));
     guard.recall(Map.of("system_id", 7L, "timeline", 4L));
     guard.require(server(8, 1));
@@ -63,7 +63,7 @@ class ServerIdentityGuardTest {
   }
 
   @Test
-  void whatIsNotSaidIsNotHeldAgainstAServer() throws Exception {
+  void missingIdentityDoesNotRejectAServer() throws Exception {
     guard.expect(head(7, 3), server(0, 0));
     guard.require(server(7, 0));
     guard.require(server(0, 3));

@@ -35,7 +35,7 @@ class SilentConnectionTest {
 
   @Tag("slow")
   @Test
-  void aCandidateWhoseQuestionIsLostLearnsItLongBeforeItsCampaignIsOver() throws Exception {
+  void candidateDetectsALostQueryBeforeItsCampaignEnds() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     String url = database.url() + "?ApplicationName=waiting";
     try (Storage one = database.open();
@@ -81,7 +81,7 @@ class SilentConnectionTest {
   }
 
   @Test
-  void aQuietSessionGivesSignsOfLife() throws Exception {
+  void idleSessionSendsKeepalives() throws Exception {
     TestDatabase database = TestDatabase.fresh();
     try (TcpProxy network = TcpProxy.to(database.server().address());
         Storage storage =

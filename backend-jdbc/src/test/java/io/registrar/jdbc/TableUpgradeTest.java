@@ -54,7 +54,7 @@ class TableUpgradeTest {
   }
 
   @Test
-  void theyGrowAtTheOperatorsWordWhileMastersWrite() throws Exception {
+  void upgradesOnRequestWhileMastersWrite() throws Exception {
     try (Storage old = database.open();
         Storage standby = openNext();
         Storage leading = openNext()) {
@@ -81,7 +81,7 @@ class TableUpgradeTest {
   }
 
   @Test
-  void severalAtOnceTakeTheStepOnce() throws Exception {
+  void concurrentUpgradesApplyOnce() throws Exception {
     database.open().close();
     List<CompletableFuture<Void>> upgrades = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
@@ -103,7 +103,7 @@ class TableUpgradeTest {
   }
 
   @Test
-  void oneThatIsCutOffLeavesWhatWasThere() throws Exception {
+  void interruptedUpgradeChangesNothing() throws Exception {
     try (Storage storage = openNext()) {
       write(storage, "1");
       try (Connection reading = database.server().connect(database.name());
@@ -125,7 +125,7 @@ class TableUpgradeTest {
   }
 
   @Test
-  void registriesThatShareThemGoTogether() throws Exception {
+  void registriesSharingTablesAreUpgradedTogether() throws Exception {
     Storage other =
         next.open(database.settings(new RegistryName("other"), Map.of()), TestDatabase.TIMEOUT);
     try (other;

@@ -51,7 +51,7 @@ class TlsTest {
   }
 
   @Test
-  void aServerThatProvesWhoItIsIsTalkedToInSecretAndAnotherIsRefused() throws Exception {
+  void trustedServerIsUsedOverTlsAndAnUntrustedOneIsRefused() throws Exception {
     TestCertificate foreign = TestCertificate.create(directory.resolve("foreign"));
     TestDatabase database = TestDatabase.on(server);
     try (Storage storage =

@@ -49,7 +49,7 @@ class ViewsTest {
           "agent", "framework", "machine", "quota", "weight", "history", "full_history", "master");
 
   @Test
-  void theQueriesOfThePageAnswer() throws Exception {
+  void documentedQueriesWork() throws Exception {
     TestDatabase database = filled();
     List<List<String>> answers = new ArrayList<>();
     Matcher query = QUERY.matcher(Files.readString(PAGE));
@@ -125,7 +125,7 @@ class ViewsTest {
 
   /** As an earlier release has left them. */
   @Test
-  void whatIsMissingIsAddedAndWhoMayNotAddItGoesOnWithout() throws Exception {
+  void missingViewsAreCreatedOrSkippedWithoutPermission() throws Exception {
     TestDatabase database = filled();
     String version = "select version from registrar_schema where part = 'views'";
     database.sql("drop view registrar_full_history");

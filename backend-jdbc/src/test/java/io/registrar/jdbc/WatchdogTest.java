@@ -16,7 +16,7 @@ class WatchdogTest {
   private static final Deadline SOON = Deadline.after(Duration.ofMillis(1));
 
   @Test
-  void whatHasNotEndedInTimeIsEnded() throws Exception {
+  void overdueCallIsAborted() throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
     try (Watchdog watchdog = new Watchdog("test");
         Watchdog.Guard guard = watchdog.after(SOON, ended::countDown)) {
@@ -25,7 +25,7 @@ class WatchdogTest {
   }
 
   @Test
-  void aConnectionThatIsSlowToEndKeepsNoOtherGuardFromItsWork() throws Exception {
+  void slowAbortDoesNotBlockOtherGuards() throws Exception {
     CountDownLatch ending = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     CountDownLatch other = new CountDownLatch(1);

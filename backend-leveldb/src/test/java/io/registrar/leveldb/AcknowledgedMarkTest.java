@@ -13,7 +13,7 @@ class AcknowledgedMarkTest {
   @TempDir Path directory;
 
   @Test
-  void is_absent_until_created_and_then_where_it_was_moved_to() throws Exception {
+  void isAbsentUntilCreatedAndThenWhereItWasMovedTo() throws Exception {
     assertThat(AcknowledgedMark.read(directory)).isEmpty();
     try (AcknowledgedMark mark = AcknowledgedMark.create(directory, 1)) {
       mark.moveTo(1L << 40);
@@ -22,7 +22,7 @@ class AcknowledgedMarkTest {
   }
 
   @Test
-  void every_change_of_a_byte_is_noticed() throws Exception {
+  void everyChangeOfAByteIsNoticed() throws Exception {
     AcknowledgedMark.create(directory, 123_456_789_012L).close();
     Path file = directory.resolve(AcknowledgedMark.FILE);
     byte[] bytes = Files.readAllBytes(file);

@@ -46,7 +46,7 @@ class EngineChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"java", "native"})
-  void a_store_that_the_port_has_merged_is_opened_and_holds_all(String engine) throws Exception {
+  void storeCompactedByTheJavaEngineOpensComplete(String engine) throws Exception {
     for (int i = 0; i < 2; i++) {
       try (Storage storage = TestStores.open(work, "registry", engine);
           Snapshot snapshot = storage.read(TestStores.SOON)) {
@@ -56,7 +56,7 @@ class EngineChangeTest {
   }
 
   @Test
-  void every_byte_of_a_merged_table_is_checked_before_and_after_it_is_mended() throws Exception {
+  void everyByteOfACompactedTableIsCheckedBeforeAndAfterRepair() throws Exception {
     Path table = requireNonNull(miscounted());
     long written = Files.size(table);
     assertThatNoByteCanBeChangedOrCutOff(table);

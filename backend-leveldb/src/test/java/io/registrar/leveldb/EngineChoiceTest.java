@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 class EngineChoiceTest {
   @Test
-  void whereTheNativeLibraryDoesNotReachTheDiskThePortIsTaken() {
+  void javaEngineIsChosenWhereTheNativeOneCannotSync() {
     assertThat(EngineChoice.AUTO.on("Mac OS X")).isEqualTo(EngineChoice.JAVA);
     assertThat(EngineChoice.AUTO.on("Linux")).isEqualTo(EngineChoice.AUTO);
   }
 
   @Test
-  void whatIsAskedForByNameIsTaken() {
+  void explicitlyNamedEngineIsUsed() {
     assertThat(EngineChoice.NATIVE.on("Mac OS X")).isEqualTo(EngineChoice.NATIVE);
   }
 }

@@ -44,7 +44,7 @@ class FormatUpgradeTest {
   }
 
   @Test
-  void theNextReleaseReadsOnAndTakesItFurtherAtTheOperatorsWord() throws Exception {
+  void nextReleaseReadsTheStoreAndUpgradesItOnRequest() throws Exception {
     try (Storage old = TestStores.open(work)) {
       write(old, "a");
     }
@@ -74,7 +74,7 @@ class FormatUpgradeTest {
   }
 
   @Test
-  void severalRegistriesAtOnceTakeItFurther() throws Exception {
+  void severalRegistriesUpgradeConcurrently() throws Exception {
     List<CompletableFuture<Void>> upgrades = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       String registry = "registry" + i;

@@ -30,7 +30,7 @@ class FullDiskTest {
 
   @ParameterizedTest
   @ValueSource(ints = {14, 20, 33})
-  void a_full_disk_refuses_and_goes_on_once_there_is_room(int megabytes) throws Exception {
+  void aFullDiskRefusesAndGoesOnOnceThereIsRoom(int megabytes) throws Exception {
     mountDisk(megabytes);
     Path ballast = directory.resolve("ballast");
     try (Child child = Child.start("fill", directory, "10000")) {
@@ -58,7 +58,7 @@ class FullDiskTest {
   }
 
   @Test
-  void a_write_leaves_room_to_merge_everything_while_a_snapshot_is_read() throws Exception {
+  void aWriteLeavesRoomToMergeEverythingWhileASnapshotIsRead() throws Exception {
     mountDisk(250);
     try (Child child = Child.start("fill", directory, "200000")) {
       int commits = fullAfter(child);
@@ -68,7 +68,7 @@ class FullDiskTest {
 
   @Tag("slow")
   @Test
-  void an_opening_asks_for_room_to_merge_everything_while_a_snapshot_is_read() throws Exception {
+  void anOpeningAsksForRoomToMergeEverythingWhileASnapshotIsRead() throws Exception {
     mountDisk(200);
     writeTables();
     leaveFree(0);
@@ -82,7 +82,7 @@ class FullDiskTest {
 
   @Tag("slow")
   @Test
-  void a_second_snapshot_needs_room_and_what_the_first_has_kept_is_room_again() throws Exception {
+  void aSecondSnapshotNeedsRoomAndWhatTheFirstHasKeptIsRoomAgain() throws Exception {
     mountDisk(200);
     writeTables();
     leaveFree(75 << 20);
@@ -115,7 +115,7 @@ class FullDiskTest {
   }
 
   @Test
-  void opening_on_a_full_disk_is_refused_and_works_once_there_is_room() throws Exception {
+  void openingOnAFullDiskIsRefusedAndWorksOnceThereIsRoom() throws Exception {
     mountDisk(40);
     try (Child child = Child.start("fill", directory, "10000")) {
       fullAfter(child);
@@ -134,7 +134,7 @@ class FullDiskTest {
   }
 
   @Test
-  void what_a_merge_left_when_it_was_cut_off_does_not_count_as_a_table() throws Exception {
+  void leftoverOfAnInterruptedCompactionIsNotATable() throws Exception {
     mountDisk(40);
     try (Child child = Child.start("write", directory, "0", "10", "5")) {
       child.await("acknowledged 4");

@@ -38,7 +38,7 @@ class GuardedDatabaseTest {
   @TempDir Path work;
 
   @Test
-  void every_use_after_close_is_refused_in_java() throws Exception {
+  void everyUseAfterCloseIsRefusedInJava() throws Exception {
     TestStores.smallStore(work);
     Storage storage = TestStores.open(work);
     StorageSession session = TestStores.acquire(storage);
@@ -59,7 +59,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void a_closed_snapshot_is_refused_while_the_storage_goes_on() throws Exception {
+  void aClosedSnapshotIsRefusedWhileTheStorageGoesOn() throws Exception {
     TestStores.smallStore(work);
     try (Storage storage = TestStores.open(work)) {
       Snapshot snapshot = storage.read(SOON);
@@ -71,7 +71,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void closing_beside_readers_and_a_writer_ends_all_of_them_cleanly() throws Exception {
+  void closingBesideReadersAndAWriterEndsAllOfThemCleanly() throws Exception {
     for (int round = 0; round < 20; round++) {
       Storage storage = TestStores.open(work);
       StorageSession session = TestStores.acquire(storage);
@@ -110,7 +110,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void closing_a_session_lets_its_commit_end() throws Exception {
+  void closingASessionLetsItsCommitEnd() throws Exception {
     try (Storage storage = TestStores.open(work)) {
       for (int round = 0; round < 50; round++) {
         StorageSession session = TestStores.acquire(storage);
@@ -138,7 +138,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void after_a_failed_sync_nothing_more_is_done_until_reopening() throws Exception {
+  void afterAFailedSyncNothingMoreIsDoneUntilReopening() throws Exception {
     Map<String, String> before = TestStores.smallStore(work);
     AtomicInteger writes = new AtomicInteger();
     try (Storage storage =
@@ -162,7 +162,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void a_failed_acquire_leaves_no_session() throws Exception {
+  void aFailedAcquireLeavesNoSession() throws Exception {
     TestStores.smallStore(work);
     try (Storage storage =
         LevelDbStorage.open(
@@ -175,7 +175,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void interrupts_at_any_moment_break_neither_commits_nor_reads() throws Exception {
+  void interruptsAtAnyMomentBreakNeitherCommitsNorReads() throws Exception {
     Map<String, String> all = new TreeMap<>();
     try (Storage storage = TestStores.open(work, "registry", "java");
         StorageSession session = TestStores.acquire(storage);
@@ -230,7 +230,7 @@ class GuardedDatabaseTest {
   }
 
   @Test
-  void an_interrupted_thread_reads_all_and_breaks_nothing() throws Exception {
+  void anInterruptedThreadReadsAllAndBreaksNothing() throws Exception {
     Map<String, String> all = TestStores.smallStore(work);
     try (Storage storage = TestStores.open(work, "registry", "java");
         StorageSession session = TestStores.acquire(storage)) {

@@ -33,7 +33,7 @@ class LevelDbDamageTest {
   }
 
   @Test
-  void every_flipped_byte_is_refused_by_its_file_or_does_no_harm() throws Exception {
+  void everyFlippedByteIsRefusedByItsFileOrDoesNoHarm() throws Exception {
     int refused = 0;
     int harmless = 0;
     for (String file : engineFiles()) {
@@ -55,7 +55,7 @@ class LevelDbDamageTest {
   }
 
   @Test
-  void every_file_cut_short_is_refused_by_its_file() throws Exception {
+  void everyFileCutShortIsRefusedByItsFile() throws Exception {
     for (String file : engineFiles()) {
       byte[] bytes = Files.readAllBytes(TestStores.files(whole).resolve(file));
       for (int length = 0; length < bytes.length; length++) {
@@ -67,7 +67,7 @@ class LevelDbDamageTest {
   }
 
   @Test
-  void every_missing_file_is_refused_by_its_name() throws Exception {
+  void everyMissingFileIsRefusedByItsName() throws Exception {
     for (String file : engineFiles()) {
       if (!file.equals(AcknowledgedMark.FILE)) {
         TestStores.copy(whole, damaged);
@@ -81,7 +81,7 @@ class LevelDbDamageTest {
   }
 
   @Test
-  void a_page_of_the_log_that_turned_to_zeros_is_refused() throws Exception {
+  void aPageOfTheLogThatTurnedToZerosIsRefused() throws Exception {
     String log = engineFiles().stream().filter(f -> f.endsWith(".log")).findFirst().orElseThrow();
     byte[] bytes = Files.readAllBytes(TestStores.files(whole).resolve(log));
     byte[] zeros = new byte[bytes.length];
@@ -89,7 +89,7 @@ class LevelDbDamageTest {
   }
 
   @Test
-  void a_torn_tail_that_was_never_acknowledged_is_cut_off() throws Exception {
+  void aTornTailThatWasNeverAcknowledgedIsCutOff() throws Exception {
     // As after a power loss: the mark is behind, and the log's end is what got written of it.
     Path files = TestStores.files(whole);
     Path mark = files.resolve(AcknowledgedMark.FILE);

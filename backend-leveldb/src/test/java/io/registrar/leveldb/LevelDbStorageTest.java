@@ -34,7 +34,7 @@ class LevelDbStorageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"native", "java"})
-  void commits_epoch_and_header_outlive_reopening(String engine) throws Exception {
+  void commitsEpochAndHeaderOutliveReopening(String engine) throws Exception {
     try (Storage storage = TestStores.open(work, "a", engine);
         StorageSession session = storage.acquire("m1", new Floor(5, 40), SOON)) {
       assertThat(session.epoch()).isEqualTo(6);
@@ -55,7 +55,7 @@ class LevelDbStorageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"native", "java"})
-  void either_build_opens_what_the_other_wrote(String second) throws Exception {
+  void eitherBuildOpensWhatTheOtherWrote(String second) throws Exception {
     String first = second.equals("native") ? "java" : "native";
     try (Storage storage = TestStores.open(work, "registry", first);
         StorageSession session = TestStores.acquire(storage)) {
@@ -70,7 +70,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_later_acquire_fences() throws Exception {
+  void aLaterAcquireFences() throws Exception {
     try (Storage storage = TestStores.open(work)) {
       StorageSession earlier = TestStores.acquire(storage);
       StorageSession later = TestStores.acquire(storage);
@@ -84,7 +84,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_snapshot_stays_as_it_is_while_others_commit() throws Exception {
+  void aSnapshotStaysAsItIsWhileOthersCommit() throws Exception {
     try (Storage storage = TestStores.open(work);
         StorageSession session = TestStores.acquire(storage)) {
       session.commit(put("x", "1"), SOON);
@@ -99,7 +99,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void registries_whose_names_differ_in_case_or_dots_never_meet() throws Exception {
+  void registriesWhoseNamesDifferInCaseOrDotsNeverMeet() throws Exception {
     List<String> names = List.of("a", "A", "a.b", "a_b", "a.", "+a".replace('+', '-'), "Aa", "aA");
     for (String name : names) {
       try (Storage storage = TestStores.open(work, name, "auto");
@@ -122,7 +122,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void the_same_process_cannot_open_it_twice_and_the_attempt_does_no_harm() throws Exception {
+  void theSameProcessCannotOpenItTwiceAndTheAttemptDoesNoHarm() throws Exception {
     try (Storage storage = TestStores.open(work);
         StorageSession session = TestStores.acquire(storage)) {
       assertThatThrownBy(() -> TestStores.open(work))
@@ -134,7 +134,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_store_that_another_program_has_open_is_in_use() throws Exception {
+  void aStoreThatAnotherProgramHasOpenIsInUse() throws Exception {
     TestStores.smallStore(work);
     try (DB other = Engines.choose(EngineChoice.NATIVE).open(TestStores.files(work))) {
       assertThatThrownBy(() -> TestStores.open(work))
@@ -146,7 +146,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_store_below_a_path_that_speaks_of_locks_is_not_in_use_for_that() {
+  void pathContainingLockIsNotMistakenForInUse() {
     assertThatThrownBy(() -> openFailing("IO error: /block-storage/9.log: Too many open files"))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("Too many open files");
@@ -167,7 +167,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_foreign_directory_is_refused_and_left_alone() throws Exception {
+  void aForeignDirectoryIsRefusedAndLeftAlone() throws Exception {
     Path foreign = Files.createDirectories(work.resolve("registry.leveldb"));
     Files.writeString(foreign.resolve("thesis.txt"), "mine");
     assertThatThrownBy(() -> TestStores.open(work))
@@ -178,7 +178,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void another_format_is_refused() throws Exception {
+  void anotherFormatIsRefused() throws Exception {
     TestStores.smallStore(work);
     Files.writeString(work.resolve("registry.leveldb/FORMAT"), "format 2\n");
     assertThatThrownBy(() -> TestStores.open(work))
@@ -187,7 +187,7 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_file_in_the_directory_s_place_is_refused() throws Exception {
+  void fileInPlaceOfTheDirectoryIsRefused() throws Exception {
     Files.writeString(work.resolve("registry.leveldb"), "a file");
     assertThatThrownBy(() -> TestStores.open(work))
         .isInstanceOf(IncompatibleException.class)
@@ -195,14 +195,14 @@ class LevelDbStorageTest {
   }
 
   @Test
-  void a_directory_that_cannot_be_made_is_unavailable() {
+  void aDirectoryThatCannotBeMadeIsUnavailable() {
     assertThatThrownBy(() -> TestStores.open(Path.of("/proc/nowhere")))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("--leveldb_path");
   }
 
   @Test
-  void a_store_whose_creation_was_cut_short_is_begun_anew() throws Exception {
+  void aStoreWhoseCreationWasCutShortIsBegunAnew() throws Exception {
     Path files = Files.createDirectories(TestStores.files(work));
     Files.writeString(
         work.resolve("registry.leveldb/FORMAT"), "Registrar registries in LevelDB, format 1\n");

@@ -97,7 +97,7 @@ class LocalizedFileNamesTest {
   }
 
   @Test
-  void soItIsIfTheProcessEndedWhileItRenamed() throws Exception {
+  void storeOpensAfterACrashDuringRenaming() throws Exception {
     Map<String, String> written = TestStores.smallStore(work);
     String manifest = Files.readString(files.resolve("CURRENT")).strip();
     renameInPersian();

@@ -43,7 +43,7 @@ class NativeLibraryTest {
   }
 
   @Test
-  void whatOthersHaveLeftIsDeletedAndWhatIsBeingUnpackedIsNot() throws IOException {
+  void staleCopiesAreDeletedButNotOneBeingUnpacked() throws IOException {
     Path old = Files.createFile(directory.resolve("libleveldbjni-64-1-123.8"));
     Path oldPlace = Files.createDirectory(directory.resolve("registrar-leveldb-123"));
     Files.createFile(oldPlace.resolve("libleveldbjni-64-1-456.8"));

@@ -25,7 +25,7 @@ class PowerLossTest {
   @TempDir Path directory;
 
   @Test
-  void no_image_that_a_power_loss_leaves_lacks_an_acknowledged_commit() throws Exception {
+  void noImageThatAPowerLossLeavesLacksAnAcknowledgedCommit() throws Exception {
     int rounds = Integer.getInteger("registrar.powerloss.rounds", 2);
     long seed = Long.getLong("registrar.powerloss.seed", 1);
     int torn = 0;

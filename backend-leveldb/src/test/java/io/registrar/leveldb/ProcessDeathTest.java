@@ -15,7 +15,7 @@ class ProcessDeathTest {
   @TempDir Path work;
 
   @Test
-  void another_process_is_told_who_holds_it_and_gets_it_once_that_is_dead() throws Exception {
+  void secondProcessSeesTheHolderAndOpensAfterItDies() throws Exception {
     try (Child holder = Child.start("hold", work)) {
       String pid = holder.await("open").split(" ")[1];
       try (Child second = Child.start("open", work)) {
@@ -36,7 +36,7 @@ class ProcessDeathTest {
   }
 
   @Test
-  void a_program_that_only_knows_levels_own_lock_is_noticed() throws Exception {
+  void aProgramThatOnlyKnowsLevelsOwnLockIsNoticed() throws Exception {
     TestStores.smallStore(work);
     try (Child holder = Child.start("hold", work)) {
       holder.await("open");
@@ -49,7 +49,7 @@ class ProcessDeathTest {
   }
 
   @Test
-  void nothing_acknowledged_is_lost_by_kill_9() throws Exception {
+  void nothingAcknowledgedIsLostByKill9() throws Exception {
     Random random = new Random(20);
     int next = 0;
     for (int round = 0; round < 6; round++) {

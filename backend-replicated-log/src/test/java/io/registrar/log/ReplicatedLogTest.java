@@ -28,7 +28,7 @@ class ReplicatedLogTest {
   @TempDir private Path root;
 
   @Test
-  void whatIsAppendedIsReadInOrderAlsoAfterReopening() throws Exception {
+  void appendedEntriesAreReadInOrderAfterReopening() throws Exception {
     long last;
     try (ReplicatedLog log = open()) {
       LogWriter writer = log.writer("test", CALL);
@@ -73,7 +73,7 @@ class ReplicatedLogTest {
   }
 
   @Test
-  void aTailThatNothingWillFollowSaysSoWhenAllWasRead() throws Exception {
+  void finishedTailReportsItsEndAfterTheLastEntry() throws Exception {
     ReplicatedLog log = open();
     log.writer("test", CALL).append(bytes("one"), CALL);
     LogReader reader = log.reader();
@@ -86,7 +86,7 @@ class ReplicatedLogTest {
   }
 
   @Test
-  void oneThatHasLostItsLogSaysSoToEverybody() throws Exception {
+  void memberThatLostItsLogFailsEveryCall() throws Exception {
     try (ReplicatedLog log = open()) {
       log.writer("test", CALL).append(bytes("one"), CALL);
     }
@@ -106,7 +106,7 @@ class ReplicatedLogTest {
   }
 
   @Test
-  void aCloseEndsWhoeverWaitsToWrite() throws Exception {
+  void closeUnblocksWaitingWriters() throws Exception {
     LogOptions alone = LogOptions.alone(root.resolve("log"));
     // Two that it is to begin with are never there.
     InetSocketAddress any = InetSocketAddress.createUnresolved("127.0.0.1", 0);
@@ -134,7 +134,7 @@ class ReplicatedLogTest {
   }
 
   @Test
-  void whatIsTruncatedIsGone() throws Exception {
+  void truncatedEntriesAreGone() throws Exception {
     try (ReplicatedLog log = open()) {
       LogWriter writer = log.writer("test", CALL);
       long first = writer.append(bytes("one"), CALL);

@@ -30,7 +30,7 @@ final class CommitsBetween implements AutoCloseable {
 
   private static final String PATH = "/between";
 
-  private final OwnServer server;
+  private final EmbeddedServer server;
   private final Storage writing;
   private final StorageSession session;
   private final Storage reading;
@@ -40,7 +40,7 @@ final class CommitsBetween implements AutoCloseable {
   private long version;
 
   private CommitsBetween(
-      OwnServer server,
+      EmbeddedServer server,
       Storage writing,
       StorageSession session,
       Storage reading,
@@ -53,7 +53,7 @@ final class CommitsBetween implements AutoCloseable {
   }
 
   static CommitsBetween start(Path directory) throws Exception {
-    OwnServer server = OwnServer.start(directory);
+    EmbeddedServer server = EmbeddedServer.start(directory);
     String address = "zk://" + server.connectString() + PATH;
     Storage writing = Registries.open(address);
     StorageSession session = Registries.lead(writing);

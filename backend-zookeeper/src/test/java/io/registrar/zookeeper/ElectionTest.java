@@ -35,7 +35,7 @@ class ElectionTest {
   @BeforeEach
   void start() throws Exception {
     server = new TestingServer();
-    proxy = LostAnswersTest.proxyTo(server);
+    proxy = LostResponsesTest.proxyTo(server);
     Map<String, String> quick = Map.of("zk_session_timeout", "2secs");
     anns = Registries.open("zk://127.0.0.1:" + proxy.address().getPort() + "/election", quick);
     bobs = Registries.open("zk://" + server.getConnectString() + "/election", quick);

@@ -39,8 +39,7 @@ class LocalSessionsTest {
   }
 
   @Test
-  void whoStandsForElectionIsToldWhichSettingKeepsItFromLeading(@TempDir Path directory)
-      throws Exception {
+  void candidateIsToldWhichSettingPreventsLeading(@TempDir Path directory) throws Exception {
     int port = InstanceSpec.getRandomPort();
     String configuration = configure(directory, port).toString();
     try (ChildJvm server =

@@ -59,7 +59,7 @@ class NodeNameTest {
   }
 
   @Test
-  void aPersonCanReadWhatIsOrdinary() {
+  void ordinaryNamesStayReadable() {
     assertThat(NodeName.of(new RecordKey("agent", "a1"), SizeClass.UP_TO_4K))
         .hasToString("agent:a1~4k");
     assertThat(NodeName.of(new RecordKey("quota", "dev/ops"), SizeClass.UP_TO_32K))
@@ -69,7 +69,7 @@ class NodeNameTest {
   }
 
   @Test
-  void aRecordComesBackFromItsNode() throws Exception {
+  void recordRoundTripsThroughItsNode() throws Exception {
     for (String id : IDS) {
       StoredRecord put = new StoredRecord(new RecordKey("agent", id), new byte[] {0, 10, 32, -1});
       NodeName name = NodeName.of(put.key(), SizeClass.UP_TO_4K);

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerBuffersTest {
   private static final int BUFFER = 4 << 20;
 
-  private static ServerAlone larger;
-  private static OwnServer forgotten;
+  private static StandaloneServer larger;
+  private static EmbeddedServer forgotten;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    larger = ServerAlone.start("-Djute.maxbuffer=" + BUFFER);
-    forgotten = OwnServer.start(directory);
+    larger = StandaloneServer.start("-Djute.maxbuffer=" + BUFFER);
+    forgotten = EmbeddedServer.start(directory);
   }
 
   @AfterAll
@@ -75,13 +75,13 @@ class ServerBuffersTest {
   }
 
   @Test
-  void whereEveryServerTakesItItMayGo() {
+  void requestIsAllowedIfEveryServerAcceptsIt() {
     assertThatCode(() -> require(larger.connectString(), batchOf(2_000_000)))
         .doesNotThrowAnyException();
   }
 
   @Test
-  void theServerThatWasForgottenIsNamed() {
+  void serverWithTheSmallerBufferIsNamed() {
     assertThatThrownBy(
             () ->
                 require(
@@ -103,7 +103,7 @@ class ServerBuffersTest {
 
   @Test
   @Timeout(60)
-  void aServerThatStandsStillHoldsNobodyUpForALongSession() throws Exception {
+  void pausedServerDoesNotBlockForALongSession() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + silent.getLocalPort();
 
@@ -114,7 +114,7 @@ class ServerBuffersTest {
   }
 
   @Test
-  void whatEveryServerTakesByDefaultNeedsNoneOfThem() {
+  void defaultBufferNeedsNoProbe() {
     assertThatCode(() -> require("127.0.0.1:" + InstanceSpec.getRandomPort(), batchOf(600_000)))
         .doesNotThrowAnyException();
   }

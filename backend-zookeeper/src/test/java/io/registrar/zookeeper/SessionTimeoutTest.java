@@ -26,7 +26,7 @@ class SessionTimeoutTest {
   }
 
   @Test
-  void whoAsksForMoreThanTheServersAllowIsToldOnce() throws Exception {
+  void timeoutAboveTheServersLimitWarnsOnce() throws Exception {
     PrintStream before = System.err;
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     try (TestingServer server = new TestingServer()) {

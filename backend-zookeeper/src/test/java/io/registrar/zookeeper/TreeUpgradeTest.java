@@ -30,7 +30,7 @@ class TreeUpgradeTest {
 
   private final ZooKeeperStorageProvider now = new ZooKeeperStorageProvider();
   private final ZooKeeperStorageProvider next = new ZooKeeperStorageProvider(nextFormats());
-  private OwnServer server;
+  private EmbeddedServer server;
 
   private static List<TreeFormat> nextFormats() {
     List<TreeFormat> formats = new ArrayList<>(TreeFormat.ALL);
@@ -51,7 +51,7 @@ class TreeUpgradeTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
-    server = OwnServer.start(directory);
+    server = EmbeddedServer.start(directory);
   }
 
   @AfterEach
@@ -87,7 +87,7 @@ class TreeUpgradeTest {
   }
 
   @Test
-  void theyGrowAtTheOperatorsWordWhileMastersWrite() throws Exception {
+  void upgradesOnRequestWhileMastersWrite() throws Exception {
     try (Storage old = open(now);
         Storage standby = open(next);
         Storage leading = open(next)) {
@@ -107,7 +107,7 @@ class TreeUpgradeTest {
   }
 
   @Test
-  void severalAtOnceTakeTheStepOnce() throws Exception {
+  void concurrentUpgradesApplyOnce() throws Exception {
     open(now).close();
     List<CompletableFuture<Void>> upgrades = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
@@ -129,7 +129,7 @@ class TreeUpgradeTest {
   }
 
   @Test
-  void oneThatIsCutOffIsTakenUpAgain() throws Exception {
+  void interruptedUpgradeIsResumed() throws Exception {
     try (Storage storage = open(next)) {
       write(storage, "1");
       AtomicInteger requests = new AtomicInteger();

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.BeforeAll;
 /** ZooKeeper keeps the storage contract, on one server. */
 class ZooKeeperTckTest extends StorageTck {
   private static final AtomicInteger TESTS = new AtomicInteger();
-  private static ServerAlone server;
+  private static StandaloneServer server;
 
   @BeforeAll
   static void start() throws Exception {
-    server = ServerAlone.start();
+    server = StandaloneServer.start();
   }
 
   @AfterAll

@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ZooKeeperUrlTest {
   @ParameterizedTest
   @CsvSource({"secret, secret", "a%40b, a@b", "100%, 100%", "5%x, 5%x", "a%25b, a%b", "a%2b+, a++"})
-  void aPercentSignInThePasswordThatBeginsNoByteIsOne(String written, String password) {
+  void barePercentSignInThePasswordIsLiteral(String written, String password) {
     assertThat(ZooKeeperUrl.parse("zk://me:" + written + "@host:2181/path").credentials())
         .contains(new DigestCredentials("me", password));
   }
 
   @Test
-  void oneThatMayBeginAByteButDoesNotIsNamed() {
+  void malformedPercentEscapeIsReported() {
     assertThatThrownBy(() -> ZooKeeperUrl.parse("zk://me:50%ab@host:2181/path"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("%25")

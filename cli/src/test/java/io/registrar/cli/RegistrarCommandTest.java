@@ -32,7 +32,7 @@ class RegistrarCommandTest {
   }
 
   @Test
-  void noSummaryOfAVerbBreaksOff() {
+  void noVerbSummaryIsTruncated() {
     assertWholeSentence(RegistrarCommand.with(StorageCatalog.discover()));
   }
 
@@ -94,7 +94,7 @@ class RegistrarCommandTest {
   }
 
   @Test
-  void anUnknownVerbIsToldBack() {
+  void unknownVerbIsReported() {
     assertThat(run("tkc")).isEqualTo(ExitStatus.USAGE.status());
     assertThat(err.toString()).contains("tkc", "registrar --help");
   }

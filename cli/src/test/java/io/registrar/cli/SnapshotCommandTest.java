@@ -63,7 +63,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void whatIsDamagedIsRefusedBeforeAnythingIsMade() throws Exception {
+  void damagedSnapshotIsRefusedBeforeAnyWrite() throws Exception {
     terminal.succeed("snapshot", "save", file, LEVELDB, there);
     byte[] bytes = Files.readAllBytes(Path.of(file));
     bytes[bytes.length - 6] ^= 1; // in the checksum
@@ -83,7 +83,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void whatCannotBeOpenedIsNamed() throws Exception {
+  void openFailureNamesItsCause() throws Exception {
     try (Storage running = LevelDbMaster.open(old)) {
       assertThat(running.capabilities()).isNotEmpty();
       assertThat(terminal.fail(ExitStatus.CANNOT_RUN, "snapshot", "save", file, LEVELDB, there))
@@ -95,7 +95,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void aRunningMasterSendsIt() throws Exception {
+  void savesFromARunningMaster() throws Exception {
     terminal.succeed("snapshot", "save", file, LEVELDB, there);
     byte[] bytes = Files.readAllBytes(Path.of(file));
     HttpServer master =
@@ -120,7 +120,7 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void helpIsThere() {
+  void printsHelp() {
     assertThat(terminal.succeed("snapshot", "--help"))
         .contains("save", "status", "verify", "restore");
     assertThat(terminal.succeed("snapshot", "restore", "--help"))

@@ -38,7 +38,7 @@ class StartScriptsTest {
     "scheduler, examples/scheduler, scheduler",
     "registrar, cli, registrar-cli"
   })
-  void whatTheirCallerHasExportedForItselfDoesNotMatter(String script, String folder, String module)
+  void callersEnvironmentVariablesAreIgnored(String script, String folder, String module)
       throws Exception {
     Path target = root.resolve(folder).resolve("target");
     Files.createDirectories(target.resolve("lib"));

@@ -94,7 +94,7 @@ class AlertsTest {
     String[] command = new String[words.length + 1];
     command[0] = "promtool";
     System.arraycopy(words, 0, command, 1, words.length);
-    Ran ran = Ran.of(Map.of("PATH", PATH), command);
+    ProcessResult ran = ProcessResult.of(Map.of("PATH", PATH), command);
     assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
   }
 }

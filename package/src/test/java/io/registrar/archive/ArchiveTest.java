@@ -41,13 +41,13 @@ class ArchiveTest {
 
   @BeforeAll
   static void unpack() throws Exception {
-    root = Ran.unpack(Files.createDirectory(unpacked.resolve("with a space")));
+    root = ProcessResult.unpack(Files.createDirectory(unpacked.resolve("with a space")));
   }
 
   @BeforeEach
   void java() throws IOException {
     Path tools = directory.resolve("tools");
-    Ran.script(tools.resolve("java"), "printf '%s\\n' \"$@\"");
+    ProcessResult.script(tools.resolve("java"), "printf '%s\\n' \"$@\"");
     environment = Map.of("PATH", tools + ":/usr/bin:/bin");
   }
 
@@ -85,7 +85,7 @@ class ArchiveTest {
 
   /** Whoever follows it has the archive alone. */
   @Test
-  void whereverTheRunbookLeadsIsThere() throws IOException {
+  void runbookLinksResolveInTheArchive() throws IOException {
     Path runbook = root.resolve("docs/runbook.md");
     List<MatchResult> links = LINK.matcher(Files.readString(runbook)).results().toList();
     assertThat(links).isNotEmpty();
@@ -111,7 +111,7 @@ class ArchiveTest {
   void aProgramStartsThroughALinkFromAnywhere() throws Exception {
     Path link =
         Files.createSymbolicLink(directory.resolve("master"), root.resolve("bin/reference-master"));
-    Ran ran = Ran.of(environment, link.toString(), "--work_dir=a b", "");
+    ProcessResult ran = ProcessResult.of(environment, link.toString(), "--work_dir=a b", "");
     assertThat(ran.status()).as(ran.err()).isZero();
     List<String> given = ran.lines();
     int main = given.indexOf("io.registrar.example.master.Main");
@@ -124,7 +124,7 @@ class ArchiveTest {
   @Test
   void theSecondStartHasTheClassesThatTheFirstHadArchived() throws Exception {
     Path java = directory.resolve("home/bin/java");
-    Ran.script(
+    ProcessResult.script(
         java,
         "for word; do case $word in -XX:ArchiveClassesAtExit=*) echo > \"${word#*=}\";; esac; done\n"
             + "printf '%s\\n' \"$@\"");
@@ -135,21 +135,22 @@ class ArchiveTest {
             "JAVA_HOME", directory.resolve("home").toString(),
             "XDG_CACHE_HOME", cache.toString());
     String program = root.resolve("bin/registrar").toString();
-    assertThat(Ran.of(user, program).out()).doesNotContain("SharedArchiveFile");
+    assertThat(ProcessResult.of(user, program).out()).doesNotContain("SharedArchiveFile");
 
     long deadline = System.nanoTime() + MADE_WITHIN.toNanos();
-    while (!Ran.of(user, program).out().contains("-XX:SharedArchiveFile=" + cache)
+    while (!ProcessResult.of(user, program).out().contains("-XX:SharedArchiveFile=" + cache)
         || names(cache).size() > 1) {
       assertThat(System.nanoTime()).isLessThan(deadline);
     }
   }
 
   @Test
-  void withoutAPlaceForThemItStartsAsWell() throws Exception {
+  void startsWithoutAClassArchiveDirectory() throws Exception {
     Path file = Files.writeString(directory.resolve("file"), "no directory");
     Map<String, String> user =
         Map.of("PATH", environment.get("PATH"), "XDG_CACHE_HOME", file.toString());
-    Ran ran = Ran.of(user, root.resolve("bin/agent-fleet").toString(), "--check");
+    ProcessResult ran =
+        ProcessResult.of(user, root.resolve("bin/agent-fleet").toString(), "--check");
     assertThat(ran.status()).isZero();
     assertThat(ran.err()).isEmpty();
     assertThat(ran.lines()).endsWith("--check").doesNotContain("-Xlog:cds*=off");
@@ -160,9 +161,10 @@ class ArchiveTest {
   void aProgramTellsItsVersion(String program) throws Exception {
     Map<String, String> user =
         Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", System.getProperty("java.home"));
-    Ran ran = Ran.of(user, root.resolve("bin").resolve(program).toString(), "--version");
+    ProcessResult ran =
+        ProcessResult.of(user, root.resolve("bin").resolve(program).toString(), "--version");
     String version = root.getFileName().toString().replace("registrar-", "");
-    assertThat(ran).isEqualTo(new Ran(0, program + " " + version + "\n", ""));
+    assertThat(ran).isEqualTo(new ProcessResult(0, program + " " + version + "\n", ""));
   }
 
   @Test

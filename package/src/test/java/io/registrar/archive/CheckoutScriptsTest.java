@@ -41,8 +41,9 @@ class CheckoutScriptsTest {
     }
 
     Path tools = directory.resolve("tools");
-    Ran.script(tools.resolve("java"), "printf '%s\\n' \"$@\"");
-    Ran.script(tools.resolve("mvn"), "mkdir -p '" + target + "/lib'\ntouch '" + jar("0.2.0") + "'");
+    ProcessResult.script(tools.resolve("java"), "printf '%s\\n' \"$@\"");
+    ProcessResult.script(
+        tools.resolve("mvn"), "mkdir -p '" + target + "/lib'\ntouch '" + jar("0.2.0") + "'");
     environment = Map.of("PATH", tools + ":/usr/bin:/bin");
   }
 
@@ -55,15 +56,15 @@ class CheckoutScriptsTest {
     return Files.writeString(file, "");
   }
 
-  private Ran start() throws Exception {
-    return Ran.of(environment, root.resolve("bin/reference-master").toString());
+  private ProcessResult start() throws Exception {
+    return ProcessResult.of(environment, root.resolve("bin/reference-master").toString());
   }
 
   @Test
   void theJarOfAnotherVersionIsNotStarted() throws Exception {
     make(jar("0.1.0"));
     Files.createDirectories(target.resolve("lib"));
-    Ran ran = start();
+    ProcessResult ran = start();
     assertThat(ran.err()).contains("first use of version 0.2.0");
     assertThat(ran.out()).contains(jar("0.2.0").toString()).doesNotContain("0.1.0");
     assertThat(start().err()).isEmpty();
@@ -75,7 +76,7 @@ class CheckoutScriptsTest {
     Path lib = Files.createDirectory(target.resolve("lib"));
     assertThat(start().err()).isEmpty();
     Files.setLastModifiedTime(lib, FileTime.from(Instant.EPOCH));
-    Ran ran = start();
+    ProcessResult ran = start();
     assertThat(ran.err()).contains("the sources have changed since this was built");
     assertThat(ran.status()).isZero();
   }
@@ -83,7 +84,7 @@ class CheckoutScriptsTest {
   @Test
   void aColonInThePathIsNamed() throws Exception {
     checkOutAs("12:30");
-    Ran ran = start();
+    ProcessResult ran = start();
     assertThat(ran.status()).isEqualTo(3);
     assertThat(ran.err()).contains(root.toString()).contains("':'").contains("move that folder");
   }

@@ -31,7 +31,7 @@ class CompletionTest {
 
   @BeforeEach
   void program() throws IOException {
-    Ran.script(
+    ProcessResult.script(
         tools.resolve("registrar"),
         "printf '%s\\n' 'Usage: registrar' '  -h, --help   Shows this.' '  tck      Runs the kit.'"
             + " '  accept-loss  Lets.' '      --dry-run  Tries.'"
@@ -48,7 +48,7 @@ class CompletionTest {
   }
 
   @Test
-  void soDoesOneWithTheBuiltinsAndWordsOfVersion3() throws Exception {
+  void bash3OffersWhatTheHelpSays() throws Exception {
     String old = "enable -n mapfile readarray compopt; " + BASH;
     assertThat(completed("bash", old, "t")).containsExactly("tck ");
     assertThat(completed("bash", old, "tck", "--e")).containsExactly("--engine=");
@@ -56,7 +56,7 @@ class CompletionTest {
   }
 
   @Test
-  void soDoesZsh() throws Exception {
+  void zshOffersWhatTheHelpSays() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/bin/zsh")), "zsh is not there");
     assertThat(completed("zsh", ZSH, "t")).containsExactly("tck");
     assertThat(completed("zsh", ZSH, "tck", "--engine=j")).containsExactly("java");
@@ -66,7 +66,8 @@ class CompletionTest {
     String file = Path.of("src/files/share/completion/registrar.bash").toAbsolutePath().toString();
     List<String> command = new ArrayList<>(List.of(shell, "-c", script, file, "registrar"));
     command.addAll(List.of(words));
-    Ran ran = Ran.of(Map.of("PATH", tools + ":/usr/bin:/bin"), command.toArray(String[]::new));
+    ProcessResult ran =
+        ProcessResult.of(Map.of("PATH", tools + ":/usr/bin:/bin"), command.toArray(String[]::new));
     assertThat(ran.err()).isEmpty();
     return ran.lines();
   }

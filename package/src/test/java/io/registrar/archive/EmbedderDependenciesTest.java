@@ -32,7 +32,7 @@ class EmbedderDependenciesTest {
 
   @Test
   void eachArtifactBringsTheVersionsThatAreTestedAndPacked() throws Exception {
-    Path root = Ran.unpack(unpacked);
+    Path root = ProcessResult.unpack(unpacked);
     String version = root.getFileName().toString().replace("registrar-", "");
     Files.copy(Path.of("../pom.xml"), directory.resolve("pom.xml"));
     StringBuilder modules = new StringBuilder();
@@ -53,8 +53,8 @@ class EmbedderDependenciesTest {
     Files.writeString(
         all, String.format(Locale.ROOT, POM, "all", "<modules>" + modules + "</modules>"));
 
-    Ran maven =
-        Ran.of(
+    ProcessResult maven =
+        ProcessResult.of(
             System.getenv(),
             "mvn",
             "-B",

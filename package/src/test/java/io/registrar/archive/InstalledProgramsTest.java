@@ -34,7 +34,7 @@ class InstalledProgramsTest {
 
   @Test
   void aFleetRegistersWithAMasterThatIsStartedAgain() throws Exception {
-    Path root = Ran.unpack(Files.createDirectory(directory.resolve("with a space")));
+    Path root = ProcessResult.unpack(Files.createDirectory(directory.resolve("with a space")));
     Path tools = Files.createDirectory(directory.resolve("tools"));
     for (String tool : TOOLS) {
       Files.createSymbolicLink(tools.resolve(tool), Path.of("/usr/bin", tool));
@@ -47,13 +47,15 @@ class InstalledProgramsTest {
     String file = "--file=" + directory.resolve("fleet.log");
 
     try (Master master = new Master(environment, root, directory)) {
-      Ran ran = Ran.of(environment, fleet, "--master=" + master.address, "--agents=100", file);
+      ProcessResult ran =
+          ProcessResult.of(environment, fleet, "--master=" + master.address, "--agents=100", file);
       assertThat(ran.status()).as(ran.err()).isZero();
       assertThat(master.stop()).isZero();
     }
     awaitClassArchives(directory.resolve("home/.cache/registrar"));
     try (Master master = new Master(environment, root, directory)) {
-      Ran ran = Ran.of(environment, fleet, "--master=" + master.address, "--check", file);
+      ProcessResult ran =
+          ProcessResult.of(environment, fleet, "--master=" + master.address, "--check", file);
       assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
     }
   }
@@ -65,8 +67,8 @@ class InstalledProgramsTest {
             "PATH", "/usr/bin:/bin",
             "JAVA_HOME", System.getProperty("java.home"),
             "REGISTRAR_JAVA_OPTS", "-Xmx4m -XX:+UseSerialGC");
-    String master = Ran.unpack(directory).resolve("bin/reference-master").toString();
-    Ran ran = Ran.of(environment, master, "--registry=in_memory", "--port=0");
+    String master = ProcessResult.unpack(directory).resolve("bin/reference-master").toString();
+    ProcessResult ran = ProcessResult.of(environment, master, "--registry=in_memory", "--port=0");
     assertThat(ran.status()).as(ran.out() + ran.err()).isEqualTo(3);
     assertThat(ran.err()).contains("out of memory", "-Xmx");
   }

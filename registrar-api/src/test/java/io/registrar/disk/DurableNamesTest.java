@@ -22,7 +22,7 @@ class DurableNamesTest {
   }
 
   @Test
-  void whatIsMissingAboveIsMadeToo() throws IOException {
+  void missingParentsAreCreated() throws IOException {
     Path deep = directory.resolve("a/b/c");
     DurableNames.make(deep);
     DurableNames.make(deep);

@@ -77,7 +77,7 @@ class OwnerFileTest {
   }
 
   @Test
-  void neitherDoesOneOfWhichThisClassCannotKnow() throws Exception {
+  void attemptUnknownToThisClassKeepsTheLock() throws Exception {
     try (FileChannel other =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       assertThat(other.tryLock()).isNotNull();

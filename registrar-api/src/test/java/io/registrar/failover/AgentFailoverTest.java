@@ -84,7 +84,7 @@ class AgentFailoverTest {
   }
 
   @Test
-  void whoDoesNotComeBackIsUnreachableAndTheListenerIsToldOnce() throws Exception {
+  void missingAgentIsMarkedUnreachableAndReportedOnce() throws Exception {
     recover();
     for (int i = 0; i < 10; i++) {
       apply(new AdmitAgent("a" + i, INFO));
@@ -108,7 +108,7 @@ class AgentFailoverTest {
   }
 
   @Test
-  void whoAsksToComeBackAtTheTimeoutIsNotGivenUp() throws Exception {
+  void agentReregisteringAtTheTimeoutIsNotMarked() throws Exception {
     recover();
     apply(new AdmitAgent("back", INFO));
     apply(new AdmitAgent("lost", INFO));
@@ -127,7 +127,7 @@ class AgentFailoverTest {
   }
 
   @Test
-  void whoseMarkWaitsWhenItAsksToComeBackIsNotMarked() throws Exception {
+  void reregistrationCancelsAQueuedMark() throws Exception {
     recover();
     apply(new AdmitAgent("a", INFO));
     recover();
@@ -156,7 +156,7 @@ class AgentFailoverTest {
   }
 
   @Test
-  void whatIsTooMuchToPruneAtOnceIsPrunedInPortions() throws Exception {
+  void largePruneIsSplitIntoBatches() throws Exception {
     storage = new NarrowStorage(new InMemoryStorage());
     recover();
     int number = Limits.LEAST_BATCH_KEYS + 100;

@@ -48,7 +48,7 @@ class AgentRacesTest {
   }
 
   @Test
-  void whoReturnsWhileItIsGivenUpIsTakenBack() throws Exception {
+  void agentReturningWhileBeingMarkedIsReadmitted() throws Exception {
     List<Outcome<?>> outcomes =
         atOnce(new MarkAgentUnreachable("a", SINCE), new RegisterAgent("a", INFO));
     assertThat(outcomes).allMatch(outcome -> outcome instanceof Outcome.Applied<?>);
@@ -56,7 +56,7 @@ class AgentRacesTest {
   }
 
   @Test
-  void whoReturnsBeforeItIsPrunedIsKept() throws Exception {
+  void agentReturningBeforePruningIsKept() throws Exception {
     List<Outcome<?>> outcomes =
         atOnce(
             new MarkAgentUnreachable("a", SINCE),
@@ -80,7 +80,7 @@ class AgentRacesTest {
   }
 
   @Test
-  void whoWasUnreachableBeforeAFailoverReturnsAfterIt() throws Exception {
+  void agentUnreachableBeforeAFailoverReturnsAfterIt() throws Exception {
     atOnce(new MarkAgentUnreachable("a", SINCE));
     registrar.close();
     recover();

@@ -16,7 +16,7 @@ class MissingAgentsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @Test
-  void nobodyIsGivenUpBeforeTheTimeout() {
+  void noAgentIsMarkedBeforeTheTimeout() {
     MissingAgents missing = missing(10, "100%", null);
     assertThat(missing.due(TIMEOUT.minusNanos(1))).isEmpty();
     assertThat(missing.due(TIMEOUT)).hasSize(10);
@@ -24,7 +24,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void whoHasComeBackIsNotGivenUp() {
+  void reregisteredAgentIsNotMarked() {
     MissingAgents missing = missing(3, "100%", null);
     missing.returned("a1");
     assertThat(missing.due(TIMEOUT)).containsExactly("a0", "a2");
@@ -32,7 +32,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void whoAsksToComeBackIsNotGivenUpUntilItIsAnswered() {
+  void agentWithAPendingReregistrationIsNotMarked() {
     MissingAgents missing = missing(2, "100%", null);
     missing.returning("a1");
     missing.returning("a1");
@@ -51,7 +51,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void theRateIsKeptAndATurnThatWasNotNeededGoesToTheNext() {
+  void rateLimitHoldsAndAnUnusedPermitGoesToTheNext() {
     MissingAgents missing = missing(4, "100%", "1/1mins");
     assertThat(missing.due(TIMEOUT)).containsExactly("a0");
     assertThat(missing.due(TIMEOUT.plusSeconds(59))).isEmpty();
@@ -61,7 +61,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void turnsThatNobodyTookAreNotSavedUp() {
+  void unusedPermitsDoNotAccumulate() {
     MissingAgents missing = missing(1_000, "100%", "10/1mins");
     assertThat(missing.due(TIMEOUT)).hasSize(1);
     assertThat(missing.due(TIMEOUT.plusHours(5))).hasSizeLessThanOrEqualTo(11);
@@ -78,7 +78,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void nobodyIsDueForAWhileAfterTheRegistryTookNothing() {
+  void backsOffAfterTheRegistryRefuses() {
     MissingAgents missing = missing(3, "100%", null);
     missing.due(TIMEOUT).forEach(missing::failed);
     assertThat(missing.pause(TIMEOUT)).as("said once").isTrue();
@@ -88,7 +88,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void aShareIsExceededByMoreThanItAndNotByRounding() {
+  void removalLimitIsNotExceededByRounding() {
     assertThat(RemovalShare.parse("29%").isExceededBy(29, 100)).isFalse();
     assertThat(RemovalShare.parse("29%").isExceededBy(30, 100)).isTrue();
     assertThat(RemovalShare.parse("0.000001%").isExceededBy(1, 100_000_000)).isFalse();
@@ -96,7 +96,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void tooManyMissingAreAllSpared() {
+  void noneIsMarkedAboveTheRemovalLimit() {
     MissingAgents missing = missing(10, "50%", null);
     assertThat(missing.due(TIMEOUT)).isEmpty();
     assertThat(missing.judge(TIMEOUT)).isEqualTo(MissingAgents.Verdict.TOO_MANY);
@@ -113,7 +113,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void whatFailedHasItsTurnAgain() {
+  void failedMarkIsRetried() {
     MissingAgents missing = missing(2, "100%", null);
     assertThat(missing.due(TIMEOUT)).containsExactly("a0", "a1");
     missing.failed("a1");
@@ -140,7 +140,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void whatIsToldBeforeItIsKnownWhoIsMissingCounts() {
+  void reregistrationBeforeRecoveryCounts() {
     MissingAgents missing = notRead("100%", null);
     missing.returned("a1");
     missing.returned("stranger");

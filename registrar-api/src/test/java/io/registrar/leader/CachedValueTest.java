@@ -15,7 +15,7 @@ class CachedValueTest {
   private final AtomicInteger reads = new AtomicInteger();
 
   @Test
-  void whatIsYoungEnoughIsNotReadAgain() throws Exception {
+  void freshValueIsNotReloaded() throws Exception {
     CachedValue<Integer> young =
         new CachedValue<>(last -> reads.incrementAndGet(), Duration.ofHours(1));
     assertThat(young.latest()).isEmpty();

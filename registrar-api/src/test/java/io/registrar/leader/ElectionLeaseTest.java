@@ -20,7 +20,7 @@ class ElectionLeaseTest {
   private final SharedMemory memory = new SharedMemory();
 
   @Test
-  void patienceGrowsWithTheDelaysAndHasABound() {
+  void gracePeriodGrowsWithDelaysUpToABound() {
     assertThat(patience(0)).isZero();
     assertThat(patience(40)).isEqualTo(Duration.ofMillis(400));
     assertThat(patience(900)).isEqualTo(MOST);
@@ -34,7 +34,7 @@ class ElectionLeaseTest {
   }
 
   @Test
-  void whoWasStoppedHasNoPatienceEvenBeforeItIsMeasured() {
+  void pausedProcessGetsNoGracePeriod() {
     assertThat(new PauseDetector(0).patience(MOST, nanos(20_000))).isZero();
   }
 
@@ -54,7 +54,7 @@ class ElectionLeaseTest {
   }
 
   @Test
-  void oneThatAnotherHasIsLost() throws Exception {
+  void leaseHeldByAnotherIsLost() throws Exception {
     ElectionLease lease = hold(after(10));
     memory.depose();
     election().campaign(new Candidate("m2", ""), MOST).orElseThrow();

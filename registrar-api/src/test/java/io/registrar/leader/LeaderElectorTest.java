@@ -41,9 +41,9 @@ class LeaderElectorTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final SharedMemory memory = new SharedMemory();
-  private final StruckStorage storage = new StruckStorage(memory::open);
-  private final RecordedMaster first = new RecordedMaster();
-  private final RecordedMaster second = new RecordedMaster();
+  private final FaultInjectingStorage storage = new FaultInjectingStorage(memory::open);
+  private final RecordingMaster first = new RecordingMaster();
+  private final RecordingMaster second = new RecordingMaster();
   private final Deque<LeaderElector> electors = new ArrayDeque<>();
 
   @AfterEach
@@ -53,7 +53,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneLeadsAndTheOtherKnowsWhoAndWhat() throws Exception {
+  void standbyKnowsTheLeaderAndTheRecords() throws Exception {
     LeaderElector leader = start("m1", first);
     admit(first.awaitLead(), "a1");
     LeaderElector standby = start("m2", second);
@@ -81,7 +81,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsDeposedStandsByAndLeadsAgainWithAllThatWasWrittenMeanwhile() throws Exception {
+  void deposedLeaderStandsByAndLeadsAgainWithAllWrites() throws Exception {
     start("m1", first);
     Registrar deposed = first.awaitLead();
     admit(deposed, "a1");
@@ -112,7 +112,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsFencedNoticesAtItsNextCommit() throws Exception {
+  void fencedLeaderNoticesAtItsNextCommit() throws Exception {
     start("m1", first);
     Registrar fenced = first.awaitLead();
     memory.open().acquire("stranger", Floor.NONE, PATIENCE);
@@ -122,7 +122,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsToEndThenSaysWhyAndLetsAnotherLead() throws Exception {
+  void electorSetToEndOnLossReportsWhyAndLetsAnotherLead() throws Exception {
     LeaderElector elector = start("m1", first, AfterLostLead.EXIT);
     first.awaitLead();
     start("m2", second);
@@ -135,7 +135,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatHandsOverHasAnsweredAllAndAnotherLeads() throws Exception {
+  void handOverCompletesAllOperationsAndAnotherLeads() throws Exception {
     LeaderElector elector = start("m1", first);
     Registrar leads = first.awaitLead();
     start("m2", second);
@@ -149,7 +149,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsToldToHandOverStandsByAlsoIfItEndsAfterALostLead() throws Exception {
+  void handOverStandsByEvenIfSetToEndOnLoss() throws Exception {
     LeaderElector elector = start("m1", first, AfterLostLead.EXIT);
     first.awaitLead();
     start("m2", second);
@@ -164,7 +164,7 @@ class LeaderElectorTest {
   void afterAnUnknownOutcomeTheStorageIsOpenedAnewBeforeItLeads() throws Exception {
     start("m1", first);
     Registrar doubtful = first.awaitLead();
-    storage.strike("commit", new CommitUnknownException("the answer was lost"));
+    storage.inject("commit", new CommitUnknownException("the answer was lost"));
     assertThatThrownBy(() -> admit(doubtful, "a1")).hasMessageContaining("the answer was lost");
     LeaderEnd why = first.awaitStop(1);
     assertThat(why.reason()).isEqualTo(Reason.OUTCOME_UNKNOWN);
@@ -177,7 +177,7 @@ class LeaderElectorTest {
   void afterDamageItEndsWhateverWasChosen() throws Exception {
     LeaderElector elector = start("m1", first);
     Registrar damaged = first.awaitLead();
-    storage.strike("commit", new DamagedException("a block is broken"));
+    storage.inject("commit", new DamagedException("a block is broken"));
     assertThatThrownBy(() -> admit(damaged, "a1")).hasMessageContaining("a block is broken");
     LeaderEnd end = elector.ended().get(60, TimeUnit.SECONDS);
     assertThat(end.reason()).isEqualTo(Reason.STORAGE_FAILED);
@@ -204,7 +204,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsToEndThenDoesNotWaitForIt() throws Exception {
+  void electorSetToEndOnLossDoesNotWaitForTheStorage() throws Exception {
     memory.cutOff();
     LeaderEnd end = start("m1", first, AfterLostLead.EXIT).ended().get(60, TimeUnit.SECONDS);
     assertThat(end.reason()).isEqualTo(Reason.CANNOT_OPEN);
@@ -228,11 +228,11 @@ class LeaderElectorTest {
   }
 
   @Test
-  void oneThatIsElectedAndCannotRecoverLetsAnotherTry() throws Exception {
-    storage.strike("acquire", new UnavailableException("no majority"));
+  void failedRecoveryLetsAnotherLead() throws Exception {
+    storage.inject("acquire", new UnavailableException("no majority"));
     start("m1", first);
     first.awaitLead();
-    storage.strike("acquire", new IncompatibleException("a newer format"));
+    storage.inject("acquire", new IncompatibleException("a newer format"));
     LeaderElector other = start("m2", second);
     memory.depose();
     LeaderEnd end = other.ended().get(60, TimeUnit.SECONDS);
@@ -247,7 +247,7 @@ class LeaderElectorTest {
     LeaderElector elector =
         start(
             "m1",
-            new RecordedMaster() {
+            new RecordingMaster() {
               @Override
               public void startLeading(Registrar registrar) {
                 throw new IllegalStateException("no port is free");
@@ -264,8 +264,8 @@ class LeaderElectorTest {
   @Test
   void aMasterMayLeadUntilItIsInterrupted() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
-    RecordedMaster busy =
-        new RecordedMaster() {
+    RecordingMaster busy =
+        new RecordingMaster() {
           @Override
           public void startLeading(Registrar registrar) throws Exception {
             super.startLeading(registrar);
@@ -294,7 +294,7 @@ class LeaderElectorTest {
     LeaderElector elector =
         start(
             "m1",
-            new RecordedMaster() {
+            new RecordingMaster() {
               @Override
               public void startLeading(Registrar registrar) {
                 electors.forEach(LeaderElector::close);
@@ -308,7 +308,7 @@ class LeaderElectorTest {
   @Test
   void closedAtAnyMomentItLeavesNothingBehind() throws Exception {
     for (int moment = 0; moment < 60; moment++) {
-      RecordedMaster master = new RecordedMaster();
+      RecordingMaster master = new RecordingMaster();
       LeaderElector elector = start("m" + moment, master);
       LockSupport.parkNanos(moment * 200_000L); // so that each is closed at another stage
       elector.close();
@@ -342,7 +342,7 @@ class LeaderElectorTest {
   }
 
   @Test
-  void theLeaseOfItsOwnEarlierLifeIsNobodys() throws Exception {
+  void staleOwnLeaseCountsAsNoLeader() throws Exception {
     memory
         .open()
         .election()
@@ -356,13 +356,13 @@ class LeaderElectorTest {
   }
 
   @Test
-  void aStandbyPlaysHowToLead() throws Exception {
+  void standbyWarmsUpTheLeaderPath() throws Exception {
     CountDownLatch played = new CountDownLatch(1);
     start("m1", first);
     first.awaitLead();
     start(
         "m2",
-        new RecordedMaster() {
+        new RecordingMaster() {
           @Override
           public void rehearse(Registrar registrar) throws Exception {
             admit(registrar, "in play");

@@ -34,10 +34,10 @@ import org.junit.jupiter.api.Timeout;
 class LeaderMoveTest {
   private static final RegistryMove.Place PLACE = new RegistryMove.Place("next", "--registry=next");
 
-  private final StruckStorage old = new StruckStorage(new SharedMemory()::open);
-  private final StruckStorage target = new StruckStorage(new SharedMemory()::open);
-  private final RecordedMaster master =
-      new RecordedMaster() {
+  private final FaultInjectingStorage old = new FaultInjectingStorage(new SharedMemory()::open);
+  private final FaultInjectingStorage target = new FaultInjectingStorage(new SharedMemory()::open);
+  private final RecordingMaster master =
+      new RecordingMaster() {
         @Override
         public void stopLeading(LeaderEnd why) {
           target.calls.clear();
@@ -78,7 +78,7 @@ class LeaderMoveTest {
   void reopensTheTargetAfterAnUnknownOutcome() throws Exception {
     elector.move(target, PLACE, Progress.NONE);
     master.awaitLead();
-    target.strike("commit", new CommitUnknownException("no answer"));
+    target.inject("commit", new CommitUnknownException("no answer"));
     assertThatThrownBy(() -> admit("lost")).isInstanceOf(OutcomeUnknownException.class);
     master.awaitStop(2);
 
@@ -90,7 +90,7 @@ class LeaderMoveTest {
   @Test
   void aFailingTargetIsClosedAndTheMoveCanBeRepeated() throws Exception {
     for (String call : List.of("campaign", "acquire", "commit")) {
-      target.strike(call, new UnavailableException("down"));
+      target.inject(call, new UnavailableException("down"));
       assertThatThrownBy(() -> elector.move(target, PLACE, Progress.NONE)).hasMessage("down");
       assertThat(target.calls).endsWith("close");
     }
@@ -103,7 +103,7 @@ class LeaderMoveTest {
   @Test
   void anUnreachableElectionAfterTheMoveIsRetried() throws Exception {
     elector.move(
-        target, PLACE, (done, all) -> target.strike("campaign", new UnavailableException("down")));
+        target, PLACE, (done, all) -> target.inject("campaign", new UnavailableException("down")));
 
     assertThat(admit("a2")).containsExactly("a1", "a2");
   }
@@ -111,7 +111,7 @@ class LeaderMoveTest {
   @Test
   void endsIfTheTargetCannotBeActivated() throws Exception {
     Progress failNextCommit =
-        (done, all) -> target.strike("commit", new UnavailableException("down"));
+        (done, all) -> target.inject("commit", new UnavailableException("down"));
 
     assertThatThrownBy(() -> elector.move(target, PLACE, failNextCommit))
         .hasMessageContaining("could not be activated");

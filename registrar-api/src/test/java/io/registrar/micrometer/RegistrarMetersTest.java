@@ -24,7 +24,7 @@ class RegistrarMetersTest {
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
   @Test
-  void theyTellWhatARegistrarDoesAndWhetherItLeads() throws Exception {
+  void reportActivityAndLeadership() throws Exception {
     RegistrarMeters told = new RegistrarMeters(meters);
     RegistrarOptions options =
         RegistrarOptions.leading(new MasterInfo("m", "", "", "")).observer(told).build();
@@ -49,7 +49,7 @@ class RegistrarMetersTest {
   }
 
   @Test
-  void theyTellWhenTheFirstCertificateOfAStorageExpires() throws Exception {
+  void reportTheEarliestCertificateExpiry() throws Exception {
     try (Storage storage =
         new ForwardingStorage(new SharedMemory().open()) {
           @Override

@@ -26,7 +26,7 @@ class AgentOperationsTest {
   private static final Instant T1 = Instant.parse("2026-01-01T00:00:00Z");
   private static final Instant T2 = Instant.parse("2026-01-02T00:00:00Z");
 
-  @RegisterExtension private final Performing performing = new Performing();
+  @RegisterExtension private final OperationHarness performing = new OperationHarness();
 
   @BeforeEach
   void oneInEachState() throws Exception {

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Quota, weights, frameworks, resource providers and reservations. */
 class AllocationOperationsTest {
-  @RegisterExtension private final Performing performing = new Performing();
+  @RegisterExtension private final OperationHarness performing = new OperationHarness();
 
   @Test
-  void aQuotaThatSaysNothingIsNotKept() throws Exception {
+  void emptyQuotaIsNotStored() throws Exception {
     performing.applied(new UpdateQuota(List.of(quota("eng", 2), quota("ops", 3))));
     performing.unchanged(new UpdateQuota(List.of(quota("eng", 2))));
     performing.applied(
@@ -123,7 +123,7 @@ class AllocationOperationsTest {
   }
 
   @Test
-  void whatIsReservedOnAnAgentIsGivenBackWhenItIsRemovedGoneOrPruned() throws Exception {
+  void reservationsAreReleasedWhenTheAgentIsRemovedGoneOrPruned() throws Exception {
     for (String id : List.of("removed", "gone", "pruned", "lost")) {
       performing.applied(new AdmitAgent(id, info(8)));
       performing.applied(new Reserve(reservation(id, "eng", 1)));

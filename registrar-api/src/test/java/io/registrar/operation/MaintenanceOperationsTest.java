@@ -31,7 +31,7 @@ class MaintenanceOperationsTest {
   private static final MachineId ONE = MachineId.named("one");
   private static final MachineId TWO = MachineId.named("two");
 
-  @RegisterExtension private final Performing performing = new Performing();
+  @RegisterExtension private final OperationHarness performing = new OperationHarness();
 
   @Test
   void aScheduleIsReplacedAsAWhole() throws Exception {

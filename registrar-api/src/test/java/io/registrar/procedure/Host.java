@@ -41,7 +41,7 @@ final class Host {
   private Optional<Set<String>> knows = Optional.empty();
 
   /** A leader, and its witness as of its recovery, which is what a sudden death may leave. */
-  record Leading(Place place, Registrar registrar, DoomedProcess process, String witness) {}
+  record Leading(Place place, Registrar registrar, CrashingProcess process, String witness) {}
 
   Host(Path directory, Ledger ledger) throws IOException {
     this.directory = Files.createDirectories(directory);
@@ -64,7 +64,7 @@ final class Host {
         RegistryLoss.parse(fields.group(1) + ":" + fields.group(2) + ":" + fields.group(3)));
   }
 
-  void lead(Place place, DoomedProcess process) throws Exception {
+  void lead(Place place, CrashingProcess process) throws Exception {
     stop();
     Optional<RegistryLoss> before = witnessed();
     Place.Dump found = place.dump();
@@ -79,7 +79,7 @@ final class Host {
   }
 
   /** Reads the header alone, or the records too. */
-  void standBy(Place place, DoomedProcess process, int choice) throws Exception {
+  void standBy(Place place, CrashingProcess process, int choice) throws Exception {
     stop();
     Optional<RegistryLoss> before = witnessed();
     RegistryReader reader = new RegistryReader(process.open(place), options(place));

@@ -51,7 +51,7 @@ class ProceduresTest {
         for (Step step : steps) {
           site.take(step);
         }
-        new WayOut(site).follow();
+        new RecoveryProcedure(site).follow();
         succeeded.addAll(site.succeeded);
         return Optional.empty();
       } catch (Exception | AssertionError e) {

@@ -42,7 +42,7 @@ final class Site implements AutoCloseable {
   final List<Action> succeeded = new ArrayList<>();
 
   private final List<Place.Dump> dumps = new ArrayList<>();
-  private final List<DoomedProcess.LateCommit> delayed = new ArrayList<>();
+  private final List<CrashingProcess.LateCommit> delayed = new ArrayList<>();
   private final List<Refused> refusals = new ArrayList<>();
   private Place home = newPlace();
   private Place from = home;
@@ -71,8 +71,8 @@ final class Site implements AutoCloseable {
     return places.get(places.size() - 1);
   }
 
-  DoomedProcess process() {
-    return new DoomedProcess(ledger, delayed);
+  CrashingProcess process() {
+    return new CrashingProcess(ledger, delayed);
   }
 
   /** Any step may be refused; none may break an invariant. */
@@ -96,7 +96,7 @@ final class Site implements AutoCloseable {
     ledger.check(places);
   }
 
-  private boolean perform(Step step, DoomedProcess process) throws Exception {
+  private boolean perform(Step step, CrashingProcess process) throws Exception {
     Host host = hosts.get(step.who() % hosts.size());
     Optional<Host> leader = leader(step);
     switch (step.action()) {
@@ -178,7 +178,7 @@ final class Site implements AutoCloseable {
     return to;
   }
 
-  private void start(Host host, Place place, Step step, DoomedProcess process) throws Exception {
+  private void start(Host host, Place place, Step step, CrashingProcess process) throws Exception {
     trace.add("    " + host + " with " + place);
     process.taking(step, () -> {});
     try {
@@ -205,7 +205,7 @@ final class Site implements AutoCloseable {
   }
 
   /** Mostly with the right flags; sometimes with the two swapped, or a wrong target. */
-  private void settle(Action action, int choice, DoomedProcess process) throws StorageException {
+  private void settle(Action action, int choice, CrashingProcess process) throws StorageException {
     Place source = choice >= 50 && choice < 56 ? to : from;
     Place target = choice < 50 ? to : choice < 56 ? from : pick(places, choice);
     trace.add("    " + action + " from " + source + " to " + target);
@@ -234,7 +234,7 @@ final class Site implements AutoCloseable {
   }
 
   /** For a moved source, follows the advice of the refusal that must come first. */
-  void restore(Backup backup, Place target, Role role, DoomedProcess process)
+  void restore(Backup backup, Place target, Role role, CrashingProcess process)
       throws StorageException {
     RegistryImport restore =
         new RegistryImport(
@@ -277,7 +277,7 @@ final class Site implements AutoCloseable {
     place.lose();
   }
 
-  private boolean accept(Refused refused, DoomedProcess process) throws StorageException {
+  private boolean accept(Refused refused, CrashingProcess process) throws StorageException {
     trace.add("    " + refused);
     ledger.accepted(refused.loss());
     return refused.loss().acceptIn(process.open(refused.place()), TIMEOUT);

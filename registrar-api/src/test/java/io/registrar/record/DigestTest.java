@@ -35,14 +35,14 @@ class DigestTest {
   }
 
   @Test
-  void whatIsNoDigestIsRefused() {
+  void malformedDigestIsRefused() {
     assertThatThrownBy(() -> Digest.parse("12"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("32 hexadecimal digits");
   }
 
   @Test
-  void whereTheKeyEndsAndTheValueBeginsCounts() {
+  void keyValueBoundaryAffectsTheDigest() {
     assertThat(Digest.of(new RecordKey("a", "bc"), new byte[] {'d'}))
         .isNotEqualTo(Digest.of(new RecordKey("a", "b"), new byte[] {'c', 'd'}))
         .isNotEqualTo(Digest.of(new RecordKey("ab", "c"), new byte[] {'d'}));

@@ -21,7 +21,7 @@ class JsonCodecTest {
   private record Machine(String host, int port) {}
 
   @Test
-  void whatIsWrittenIsReadBackAndReadableByAPerson() {
+  void roundTripsAsReadableJson() {
     Window window = window(new Machine("h1", 1));
     byte[] bytes = WINDOWS.encode(window, null);
     assertThat(text(bytes))
@@ -37,7 +37,7 @@ class JsonCodecTest {
   }
 
   @Test
-  void whatARecordOnlyTellsOfItselfIsNotWritten() {
+  void derivedPropertiesAreNotWritten() {
     assertThat(text(JsonCodec.of(Share.class).encode(new Share(1), null)))
         .isEqualTo("{\"amount\":1.0}");
   }
@@ -118,7 +118,7 @@ class JsonCodecTest {
   }
 
   @Test
-  void whatIsNoJsonIsRefused() {
+  void invalidJsonIsRefused() {
     for (String text : List.of("", "{", "null", "[]", "{} {}")) {
       assertThatThrownBy(() -> WINDOWS.decode(bytes(text)))
           .as(text)

@@ -125,14 +125,14 @@ class RecordsTest {
   }
 
   @Test
-  void nobodyIsSuspectedOfALoss() {
+  void lostRecordBlamesNoOtherRecord() {
     Records good = hundred();
     Records bad = good.without(NOTE.key("n7"));
     assertThat(bad.suspect(good.digest(), good.locator())).isEmpty();
   }
 
   @Test
-  void whatIsNotKnownSurvivesEveryRewrite() {
+  void unknownFieldsSurviveEveryRewrite() {
     String later = "{\"id\":\"a\",\"text\":\"1\",\"colour\":\"red\"}";
     StoredRecord stored = new StoredRecord(NOTE.key("a"), later.getBytes(StandardCharsets.UTF_8));
     Records records = Records.load(List.of(stored), List.of(NOTE));
@@ -144,7 +144,7 @@ class RecordsTest {
   }
 
   @Test
-  void whatThisProgramHasMadeIsNotSearchedForWhatItDoesNotKnow() {
+  void ownValuesAreNotScannedForUnknownFields() {
     List<String> searched = new ArrayList<>();
     Codec<Note> json = NOTE.codec();
     Codec<Note> watched =
@@ -177,7 +177,7 @@ class RecordsTest {
   }
 
   @Test
-  void aRecordThatSaysItIsAnotherIsRefused() {
+  void recordWithAMismatchedIdIsRefused() {
     StoredRecord moved = new StoredRecord(NOTE.key("b"), note("a", "x").value());
     assertThatThrownBy(() -> Records.load(List.of(moved), List.of(NOTE)))
         .isInstanceOf(IllegalArgumentException.class)
@@ -214,7 +214,7 @@ class RecordsTest {
   }
 
   @Test
-  void whatIsSetAsideTakesNoOthersPlaceHoweverLongItsIdIs() {
+  void setAsideKeysNeverCollide() {
     RecordKey longest = new RecordKey("k".repeat(32), "\uD83D\uDE00".repeat(128));
     RecordKey aside = SetAside.keyOf(longest, new byte[] {1});
     assertThat(aside.id()).startsWith("k".repeat(32) + "/\uD83D\uDE00");

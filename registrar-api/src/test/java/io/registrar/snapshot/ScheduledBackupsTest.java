@@ -73,7 +73,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void whatAClockThatRanAheadHasDatedOutlivesNoLaterBackup() throws Exception {
+  void futureDatedBackupOutlivesNoLaterBackup() throws Exception {
     Clock ahead = Clock.offset(NOW, Duration.ofDays(30));
     try (Registrar wrong = lead();
         ScheduledBackups often = started(wrong, Duration.ofMillis(20), ahead)) {
@@ -145,7 +145,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void theNextLeaderGoesOnInTheSameRhythm() throws Exception {
+  void nextLeaderKeepsTheSchedule() throws Exception {
     try (Registrar first = lead();
         ScheduledBackups hourly = started(first, Duration.ofHours(1), NOW)) {
       await().until(() -> LastBackup.of(first.registry()).isPresent());

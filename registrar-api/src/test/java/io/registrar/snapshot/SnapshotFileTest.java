@@ -82,7 +82,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void whatIsSavedComesBackWholeFromAStorageAndFromTheRegistrar() throws Exception {
+  void snapshotsOfStorageAndRegistrarRoundTrip() throws Exception {
     for (Snapshot source : List.of(registrar.snapshot(), storage.read(TIMEOUT))) {
       SnapshotHeader saved = SnapshotFile.save(source, file(), Progress.NONE);
       assertThat(saved.records()).isEqualTo(registrar.registry().size());
@@ -143,7 +143,7 @@ class SnapshotFileTest {
 
   /** A bit in the head of the archive may say when it was packed: then nothing of it is changed. */
   @Test
-  void aFlippedByteIsToldWhereverItIs() throws Exception {
+  void flippedByteIsDetectedAnywhere() throws Exception {
     SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
     List<StoredRecord> whole = registrar.registry().stored().toList();
     byte[] bytes = Files.readAllBytes(file());
@@ -163,7 +163,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void aFileCutAnywhereIsToldAlsoIfItWasPackedAnew() throws Exception {
+  void truncationIsDetectedEvenAfterRecompression() throws Exception {
     SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
     byte[] packed = Files.readAllBytes(file());
     byte[] lines = unpacked();
@@ -180,7 +180,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void aChangedLineIsToldByTheDigests() throws Exception {
+  void changedLineIsDetectedByTheDigests() throws Exception {
     SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
     String lines = new String(unpacked(), UTF_8);
     pack(lines.replace("\"rack\":\"r1\"", "\"rack\":\"r2\"").getBytes(UTF_8));
@@ -192,7 +192,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void whatIsNoSnapshotOrNewerIsNamed() throws Exception {
+  void foreignOrNewerFileIsReported() throws Exception {
     Files.writeString(file(), "hello");
     assertRefused("not compressed by gzip");
     pack("{\"hello\":1}\n".getBytes(UTF_8));
@@ -205,7 +205,7 @@ class SnapshotFileTest {
 
   /** One that broke off, for whatever reason, leaves the earlier file as it was, and no other. */
   @Test
-  void thereIsNeverHalfAFile() throws Exception {
+  void fileIsWrittenAtomically() throws Exception {
     SnapshotFile.save(registrar.snapshot(), file(), Progress.NONE);
     byte[] before = Files.readAllBytes(file());
     try (StorageSession session = storage.acquire("tamperer", Floor.NONE, TIMEOUT)) {

@@ -31,7 +31,7 @@ class DurationTextTest {
   }
 
   @Test
-  void whatIsNoDurationIsRefusedWithTheForm() {
+  void invalidDurationIsRefusedWithTheSyntax() {
     for (String text : List.of("", "5", "secs", "-5secs", "5 parsecs", "5m", "1e3secs")) {
       assertThatThrownBy(() -> DurationText.parse(text))
           .as(text)
@@ -43,7 +43,7 @@ class DurationTextTest {
   }
 
   @Test
-  void whatIsWrittenIsReadBack() {
+  void roundTrips() {
     for (String text : List.of("0secs", "500ms", "20secs", "1mins", "90mins", "2weeks", "3ns")) {
       assertThat(DurationText.format(DurationText.parse(text))).isEqualTo(text);
     }

@@ -23,7 +23,7 @@ class PathTextTest {
         "file:///home/me/data",
         "\"/home/me/data\""
       })
-  void itMeansWhatAShellWouldHaveMadeOfIt(String text) {
+  void expandsAsAShellWould(String text) {
     assertThat(PathText.parse(text, "/home/me", here)).isEqualTo(Path.of("/home/me/data"));
   }
 

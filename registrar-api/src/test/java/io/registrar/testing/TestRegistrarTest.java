@@ -34,7 +34,7 @@ class TestRegistrarTest {
   }
 
   @Test
-  void whatShouldNotBeIsAnAssertionError() {
+  void unexpectedOutcomeIsAnAssertionError() {
     registry.apply(begin("b1"));
     assertThatThrownBy(() -> registry.apply(begin("b1")))
         .isInstanceOf(AssertionError.class)

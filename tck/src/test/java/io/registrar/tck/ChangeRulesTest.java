@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangeRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"9.1", "9.2", "5.4", "6.1"})
-  void changesThatAreToldTrulyAreAccepted(String rule) {
+  void correctChangeFeedIsAccepted(String rule) {
     assertThat(
             BrokenStoragesTest.run(
                 BrokenStoragesTest.KitOfTheBroken.class, FollowedPlainStorageProvider.class, rule))

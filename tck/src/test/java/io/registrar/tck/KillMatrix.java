@@ -39,7 +39,7 @@ final class KillMatrix {
     add("2.1", BrokenBatches.SplitsLargeBatches.class, "more than 1,000 keys are two transactions");
     add("2.1", BrokenBatches.MovesTheHeadFirst.class, "the head moves before the records do");
     add("2.2", BrokenSessions.AcknowledgesBeforeItIsDurable.class, "acknowledges before writing");
-    add("2.2", BrokenLives.NeverSyncs.class, "the sync option is never set");
+    add("2.2", BrokenRestarts.NeverSyncs.class, "the sync option is never set");
     add("2.3", BrokenSessions.CountsVersionsInMemory.class, "a restart resets the version");
     add("2.3", BrokenOutcomes.TakesVersionsFromTheClock.class, "the version is the clock's time");
     add(
@@ -141,20 +141,23 @@ final class KillMatrix {
     add("5.3", BrokenErrors.PlaysWhatWasInDoubt.class, "reopening applies a commit in doubt");
     add("5.4", BrokenOutcomes.WaitsWithoutATimeout.class, "waits for ever, or for 6 seconds");
     add("6.1", BrokenSessions.ServesAfterClose.class, "a closed storage still serves calls");
-    add("6.1", BrokenLives.AcknowledgesAfterClose.class, "acknowledges commits after close");
-    add("6.1", BrokenLives.ClosesTheNextOne.class, "a second close frees another opening's lock");
+    add("6.1", BrokenRestarts.AcknowledgesAfterClose.class, "acknowledges commits after close");
+    add(
+        "6.1",
+        BrokenRestarts.ClosesTheNextOne.class,
+        "a second close frees another opening's lock");
     add("6.1", BrokenChanges.LetsTheWaitingWait.class, "closing a feed does not wake its reader");
-    add("6.2", BrokenLives.DeletesComeBack.class, "deletes are undone by a restart");
-    add("6.2", BrokenLives.ForgetsTheHeader.class, "the header is lost by a restart");
-    add("6.3", BrokenLives.TakesNoLock.class, "a second process is let in");
-    add("6.3", BrokenLives.NamesNoHolder.class, "the refusal does not name the holder");
+    add("6.2", BrokenRestarts.DeletesComeBack.class, "deletes are undone by a restart");
+    add("6.2", BrokenRestarts.ForgetsTheHeader.class, "the header is lost by a restart");
+    add("6.3", BrokenRestarts.TakesNoLock.class, "a second process is let in");
+    add("6.3", BrokenRestarts.NamesNoHolder.class, "the refusal does not name the holder");
     add("6.4", BrokenSessions.LeaksAThread.class, "a thread is left at each close");
-    add("6.4", BrokenLives.LeaksAFile.class, "a file is left open at each close");
+    add("6.4", BrokenRestarts.LeaksAFile.class, "a file is left open at each close");
     add("6.5", BrokenSessions.FoldsRegistryNames.class, "a.b and a_b are one registry");
-    add("6.5", BrokenLives.FoldsTheCaseOfRegistries.class, "a and A are one registry");
-    add("7.1", BrokenLives.CrashesOverDamage.class, "damage is an unchecked exception");
-    add("7.1", BrokenLives.MakesRecordsBeforeItChecks.class, "damaged records crash acquire");
-    add("7.2", BrokenLives.TakesAnotherFormatForNothing.class, "another format counts as empty");
+    add("6.5", BrokenRestarts.FoldsTheCaseOfRegistries.class, "a and A are one registry");
+    add("7.1", BrokenRestarts.CrashesOverDamage.class, "damage is an unchecked exception");
+    add("7.1", BrokenRestarts.MakesRecordsBeforeItChecks.class, "damaged records crash acquire");
+    add("7.2", BrokenRestarts.TakesAnotherFormatForNothing.class, "another format counts as empty");
     add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "disk errors are only logged");
     add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "a failed batch is written later");
     add("7.3", BrokenErrors.TakesBackPutsAlone.class, "a failed commit's deletes stay");
@@ -170,7 +173,7 @@ final class KillMatrix {
     add("10", BrokenSessions.HasNoElectionAndDoesNotSaySo.class, "throws an unchecked exception");
     add(
         "10",
-        BrokenLives.LetsItsCapabilitiesBeChanged.class,
+        BrokenRestarts.LetsItsCapabilitiesBeChanged.class,
         "callers may change what it declares");
     add("11", BrokenOptions.UpgradesUnderANewEpoch.class, "upgrade fences the leader");
     add("11", BrokenOptions.UpgradesOnePage.class, "upgrade copies 1,000 records");

@@ -15,12 +15,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** In which order the rules begin. */
 class LongestFirstTest {
   @Test
-  void the_histories_begin_first() {
+  void theHistoriesBeginFirst() {
     assertThat(order("")).startsWith("rule_H_randomHistoriesAreExplained").hasSizeGreaterThan(50);
   }
 
   @Test
-  void an_order_that_the_run_names_goes_before() {
+  void anOrderThatTheRunNamesGoesBefore() {
     assertThat(order(MethodOrderer.MethodName.class.getName()))
         .isSorted()
         .startsWith("rule_10_capabilitiesAndLimitsAreConstant");

@@ -30,13 +30,13 @@ class SkippedRulesTest {
   }
 
   @Test
-  void soIsOneInAClassThatIsSkipped() {
+  void kitInASkippedClassIsAFailure() {
     assertThatThrownBy(() -> run(Around.class))
         .hasStackTraceContaining(Around.Within.class.getName() + " (nobody asked)");
   }
 
   @Test
-  void whatElseIsSkippedIsNot() {
+  void otherSkippedTestsAreNotFailures() {
     assertThatCode(() -> run(NoKit.class)).doesNotThrowAnyException();
   }
 

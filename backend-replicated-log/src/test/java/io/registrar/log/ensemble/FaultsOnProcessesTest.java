@@ -56,26 +56,26 @@ class FaultsOnProcessesTest {
   private final Random random = new Random(SEED);
   private final JoinedHistory history = new JoinedHistory(SEED, CALL);
   private final List<WorkingMember> members = new ArrayList<>();
-  private final Map<Harm, Integer> befell = new EnumMap<>(Harm.class);
+  private final Map<MemberFault, Integer> befell = new EnumMap<>(MemberFault.class);
   private final List<Duration> recoveries = new ArrayList<>();
   private int calls;
   private long commits;
 
   @Test
-  void nothingIsLostAndNobodyIsToldAnythingFalse() throws Exception {
+  void noCommitIsLostAndNoResponseIsWrong() throws Exception {
     requireStrace();
     Path small = Files.createDirectory(root.resolve("3"));
     try (NamespaceNetwork network = NamespaceNetwork.of(3);
         SmallDisk disk = SmallDisk.mount(small, SMALL_DISK)) {
-      Surroundings around = new Surroundings(network, disk);
+      EnsembleEnvironment environment = new EnsembleEnvironment(network, disk);
       try {
         open(network);
         for (int faults = 0; faults < FAULTS; ) {
-          faults += segment(around);
+          faults += segment(environment);
         }
       } finally {
         members.forEach(WorkingMember::close);
-        print(around);
+        print(environment);
       }
     }
   }
@@ -112,7 +112,7 @@ class FaultsOnProcessesTest {
     }
   }
 
-  private int segment(Surroundings around) throws Exception {
+  private int segment(EnsembleEnvironment environment) throws Exception {
     history.begin(members.get(random.nextInt(3)).state("settle"));
     for (WorkingMember member : members) {
       member.work();
@@ -120,7 +120,7 @@ class FaultsOnProcessesTest {
     awaitEachSince(System.nanoTime());
     int faults = 0;
     while (faults < FAULTS_A_SEGMENT) {
-      faults += round(around);
+      faults += round(environment);
     }
     for (WorkingMember member : members) {
       member.rest();
@@ -135,8 +135,8 @@ class FaultsOnProcessesTest {
   }
 
   /** One fault, or several at once; then all are taken back, and each member has to go on. */
-  private int round(Surroundings around) throws Exception {
-    Map<WorkingMember, Harm> harms = new LinkedHashMap<>();
+  private int round(EnsembleEnvironment environment) throws Exception {
+    Map<WorkingMember, MemberFault> harms = new LinkedHashMap<>();
     List<WorkingMember> victims = new ArrayList<>(members);
     Collections.shuffle(victims, random);
     if (random.nextInt(3) > 0) {
@@ -145,16 +145,16 @@ class FaultsOnProcessesTest {
     }
     int several = random.nextInt(4) > 0 ? 1 : random.nextInt(4) > 0 ? 2 : 3;
     for (WorkingMember victim : victims.subList(0, several)) {
-      Harm harm = draw(victim);
-      harms.put(victim, harm);
-      befell.merge(harm, 1, Integer::sum);
-      harm.befall(victim, around);
+      MemberFault fault = draw(victim);
+      harms.put(victim, fault);
+      befell.merge(fault, 1, Integer::sum);
+      fault.inject(victim, environment);
     }
     LockSupport.parkNanos(lasting().toNanos());
-    for (Map.Entry<WorkingMember, Harm> harm : harms.entrySet()) {
-      harm.getValue().end(harm.getKey(), around);
+    for (Map.Entry<WorkingMember, MemberFault> fault : harms.entrySet()) {
+      fault.getValue().end(fault.getKey(), environment);
     }
-    around.network().heal();
+    environment.network().heal();
     Duration recovery = awaitEachSince(System.nanoTime());
     recoveries.add(recovery);
     if (recovery.compareTo(LONG) > 0) {
@@ -163,10 +163,10 @@ class FaultsOnProcessesTest {
     return several;
   }
 
-  private Harm draw(WorkingMember victim) {
-    List<Harm> possible = new ArrayList<>(List.of(Harm.values()));
+  private MemberFault draw(WorkingMember victim) {
+    List<MemberFault> possible = new ArrayList<>(List.of(MemberFault.values()));
     if (victim.id() != 3) {
-      possible.remove(Harm.DISK_FULL);
+      possible.remove(MemberFault.DISK_FULL);
     }
     return possible.get(random.nextInt(possible.size()));
   }
@@ -211,12 +211,12 @@ class FaultsOnProcessesTest {
         + said.substring(Math.max(0, said.length() - 4_000));
   }
 
-  private void print(Surroundings around) {
+  private void print(EnsembleEnvironment environment) {
     Collections.sort(recoveries);
     System.out.printf(
         "seed %d, %d calls checked, %d of them acknowledged commits, %d faults: %s%n",
         SEED, calls, commits, befell.values().stream().mapToInt(Integer::intValue).sum(), befell);
-    around.counts().forEach(System.out::println);
+    environment.counts().forEach(System.out::println);
     if (!recoveries.isEmpty()) {
       System.out.printf(
           "until each member goes on after a heal, of %d: p50 %d ms, p99 %d ms, most %d ms%n",

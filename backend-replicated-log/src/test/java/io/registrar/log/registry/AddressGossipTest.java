@@ -57,7 +57,7 @@ class AddressGossipTest {
   }
 
   @Test
-  void noNoteIsTakenForAnother() throws Exception {
+  void noteKindsAreNotConfused() throws Exception {
     there.announce(ONE, MemberAddress.read("one:1"));
     teller.broadcast();
     LeadershipTransfer leader =

@@ -47,7 +47,7 @@ class EnsembleTest {
   @TempDir private Path root;
 
   @Test
-  void whatOneCommitsTheOthersRead() throws Exception {
+  void commitsAreReadableOnAllMembers() throws Exception {
     try (TestEnsemble ensemble = three()) {
       StorageSession session = lead(ensemble.member(1));
       assertThat(put(session, "a", "1")).isEqualTo(1);
@@ -60,7 +60,7 @@ class EnsembleTest {
 
   /** As many as a replica takes at a time, and half as many more. */
   @Test
-  void whoeverReadsWhenThereIsNoRoomWaitsForIt() throws Exception {
+  void readWaitsWhenTheQueueIsFull() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
       // No read ends before the log begins, with the last of the three.
       LogStorage first = ensemble.open(1, 1, 2, 3);
@@ -84,7 +84,7 @@ class EnsembleTest {
   }
 
   @Test
-  void whoeverIsInterruptedIsToldSo() throws Exception {
+  void interruptedCallerGetsAnError() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
       LogStorage first = ensemble.open(1, 1, 2, 3);
       Thread.currentThread().interrupt();
@@ -96,7 +96,7 @@ class EnsembleTest {
   }
 
   @Test
-  void whoeverTakesOverFencesTheOther() throws Exception {
+  void takeoverFencesThePreviousWriter() throws Exception {
     try (TestEnsemble ensemble = three()) {
       StorageSession first = lead(ensemble.member(1));
       put(first, "a", "1");

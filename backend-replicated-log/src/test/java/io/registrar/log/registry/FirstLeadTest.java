@@ -154,7 +154,7 @@ class FirstLeadTest {
 
   @Tag("slow")
   @Test
-  void norDoesALearnersCopyOfOne() throws Exception {
+  void learnersCopyOfAnEmptyLogDoesNotPreventJoining() throws Exception {
     try (LogStorage empty = open(settings(2, Map.of("log_listen", addresses.get(0))));
         LogStorage misled = listed(3)) {
       assertThat(misled.log().awaitStatus(it -> it.base().isPresent(), CALL.toNanos()).base())
@@ -167,7 +167,7 @@ class FirstLeadTest {
   }
 
   @Test
-  void oneWithACommitIsNotSetAside() throws Exception {
+  void logWithACommitIsNotSetAside() throws Exception {
     try (LogStorage asFirst = open(settings(2, Map.of()))) {
       EnsembleTest.put(EnsembleTest.lead(asFirst), "saved", "1");
     }

@@ -93,7 +93,7 @@ class GaugesTest {
   }
 
   @Test
-  void whoHasNotShownToRunThisRelease() throws Exception {
+  void membersNotKnownToRunThisRelease() throws Exception {
     // One that was closed may have led, and its lease is waited for.
     try (TestEnsemble ensemble = three(new Pace(Duration.ofSeconds(4), Duration.ofMillis(200)))) {
       LogStorage before = ensemble.member(1);

@@ -35,7 +35,7 @@ class LogFlagsTest {
 
   /** It is in a unit file, and was right before the log has grown, or shrunk. */
   @Test
-  void oneThatNoLongerFitsDoesNotKeepAMasterFromStarting() throws Exception {
+  void outdatedQuorumDoesNotPreventAStart() throws Exception {
     open(Map.of("log_quorum", "1")).close();
     try (Storage again = open(Map.of("log_quorum", "2"))) {
       assertThat(again.gauges()).containsEntry("log_ensemble_size", 1L);
@@ -44,7 +44,7 @@ class LogFlagsTest {
 
   /** Three masters with Apache Mesos's flags would each lead a log of their own. */
   @Test
-  void nobodyBeginsAloneWhereSeveralAreSpokenOf() throws Exception {
+  void noSingleMemberBootstrapIfFlagsImplySeveral() throws Exception {
     for (int start = 1; start <= 2; start++) {
       assertThatThrownBy(() -> open(Map.of("log_quorum", "2")))
           .isInstanceOf(IllegalArgumentException.class)

@@ -110,7 +110,7 @@ class MemberReportsTest {
   }
 
   @Test
-  void oneThatHasMovedIsLookedForAtItsNewAddressByAllAlsoByWhoWasAway() throws Exception {
+  void newAddressReachesAllMembersIncludingOfflineOnes() throws Exception {
     try (TestEnsemble ensemble = three()) {
       LogStorage one = ensemble.member(1);
       EnsembleTest.put(EnsembleTest.lead(one), "a", "1");
@@ -142,7 +142,7 @@ class MemberReportsTest {
 
   /** Each of the two others, so that it is no accident. */
   @Test
-  void theLeadGoesToWhomItIsHanded() throws Exception {
+  void leadershipIsTransferredToTheNamedMember() throws Exception {
     try (TestEnsemble ensemble = three()) {
       Leadership lead = campaign(ensemble, 1).get(CALL.toSeconds(), TimeUnit.SECONDS);
       int leader = 1;

@@ -126,7 +126,7 @@ class RegistryClientTest {
 
   @Tag("slow")
   @Test
-  void theAuthorityAndAllCertificatesAreExchangedUnderWay() throws Exception {
+  void caAndCertificatesAreRotatedOnline() throws Exception {
     StorageSession session = EnsembleTest.lead(members.get(0));
     Security.MutualTls memberJoin = trustingBoth(fresh);
     for (int id = 1; id <= 3; id++) {

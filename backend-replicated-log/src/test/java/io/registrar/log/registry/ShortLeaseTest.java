@@ -22,7 +22,7 @@ class ShortLeaseTest {
 
   @Tag("slow")
   @Test
-  void oneThatIsGivenBackAtOnceIsNotAnnounced() throws Exception {
+  void immediatelyReleasedLeaseIsNotAnnounced() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {
       LogStorage one = ensemble.open(1, 1);
       atElection(one, () -> one.log().resign());
@@ -34,7 +34,7 @@ class ShortLeaseTest {
 
   @Tag("slow")
   @Test
-  void oneWhoseReplicaEndsAtOnceIsOver() throws Exception {
+  void leaseEndsWhenItsReplicaStops() throws Exception {
     try (TestEnsemble ensemble = new TestEnsemble(root, Pace.DEFAULT)) {
       LogStorage one = ensemble.open(1, 1);
       atElection(one, () -> new Thread(one.log()::close, "ends the replica").start());

@@ -33,7 +33,7 @@ class StoppedMemberTest {
   @TempDir private Path root;
 
   @Test
-  void oneThatWasRemovedTakesPartAgain() throws Exception {
+  void removedMemberCanRejoin() throws Exception {
     try (TestEnsemble ensemble = three()) {
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       EnsembleTest.put(session, "a", "1");
@@ -52,7 +52,7 @@ class StoppedMemberTest {
   }
 
   @Test
-  void whoeverFollowsOneThatWasRemovedIsToldSo() throws Exception {
+  void feedOfARemovedMemberFails() throws Exception {
     try (TestEnsemble ensemble = three();
         ChangeFeed feed = ensemble.member(3).changes(0)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
@@ -67,7 +67,7 @@ class StoppedMemberTest {
 
   @Tag("slow")
   @Test
-  void oneWhosePlaceWasFilledTakesIt() throws Exception {
+  void replacedMemberCanRejoin() throws Exception {
     try (TestEnsemble ensemble = three();
         TestEnsemble elsewhere = new TestEnsemble(root.resolve("elsewhere"), PACE)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
@@ -86,7 +86,7 @@ class StoppedMemberTest {
   }
 
   @Test
-  void aLoneOneThatHasLostItsLogBeginsAnewOrFromABackup() throws Exception {
+  void singleMemberWithALostLogStartsEmptyOrFromABackup() throws Exception {
     LogOptions alone = LogOptions.alone(root.resolve("registry.log"));
     try (LogStorage storage = ReplicatedLogStorageProvider.open(alone, CALL)) {
       EnsembleTest.put(EnsembleTest.lead(storage), "a", "1");

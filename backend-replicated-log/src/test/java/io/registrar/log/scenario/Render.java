@@ -17,22 +17,10 @@ import java.util.stream.Collectors;
 
 /** Messages, entries and deliveries as a scenario shows them: without what was drawn at random. */
 final class Render {
-  /** The scenario keywords that differ from the message's class name. */
-  private static final Map<Class<?>, String> KEYWORDS =
-      Map.of(
-          Message.PreVote.class,
-          "Canvass",
-          Message.PreVoteGranted.class,
-          "Canvassed",
-          Message.SnapshotOffer.class,
-          "StandsOn",
-          Message.RollbackNotice.class,
-          "SetBack");
-
   private Render() {}
 
   static String kind(Message message) {
-    return KEYWORDS.getOrDefault(message.getClass(), message.getClass().getSimpleName());
+    return message.getClass().getSimpleName();
   }
 
   static String message(Message message) {

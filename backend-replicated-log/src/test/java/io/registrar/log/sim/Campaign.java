@@ -118,10 +118,10 @@ final class Campaign {
   }
 
   /** Seeds, events, virtual time, what was done to them, violations. */
-  synchronized Figures figures(String faultsByName) {
+  synchronized CampaignStats figures(String faultsByName) {
     Map<String, Long> counts = new TreeMap<>(tally.counts());
     counts.put("messages", tally.messages());
-    return new Figures(
+    return new CampaignStats(
         faultsByName,
         first,
         next - 1,

@@ -19,7 +19,7 @@ final class CampaignLog {
     this.file = file;
   }
 
-  void append(Figures figures) throws IOException {
+  void append(CampaignStats figures) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder != null) {
       Files.createDirectories(folder);
@@ -33,16 +33,16 @@ final class CampaignLog {
   }
 
   /** All campaigns with these faults together. */
-  Optional<Figures> sum(String faults) throws IOException {
+  Optional<CampaignStats> sum(String faults) throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
     return lines.stream()
         .filter(line -> !line.isBlank())
-        .map(Figures::parse)
+        .map(CampaignStats::parse)
         .filter(figures -> figures.faults().equals(faults))
-        .reduce(Figures::plus);
+        .reduce(CampaignStats::plus);
   }
 
   /** The first seed that no campaign with these faults has run. */

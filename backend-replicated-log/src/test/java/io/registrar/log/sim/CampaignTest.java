@@ -29,7 +29,7 @@ class CampaignTest {
     campaign.run(
         Integer.getInteger("sim.threads", 2),
         () -> System.out.println("so far: " + campaign.figures(faults).text()));
-    Figures figures = campaign.figures(faults);
+    CampaignStats figures = campaign.figures(faults);
     log.append(figures);
     System.out.println("simulated " + figures.text());
     System.out.println("all runs in the log: " + log.sum(faults).orElse(figures).text());

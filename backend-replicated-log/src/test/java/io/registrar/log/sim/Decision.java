@@ -14,11 +14,11 @@ sealed interface Decision {
     }
   }
 
-  /** The {@code ordinal}-th message on the link from one process to another meets this fate. */
-  record OnMessage(int from, int to, long ordinal, Fate fate) implements Decision {
+  /** The {@code ordinal}-th message on the link from one process to another meets this fault. */
+  record OnMessage(int from, int to, long ordinal, MessageFault fault) implements Decision {
     @Override
     public String toString() {
-      return "message " + from + " " + to + " " + ordinal + " " + fate;
+      return "message " + from + " " + to + " " + ordinal + " " + fault;
     }
   }
 
@@ -44,7 +44,7 @@ sealed interface Decision {
               Integer.parseInt(word[1]),
               Integer.parseInt(word[2]),
               Long.parseLong(word[3]),
-              new Fate(Fate.Kind.valueOf(word[4]), Long.parseLong(word[5])));
+              new MessageFault(MessageFault.Kind.valueOf(word[4]), Long.parseLong(word[5])));
       case "sync" ->
           new OnSync(Integer.parseInt(word[1]), Long.parseLong(word[2]), Long.parseLong(word[3]));
       default -> throw new IllegalArgumentException("not a decision: " + line);

@@ -22,7 +22,7 @@ class DecisionTest {
   }
 
   @Test
-  void refusesWhatIsNone() {
+  void refusesMalformedText() {
     assertThatThrownBy(() -> Decision.parse("perhaps 1 2")).hasMessageContaining("perhaps 1 2");
   }
 }

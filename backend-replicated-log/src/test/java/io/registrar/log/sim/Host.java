@@ -29,7 +29,7 @@ import java.util.Optional;
 final class Host {
   private final World world;
   private final int index;
-  private final Chance entropy;
+  private final RandomStream entropy;
   private ReplicaConfig config;
   private Disk disk = new Disk();
   private Optional<Disk> saved = Optional.empty();
@@ -54,7 +54,7 @@ final class Host {
   /**
    * @param entropy its own: two processes that draw the same numbers would be one incarnation
    */
-  Host(World world, int index, ReplicaConfig config, Chance entropy) {
+  Host(World world, int index, ReplicaConfig config, RandomStream entropy) {
     this.world = world;
     this.index = index;
     this.config = config;
@@ -361,7 +361,7 @@ final class Host {
     long through = disk.lastWaiting();
     int inLife = life;
     world.after(
-        world.fates().sync(index, world.nextSync(index), world.now()) + extraSync,
+        world.faultSource().sync(index, world.nextSync(index), world.now()) + extraSync,
         () -> inThisLife(inLife, () -> synced(through)));
   }
 

@@ -26,10 +26,10 @@ final class Network {
   /** What a network holds back at most: each that arrives is answered, within one sync perhaps. */
   private static final int MOST_STASHED = 1_000;
 
-  private record Kept(int from, int to, long life, Letter letter, long disk) {}
+  private record Kept(int from, int to, long life, SimPacket packet, long disk) {}
 
   private final Schedule schedule;
-  private final Fates fates;
+  private final FaultSource faultSource;
   private final Tally tally;
   private final Receiver receiver;
   private final Rivalry rivalry;
@@ -44,10 +44,15 @@ final class Network {
   private long stashing;
 
   Network(
-      long seed, Schedule schedule, Fates fates, Tally tally, Receiver receiver, Rivalry rivalry) {
+      long seed,
+      Schedule schedule,
+      FaultSource faultSource,
+      Tally tally,
+      Receiver receiver,
+      Rivalry rivalry) {
     this.seed = seed;
     this.schedule = schedule;
-    this.fates = fates;
+    this.faultSource = faultSource;
     this.tally = tally;
     this.receiver = receiver;
     this.rivalry = rivalry;
@@ -57,17 +62,18 @@ final class Network {
     return 1L << (from * SPAN + to);
   }
 
-  void send(int from, int to, Letter letter) {
+  void send(int from, int to, SimPacket packet) {
     long ordinal = ordinals[from * SPAN + to]++;
-    staleAnswers.sent(from, to, letter);
-    Fate fate = fates.message(from, to, ordinal, letter.traffic());
-    if (fate.kind() == Fate.Kind.CUT) {
+    staleAnswers.sent(from, to, packet);
+    MessageFault fault = faultSource.message(from, to, ordinal, packet.traffic());
+    if (fault.kind() == MessageFault.Kind.CUT) {
       tally.count("ambush");
       cutForAWhile(
-          fate.detail(), 5 + Math.floorMod(Chance.mix(seed, from * SPAN + to, ordinal, 5), 300));
+          fault.detail(),
+          5 + Math.floorMod(RandomStream.mix(seed, from * SPAN + to, ordinal, 5), 300));
     }
-    if (fate.kind() == Fate.Kind.RIVAL) {
-      rivalry.rise(to, fate.detail());
+    if (fault.kind() == MessageFault.Kind.RIVAL) {
+      rivalry.rise(to, fault.detail());
     }
     if ((cut & link(from, to)) != 0) {
       tally.count("cut off");
@@ -77,28 +83,28 @@ final class Network {
       tally.count("lost");
       return;
     }
-    Kept sent = new Kept(from, to, lives[to], letter, disks[from]);
+    Kept sent = new Kept(from, to, lives[to], packet, disks[from]);
     if ((stashing & link(from, to)) != 0) {
       tally.count("stashed");
       stash.add(sent);
       return;
     }
-    long plain = 1 + Math.floorMod(Chance.mix(seed, from * SPAN + to, ordinal, 3), 4);
-    switch (fate.kind()) {
+    long plain = 1 + Math.floorMod(RandomStream.mix(seed, from * SPAN + to, ordinal, 3), 4);
+    switch (fault.kind()) {
       case LOST -> tally.count("lost");
       case PLAIN, CUT, RIVAL -> arrive(plain, sent);
       case LATE -> {
         tally.count("late");
-        arrive(plain + fate.detail(), sent);
+        arrive(plain + fault.detail(), sent);
       }
       case TWICE -> {
         tally.count("twice");
         arrive(plain, sent);
-        arrive(plain + fate.detail(), sent);
+        arrive(plain + fault.detail(), sent);
       }
       case STALE -> {
         tally.count("stale");
-        staleAnswers.keep(from, to, letter, fate.detail(), () -> arrive(plain, sent));
+        staleAnswers.keep(from, to, packet, fault.detail(), () -> arrive(plain, sent));
       }
     }
   }
@@ -108,10 +114,10 @@ final class Network {
         millis,
         () -> {
           boolean dead =
-              sent.letter().traffic() == Fates.Traffic.FOUNDING
+              sent.packet().traffic() == FaultSource.Traffic.FOUNDING
                   && sent.disk() != disks[sent.from()];
           if (sent.life() == lives[sent.to()] && !dead) {
-            receiver.receive(sent.from(), sent.to(), sent.letter().frame());
+            receiver.receive(sent.from(), sent.to(), sent.packet().frame());
           }
         });
   }
@@ -163,7 +169,7 @@ final class Network {
   void release() {
     stashing = 0;
     for (Kept kept : stash) {
-      arrive(1 + Math.floorMod(kept.letter().frame().size(), 5), kept);
+      arrive(1 + Math.floorMod(kept.packet().frame().size(), 5), kept);
     }
     stash.clear();
   }

@@ -4,14 +4,14 @@ package io.registrar.log.sim;
 final class Partition {
   private Partition() {}
 
-  static long draw(Chance chance, int processes) {
-    return switch (chance.below(6)) {
-      case 0 -> isolate(chance.below(processes), processes);
-      case 1 -> halves(chance.bits(), processes);
-      case 2 -> bridge(chance.below(processes), chance.bits(), processes);
+  static long draw(RandomStream random, int processes) {
+    return switch (random.below(6)) {
+      case 0 -> isolate(random.below(processes), processes);
+      case 1 -> halves(random.bits(), processes);
+      case 2 -> bridge(random.below(processes), random.bits(), processes);
       case 3 -> ring(processes);
-      case 4 -> oneWay(chance.below(processes), processes);
-      default -> randomGraph(chance, processes);
+      case 4 -> oneWay(random.below(processes), processes);
+      default -> randomGraph(random, processes);
     };
   }
 
@@ -53,9 +53,9 @@ final class Partition {
     return cutWhere(processes, (from, to) -> to == deaf);
   }
 
-  private static long randomGraph(Chance chance, int processes) {
-    int perMille = 100 + chance.below(700);
-    return cutWhere(processes, (from, to) -> chance.perMille(perMille));
+  private static long randomGraph(RandomStream random, int processes) {
+    int perMille = 100 + random.below(700);
+    return cutWhere(processes, (from, to) -> random.perMille(perMille));
   }
 
   private static boolean side(long sides, int process) {

@@ -9,22 +9,22 @@ import java.util.List;
  */
 final class Plan {
   private final Settings settings;
-  private final Chance crash;
-  private final Chance links;
-  private final Chance work;
-  private final Chance duel;
-  private final Chance endings;
-  private final Chance answers;
+  private final RandomStream crash;
+  private final RandomStream links;
+  private final RandomStream work;
+  private final RandomStream duel;
+  private final RandomStream endings;
+  private final RandomStream answers;
   private final List<Decision> decisions = new ArrayList<>();
 
   private Plan(long seed, Settings settings) {
     this.settings = settings;
-    this.crash = Chance.of(seed, "crash");
-    this.links = Chance.of(seed, "links");
-    this.duel = Chance.of(seed, "duels");
-    this.endings = Chance.of(seed, "endings");
-    this.answers = Chance.of(seed, "questions");
-    this.work = Chance.of(seed, "workload");
+    this.crash = RandomStream.of(seed, "crash");
+    this.links = RandomStream.of(seed, "links");
+    this.duel = RandomStream.of(seed, "duels");
+    this.endings = RandomStream.of(seed, "endings");
+    this.answers = RandomStream.of(seed, "questions");
+    this.work = RandomStream.of(seed, "workload");
   }
 
   static List<Decision> draw(long seed, Settings settings) {
@@ -88,12 +88,12 @@ final class Plan {
     }
     long time = crash.between(100, 1_500);
     while (!kinds.isEmpty() && time < settings.safetyMillis()) {
-      strike(crash.pick(kinds), time, crash.below(settings.processes()));
+      inject(crash.pick(kinds), time, crash.below(settings.processes()));
       time += 1 + crash.between(0, 2 * settings.meanFaultGapMillis());
     }
   }
 
-  private void strike(FaultClass kind, long time, int node) {
+  private void inject(FaultClass kind, long time, int node) {
     long later = time + crash.between(20, crash.oneOf(100, 1_000, 4_000));
     switch (kind) {
       case CRASH -> {

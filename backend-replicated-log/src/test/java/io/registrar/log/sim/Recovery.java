@@ -32,7 +32,7 @@ final class Recovery {
   }
 
   void run() {
-    world.fates().quiet();
+    world.faultSource().quiet();
     world.network().cut(0);
     world.network().release();
     List<Host> broken = broken();

@@ -24,7 +24,7 @@ record Replay(long seed, Set<FaultClass> faults, List<Decision> decisions) {
 
   Result run(int keptLines) {
     Settings settings = new Settings(seed, faults);
-    return new World(seed, settings, new ListedFates(decisions), decisions, keptLines).run();
+    return new World(seed, settings, new ReplayedFaults(decisions), decisions, keptLines).run();
   }
 
   /** Leaves out whatever the same invariant is broken without. */

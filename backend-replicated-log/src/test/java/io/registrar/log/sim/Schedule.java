@@ -40,7 +40,7 @@ final class Schedule {
   }
 
   void at(long time, Runnable what) {
-    long tie = Chance.mix(seed, sequence, time, 7);
+    long tie = RandomStream.mix(seed, sequence, time, 7);
     queue.add(new Entry(Math.max(now, time), tie, sequence++, what));
   }
 

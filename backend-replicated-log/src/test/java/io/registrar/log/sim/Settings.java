@@ -35,57 +35,57 @@ final class Settings {
   private final int staleAnswerPerMille;
 
   Settings(long seed, Set<FaultClass> allowed) {
-    Chance chance = Chance.of(seed, "settings");
+    RandomStream random = RandomStream.of(seed, "settings");
     // Classes that came later are drawn from streams of their own: a seed stays what it was.
-    Chance later = Chance.of(seed, "later settings");
-    Chance endings = Chance.of(seed, "settings of endings");
-    Chance answers = Chance.of(seed, "settings of answers");
+    RandomStream later = RandomStream.of(seed, "later settings");
+    RandomStream endings = RandomStream.of(seed, "settings of endings");
+    RandomStream answers = RandomStream.of(seed, "settings of answers");
     for (FaultClass fault : FaultClass.all()) {
-      Chance stream =
+      RandomStream stream =
           switch (fault) {
             case RIVAL -> later;
             case ENDING -> endings;
             case STALE_ANSWER -> answers;
-            default -> chance;
+            default -> random;
           };
       boolean on = stream.perMille(500) || allowed.contains(FaultClass.EVERY);
       if (on && allowed.contains(fault)) {
         faults.add(fault);
       }
     }
-    members = chance.oneOf(1, 3, 3, 3, 3, 3, 5, 5, 2, 4);
-    spares = faults.contains(FaultClass.RECONFIGURE) ? chance.oneOf(1, 1, 2) : 0;
-    safetyMillis = chance.between(3_000, 12_000);
-    lossPerMille = rate(chance, FaultClass.LOSS, 300);
-    latePerMille = rate(chance, FaultClass.LATE, 300);
-    stashPerMille = rate(chance, FaultClass.STASH, 100);
-    twicePerMille = rate(chance, FaultClass.TWICE, 300);
-    lateMillis = chance.between(20, 400);
-    stashMillis = chance.between(1_000, 10_000);
-    slowSyncPerMille = rate(chance, FaultClass.SLOW_SYNC, 500);
-    slowSyncMillis = chance.between(5, 500);
-    meanFaultGapMillis = chance.between(100, 2_000);
-    meanWorkGapMillis = chance.between(20, 400);
-    reckless = chance.perMille(150);
+    members = random.oneOf(1, 3, 3, 3, 3, 3, 5, 5, 2, 4);
+    spares = faults.contains(FaultClass.RECONFIGURE) ? random.oneOf(1, 1, 2) : 0;
+    safetyMillis = random.between(3_000, 12_000);
+    lossPerMille = rate(random, FaultClass.LOSS, 300);
+    latePerMille = rate(random, FaultClass.LATE, 300);
+    stashPerMille = rate(random, FaultClass.STASH, 100);
+    twicePerMille = rate(random, FaultClass.TWICE, 300);
+    lateMillis = random.between(20, 400);
+    stashMillis = random.between(1_000, 10_000);
+    slowSyncPerMille = rate(random, FaultClass.SLOW_SYNC, 500);
+    slowSyncMillis = random.between(5, 500);
+    meanFaultGapMillis = random.between(100, 2_000);
+    meanWorkGapMillis = random.between(20, 400);
+    reckless = random.perMille(150);
     bounds =
         new Bounds(
-            chance.oneOf(1_024, 65_536),
-            chance.oneOf(2, 8, 64),
-            chance.oneOf(1, 600, 1 << 20),
-            chance.oneOf(0, 2, 64));
-    oldVersionsPerMille = chance.oneOf(0, 0, 300);
+            random.oneOf(1_024, 65_536),
+            random.oneOf(2, 8, 64),
+            random.oneOf(1, 600, 1 << 20),
+            random.oneOf(0, 2, 64));
+    oldVersionsPerMille = random.oneOf(0, 0, 300);
     Timing plain = Timing.DEFAULT;
     timing =
         new Timing(
-            chance.oneOf(2, 4, 6),
+            random.oneOf(2, 4, 6),
             plain.lease(),
             plain.grace(),
             plain.retry(),
             plain.backoff(),
-            chance.oneOf(10, 25, 25),
+            random.oneOf(10, 25, 25),
             plain.silence(),
             plain.feedSilence());
-    ambushPerMille = rate(chance, FaultClass.AMBUSH, 100);
+    ambushPerMille = rate(random, FaultClass.AMBUSH, 100);
     rivalPerMille = rate(later, FaultClass.RIVAL, 600);
     staleAnswerPerMille = rate(answers, FaultClass.STALE_ANSWER, 400);
   }
@@ -93,7 +93,7 @@ final class Settings {
   /** Small limits, so that they are met. */
   ReplicaConfig configure(ReplicaConfig config) {
     boolean old =
-        Math.floorMod(Chance.mix(oldVersionsPerMille, config.self().value(), 1, 1), 1_000)
+        Math.floorMod(RandomStream.mix(oldVersionsPerMille, config.self().value(), 1, 1), 1_000)
             < oldVersionsPerMille;
     ReplicaConfig bounded = config.withBounds(bounds).withTiming(timing);
     return old ? bounded.withVersion(ProtocolVersion.V1) : bounded;
@@ -107,8 +107,8 @@ final class Settings {
     return reckless;
   }
 
-  private int rate(Chance chance, FaultClass fault, int most) {
-    int drawn = chance.below(most) + 1;
+  private int rate(RandomStream random, FaultClass fault, int most) {
+    int drawn = random.below(most) + 1;
     return faults.contains(fault) ? drawn : 0;
   }
 

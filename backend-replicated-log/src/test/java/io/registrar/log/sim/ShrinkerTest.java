@@ -33,9 +33,10 @@ class ShrinkerTest {
 
   @Test
   void onlyAnAnswerIsHeldBackAfterShrinking() {
-    Fate stale = new Fate(Fate.Kind.STALE, 1);
-    Fates fates = new ListedFates(List.of(new Decision.OnMessage(0, 1, 7, stale)));
-    assertThat(fates.message(0, 1, 7, Fates.Traffic.ANSWER)).isEqualTo(stale);
-    assertThat(fates.message(0, 1, 7, Fates.Traffic.OTHER)).isEqualTo(Fate.PLAIN);
+    MessageFault stale = new MessageFault(MessageFault.Kind.STALE, 1);
+    FaultSource faultSource = new ReplayedFaults(List.of(new Decision.OnMessage(0, 1, 7, stale)));
+    assertThat(faultSource.message(0, 1, 7, FaultSource.Traffic.ANSWER)).isEqualTo(stale);
+    assertThat(faultSource.message(0, 1, 7, FaultSource.Traffic.OTHER))
+        .isEqualTo(MessageFault.PLAIN);
   }
 }

@@ -16,7 +16,7 @@ final class Simulation {
   static Result run(long seed, Set<FaultClass> faults) {
     Settings settings = new Settings(seed, faults);
     List<Decision> decisions = new ArrayList<>(Plan.draw(seed, settings));
-    return new World(seed, settings, new SeededFates(seed, settings, decisions), decisions, 0)
+    return new World(seed, settings, new SeededFaults(seed, settings, decisions), decisions, 0)
         .run();
   }
 

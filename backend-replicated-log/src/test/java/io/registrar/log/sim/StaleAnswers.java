@@ -18,17 +18,17 @@ final class StaleAnswers {
   private final Map<Question, List<Kept>> kept = new HashMap<>();
 
   /** Keeps an answer until so many questions of its kind have been put to its sender. */
-  void keep(int from, int to, Letter answer, long questions, Runnable arrival) {
+  void keep(int from, int to, SimPacket answer, long questions, Runnable arrival) {
     kept.computeIfAbsent(new Question(to, from, answer.question()), unused -> new ArrayList<>())
         .add(new Kept(questions, arrival));
   }
 
   /** Lets go of what has waited for this question, if it is one. */
-  void sent(int from, int to, Letter letter) {
+  void sent(int from, int to, SimPacket packet) {
     if (kept.isEmpty()) {
       return;
     }
-    Question question = new Question(from, to, letter.kind());
+    Question question = new Question(from, to, packet.kind());
     List<Kept> waiting = kept.remove(question);
     if (waiting == null) {
       return;

@@ -28,7 +28,7 @@ final class World {
 
   private final long seed;
   private final Settings settings;
-  private final Fates fates;
+  private final FaultSource faultSource;
   private final List<Decision> decisions;
   private final Schedule schedule;
   private final Network network;
@@ -39,20 +39,25 @@ final class World {
   private final long[] syncs = new long[Network.SPAN];
   private final List<Host> hosts = new ArrayList<>();
   private Optional<Host> stranger = Optional.empty();
-  private Optional<Letter> lastSent = Optional.empty();
+  private Optional<SimPacket> lastSent = Optional.empty();
   private long requests;
   private int strangers;
 
-  World(long seed, Settings settings, Fates fates, List<Decision> decisions, int keptLines) {
+  World(
+      long seed,
+      Settings settings,
+      FaultSource faultSource,
+      List<Decision> decisions,
+      int keptLines) {
     this.seed = seed;
     this.settings = settings;
-    this.fates = fates;
+    this.faultSource = faultSource;
     this.decisions = decisions;
     this.schedule = new Schedule(seed);
     this.trace = new Trace(keptLines);
-    this.network = new Network(seed, schedule, fates, tally, this::arrive, this::rise);
+    this.network = new Network(seed, schedule, faultSource, tally, this::arrive, this::rise);
     for (int i = 0; i < settings.processes(); i++) {
-      hosts.add(new Host(this, i, configOf(i), Chance.of(seed, "entropy " + i)));
+      hosts.add(new Host(this, i, configOf(i), RandomStream.of(seed, "entropy " + i)));
     }
   }
 
@@ -119,28 +124,28 @@ final class World {
   void send(Host from, Output.Outgoing outgoing) {
     Bytes frame = outgoing.frame();
     // What goes to several peers in one step is one frame, and is looked at once.
-    Letter letter =
+    SimPacket packet =
         lastSent
             .filter(last -> last.frame() == frame && !trace.keepsText())
             .orElseGet(() -> look(from, outgoing));
-    lastSent = Optional.of(letter);
+    lastSent = Optional.of(packet);
     int to = outgoing.to().value() - 1;
     if (to < hosts.size() && hosts.get(to) != from) {
-      network.send(from.index(), to, letter);
+      network.send(from.index(), to, packet);
     }
     stranger
         .filter(host -> host != from && host.id().equals(outgoing.to()))
-        .ifPresent(host -> network.send(from.index(), STRANGER, letter));
+        .ifPresent(host -> network.send(from.index(), STRANGER, packet));
   }
 
-  private Letter look(Host from, Output.Outgoing outgoing) {
+  private SimPacket look(Host from, Output.Outgoing outgoing) {
     Envelope envelope = decode(outgoing.frame());
     oracle.sent(from.index(), envelope);
     if (trace.keepsText()) {
       trace.line(
           schedule.now(), from.index() + " sends " + outgoing.to() + " " + envelope.message());
     }
-    return Letter.of(outgoing.frame(), envelope.message());
+    return SimPacket.of(outgoing.frame(), envelope.message());
   }
 
   /** When it has said that it accepts; it is heard again at the latest when the world is healed. */
@@ -196,7 +201,8 @@ final class World {
     oracle.forgets(STRANGER);
     network.replace(STRANGER);
     Host host =
-        new Host(this, STRANGER, config, Chance.of(seed, "entropy of stranger " + ++strangers));
+        new Host(
+            this, STRANGER, config, RandomStream.of(seed, "entropy of stranger " + ++strangers));
     stranger = Optional.of(host);
     return host;
   }
@@ -236,8 +242,8 @@ final class World {
     return settings;
   }
 
-  Fates fates() {
-    return fates;
+  FaultSource faultSource() {
+    return faultSource;
   }
 
   Network network() {

@@ -132,7 +132,11 @@ final class ClusterCheck {
       long most = 2 * backup.get("intervalSeconds").asLong();
       if (Duration.between(last, now).toSeconds() > most) {
         found.add(
-            "no backup was made since " + last + ", although the interval is " + most / 2 + " seconds");
+            "no backup was made since "
+                + last
+                + ", although the interval is "
+                + most / 2
+                + " seconds");
       } else if (Duration.between(now, last).toSeconds() > Math.max(most, 60)) {
         found.add(
             "the last backup is dated " + last + ", ahead of the leader's clock: check the clocks");

@@ -79,7 +79,9 @@ record ClusterReport(Cluster cluster, List<String> found) {
         "last backup: "
             + (backup.has("at")
                 ? backup.get("at").asText() + ", version " + backup.path("version").asLong()
-                : backup.has("intervalSeconds") ? "none yet" : "none; set --backup_dir to enable backups"));
+                : backup.has("intervalSeconds")
+                    ? "none yet"
+                    : "none; set --backup_dir to enable backups"));
   }
 
   private static String diskLeft(MasterReport master) {

@@ -111,7 +111,8 @@ public final class MemberVerb extends MasterVerb {
     out().println("  " + flags);
     if (flags.contains("@HOST:")) {
       out().println("Replace HOST with that member's address.");
-      out().println("'registrar member move ID@HOST:PORT' announces it to all members permanently.");
+      out()
+          .println("'registrar member move ID@HOST:PORT' announces it to all members permanently.");
     }
     out().println("Then: registrar member promote " + id);
     return ExitStatus.OK.status();

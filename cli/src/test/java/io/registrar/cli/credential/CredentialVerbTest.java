@@ -56,7 +56,7 @@ class CredentialVerbTest {
   }
 
   @Test
-  void whatCannotBeIsRefusedAndNothingWritten() {
+  void invalidArgumentsAreRefusedAndNothingIsWritten() {
     assertThat(run("a", "--role=king")).isNotZero();
     assertThat(run("a", "--password", "--certificate")).isNotZero();
     assertThat(file).doesNotExist();

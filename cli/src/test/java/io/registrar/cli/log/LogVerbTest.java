@@ -40,7 +40,7 @@ class LogVerbTest {
   @TempDir private Path work;
 
   @Test
-  void aLogInOrderIsSummedUpAndShown() throws Exception {
+  void intactLogIsSummarizedAndPrinted() throws Exception {
     open().close();
     assertThat(run("status", log())).isEqualTo(ExitStatus.OK.status());
     assertThat(out.toString()).contains("member", "ensemble", "entries", "segment 1");
@@ -76,7 +76,7 @@ class LogVerbTest {
   }
 
   @Test
-  void recoveringIsDecidedByAPersonAndRefusedWhereItIsNotNeeded() throws Exception {
+  void recoverNeedsConfirmationAndIsRefusedIfUnnecessary() throws Exception {
     open().close();
     assertThat(run("recover", log())).isEqualTo(ExitStatus.USAGE.status());
     assertThat(err.toString()).contains("--dry_run", "--the_others_are_lost_for_good");

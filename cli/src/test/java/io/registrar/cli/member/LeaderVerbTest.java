@@ -31,7 +31,8 @@ class LeaderVerbTest {
     answers.to("GET /status", "{'leader':'http://m3'}");
     assertThat(masters.run(new LeaderVerb(), "transfer", "http://m2", "--master=" + master))
         .isEqualTo(ExitStatus.NOT_KEPT.status());
-    assertThat(masters.printed()).contains("http://m3 is now the leader", "elected instead of http://m2");
+    assertThat(masters.printed())
+        .contains("http://m3 is now the leader", "elected instead of http://m2");
     answers
         .to("GET /status", "{'leader':'http://m1'}")
         .to("POST /leader/transfer", "{'from':'http://m1'}");
@@ -41,7 +42,7 @@ class LeaderVerbTest {
   }
 
   @Test
-  void aRefusalIsTheMastersOwnWord() throws Exception {
+  void refusalShowsTheMastersMessage() throws Exception {
     String master =
         masters.start(
             new Answers().to("POST /leader/transfer", "{'error':'nobody else is there'}"));
@@ -66,7 +67,7 @@ class LeaderVerbTest {
   }
 
   @Test
-  void howMuchAMasterLogs() throws Exception {
+  void showsAndChangesLogLevels() throws Exception {
     String now = "{'level':'info','loggers':{'io.registrar.log':'debug'}}";
     String master = masters.start(new Answers().to("GET /logging", now).to("PUT /logging", now));
     assertThat(masters.run(new LoggingVerb(), "--master=" + master)).isZero();

@@ -108,7 +108,7 @@ class MemberVerbTest {
   }
 
   @Test
-  void aScriptIsToldByTheStatusWhetherAllThatVoteCanBeCountedOn() {
+  void exitStatusShowsWhetherAllVotersAreHealthy() {
     String healthy =
         "{\"id\":1,\"role\":\"coordinator\",\"address\":\"h1:1\",\"position\":7,\"state\":\"healthy\","
             + "\"lag\":0,\"lastHeardMillis\":0,\"master\":\"http://h1\"}";
@@ -133,14 +133,14 @@ class MemberVerbTest {
   }
 
   @Test
-  void oneThatMovesIsToldToAll() {
+  void moveAnnouncesTheNewAddress() {
     assertThat(run(standby, "move", "4@h9:4")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("PUT /members/4/address{\"address\":\"h9:4\"}");
     assertThat(out.toString()).contains("member 4 now has the address h9:4", "--log_replica_id=4");
   }
 
   @Test
-  void aStandbySendsItOnToTheLeader() {
+  void standbyRedirectsToTheLeader() {
     assertThat(run(standby, "add", "4@h4:4")).isEqualTo(ExitStatus.OK.status());
     assertThat(asked).containsExactly("PUT /members/4{\"address\":\"h4:4\"}");
     assertThat(out.toString()).contains("--log_replica_id=4", "registrar member promote 4");
@@ -154,7 +154,7 @@ class MemberVerbTest {
   }
 
   @Test
-  void aRefusalIsTheMastersOwnWord() {
+  void refusalShowsTheMastersMessage() {
     assertThat(run(leader, "remove", "2")).isEqualTo(ExitStatus.CANNOT_RUN.status());
     assertThat(err.toString()).contains("too few would stay");
     assertThat(run(leader, "remove", "3")).isEqualTo(ExitStatus.CANNOT_RUN.status());
@@ -162,7 +162,7 @@ class MemberVerbTest {
   }
 
   @Test
-  void anAnswerThatBreaksOffIsNotTakenForDone() {
+  void truncatedResponseIsNotASuccess() {
     assertThat(run(leader, "remove", "1")).isEqualTo(ExitStatus.CANNOT_RUN.status());
     assertThat(err.toString()).contains("was interrupted", "registrar member list");
     assertThat(out.toString()).doesNotContain("does not vote");
@@ -177,7 +177,7 @@ class MemberVerbTest {
   @Tag("slow")
   @Test
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void anAnswerThatStandsStillIsNotWaitedForLongerThanAllowed() throws IOException {
+  void stalledResponseTimesOut() throws IOException {
     MasterClient client =
         new MasterClient(
             List.of(URI.create(url(leader))),
@@ -213,7 +213,7 @@ class MemberVerbTest {
   }
 
   @Test
-  void ofSeveralMastersTheFirstThatIsThereIsAsked() {
+  void firstReachableMasterIsUsed() {
     standby.stop(0);
     assertThat(run(leader, "promote", "4", "--master=" + url(standby)))
         .isEqualTo(ExitStatus.OK.status());
@@ -225,7 +225,7 @@ class MemberVerbTest {
   }
 
   @Test
-  void whatIsMalformedIsToldBack() {
+  void malformedArgumentsAreReported() {
     assertThat(run(leader, "add", "h4:4")).isEqualTo(ExitStatus.USAGE.status());
     assertThat(run(leader, "add", "x@h4:4")).isEqualTo(ExitStatus.USAGE.status());
     assertThat(run(leader, "move", "h4:4")).isEqualTo(ExitStatus.USAGE.status());

@@ -27,7 +27,7 @@ class StatusVerbTest {
   }
 
   @Test
-  void anyMasterLeadsToAllOthers() throws Exception {
+  void allMastersAreDiscoveredFromAnyOne() throws Exception {
     String first = masters.start(leader);
     String second = masters.start(standby);
     leader.to("GET /status", leading(first, second, "healthy", 88, 50, Duration.ZERO));
@@ -46,7 +46,7 @@ class StatusVerbTest {
   }
 
   @Test
-  void whatIsToBeLookedAfterIsSaidAndEndsWithAStatusOfItsOwn() throws Exception {
+  void problemsAreListedAndSetTheExitStatus() throws Exception {
     String first = masters.start(leader);
     String second = masters.start(standby);
     String gone = "http://127.0.0.1:1";
@@ -97,7 +97,7 @@ class StatusVerbTest {
   }
 
   @Test
-  void nobodyLeadsOrNobodyAnswers() throws Exception {
+  void noLeaderOrNoReachableMaster() throws Exception {
     String alone = masters.start(standby);
     standby.to("GET /status", standingBy("", alone, Instant.now()));
     assertThat(masters.run(new StatusVerb(), "--master=" + alone))

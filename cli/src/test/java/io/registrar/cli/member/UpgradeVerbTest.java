@@ -75,7 +75,7 @@ class UpgradeVerbTest {
   }
 
   @Test
-  void whatIsMalformedIsToldBack() {
+  void malformedArgumentsAreReported() {
     assertThat(run("finish", "--seconds=0")).isEqualTo(ExitStatus.USAGE.status());
     assertThat(run()).isEqualTo(ExitStatus.USAGE.status());
     assertThat(asked).isEmpty();

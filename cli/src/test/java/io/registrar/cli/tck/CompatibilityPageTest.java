@@ -24,7 +24,7 @@ class CompatibilityPageTest {
       "docs/compatibility.md is stale; docs/testing.md has the command that makes it anew";
 
   @Test
-  void theVerdictThatCountsMostIsTheRules() {
+  void ruleGetsItsMostSignificantVerdict() {
     String page =
         CompatibilityPage.of(
             List.of(

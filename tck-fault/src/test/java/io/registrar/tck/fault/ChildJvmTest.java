@@ -64,7 +64,7 @@ class ChildJvmTest {
   }
 
   @Test
-  void whatItHadSaidBeforeItWasKilledIsNotLost() throws Exception {
+  void outputBeforeAKillIsNotLost() throws Exception {
     try (ChildJvm child = ChildJvm.start(Echo.class, LIFE)) {
       child.await("ready");
       child.send("flood");
@@ -75,7 +75,7 @@ class ChildJvmTest {
   }
 
   @Test
-  void standsStillBetweenStopAndResume() throws Exception {
+  void pausesBetweenStopAndResume() throws Exception {
     try (ChildJvm child = ChildJvm.start(Echo.class, LIFE)) {
       child.await("ready");
       child.stop();
@@ -87,7 +87,7 @@ class ChildJvmTest {
   }
 
   @Test
-  void isKilledWhileItStandsStill() throws Exception {
+  void isKilledWhilePaused() throws Exception {
     ChildJvm child = ChildJvm.start(Echo.class, LIFE);
     child.await("ready");
     child.stop();

@@ -87,7 +87,7 @@ class HistoryCheckTest {
   }
 
   @Test
-  void toldAsFailedAndPresentIsALie() {
+  void failedButPresentCommitIsDetected() {
     told(1, 1, 3, 2, Outcome.NO_EFFECT);
     takesEffect(3, 2);
     assertThat(rules()).containsExactly("H3");

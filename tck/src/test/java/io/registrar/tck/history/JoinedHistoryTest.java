@@ -35,7 +35,7 @@ class JoinedHistoryTest {
   }
 
   @Test
-  void whatTwoProcessesSayBelongsTogether() {
+  void historiesOfTwoProcessesAreJoined() {
     history.begin(StateText.write(State.empty()));
     history.add(line(commit(Call.NEVER, Call.Outcome.UNKNOWN, 0)));
     JoinedHistory.Progress committed = history.add(line(commit(20, Call.Outcome.COMMITTED, 1)));
@@ -49,7 +49,7 @@ class JoinedHistoryTest {
   }
 
   @Test
-  void whatIsLostIsFound() {
+  void lostCommitIsDetected() {
     history.begin(StateText.write(State.empty()));
     history.add(line(commit(20, Call.Outcome.COMMITTED, 1)));
     history.add(line(new Call.Read(3, 30, 40, State.empty().seen())));

@@ -18,7 +18,7 @@ class TckReportTest {
       new RuleResult("7.3", "rule_7_3_c", "disks", Verdict.EXCLUDED, "excluded: why", 0);
 
   @Test
-  void whatIsWrittenIsReadBack(@TempDir Path directory) throws Exception {
+  void roundTrips(@TempDir Path directory) throws Exception {
     TckReport report = report("[DURABLE]", KEPT, BROKEN, EXCLUDED);
     report.write(directory);
     assertThat(TckReport.read(directory.resolve("report.json"))).isEqualTo(report);

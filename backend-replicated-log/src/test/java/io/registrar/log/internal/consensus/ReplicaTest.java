@@ -59,7 +59,7 @@ class ReplicaTest {
   }
 
   @Test
-  void nothingLeavesBeforeTheStartIsSynced() {
+  void nothingIsSentBeforeTheStartIsSynced() {
     Replica replica = replica(ONE, TWO);
     Output first = replica.step(new Input.Start());
     assertThat(first.persist()).hasOnlyElementsOfType(DurableRecord.Started.class);
@@ -69,7 +69,7 @@ class ReplicaTest {
   }
 
   @Test
-  void aLostStoreFoundsNothingWhateverSurvivesOfItsFirstRecords() {
+  void lostStoreNeverBootstrapsFromSurvivingRecords() {
     ReplicaConfig config = ReplicaConfig.of(ONE, new TreeSet<>(List.of(ONE, TWO)));
     EnsembleId known = new EnsembleId(1, 2);
     Replica lost = Replica.restore(config, List.of(), Damage.lost(Optional.of(known)), entropy());
@@ -106,7 +106,7 @@ class ReplicaTest {
   }
 
   @Test
-  void bytesFromStrangersAreNoticedAndNothingElse() {
+  void foreignBytesAreReportedAndIgnored() {
     Replica replica = replica(ONE, TWO);
     settle(replica, new Input.Start(), new ArrayList<>());
     Output noise = replica.step(new Input.Received(TWO, Bytes.of((byte) 1, (byte) 2)));

@@ -83,7 +83,7 @@ class RestoredStateTest {
   }
 
   @Test
-  void aSnapshotThatIsNotWholeLeavesTheLogAsItWas() {
+  void incompleteSnapshotLeavesTheLogUnchanged() {
     LogBase base = new LogBase(FOUNDING.ensemble(), new Position(8), FOUNDING.membership(), 1, 3);
     Footing footing = new Footing(base, new Position(9));
     RestoredState restored =
@@ -100,7 +100,7 @@ class RestoredStateTest {
   }
 
   @Test
-  void aSnapshotThatIsWholeStandsForAllBefore() {
+  void completeSnapshotReplacesEarlierEntries() {
     LogBase base = new LogBase(FOUNDING.ensemble(), new Position(8), FOUNDING.membership(), 1, 3);
     Footing footing = new Footing(base, new Position(9));
     RestoredState restored =
@@ -120,7 +120,7 @@ class RestoredStateTest {
   }
 
   @Test
-  void aCheckpointStandsForEverythingButTheEntries() {
+  void checkpointReplacesEverythingButTheEntries() {
     ReplicaConfig config = ReplicaConfig.of(SELF.id(), new TreeSet<>(List.of(SELF.id())));
     List<DurableRecord> store =
         founded(

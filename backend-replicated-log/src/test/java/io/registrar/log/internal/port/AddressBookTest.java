@@ -19,14 +19,14 @@ class AddressBookTest {
   private final AddressBook book = new AddressBook();
 
   @Test
-  void aMembersWordAboutItselfReplacesWhatWasKnown() {
+  void membersOwnAddressReplacesTheKnownOne() {
     book.put(ONE, HERE);
     book.learn(ONE, Map.of(ONE, THERE));
     assertThat(book.find(ONE)).contains(THERE);
   }
 
   @Test
-  void aMembersWordAboutOthersOnlyFillsGaps() {
+  void gossipedAddressesOnlyFillGaps() {
     book.put(ONE, HERE);
     book.learn(TWO, Map.of(ONE, THERE, new MemberId(3), THERE));
     assertThat(book.find(ONE)).contains(HERE);
@@ -34,7 +34,7 @@ class AddressBookTest {
   }
 
   @Test
-  void aLaterWordCountsWhereverItComesFrom() {
+  void newerAddressWinsFromAnySource() {
     book.announce(ONE, HERE);
     AddressBook.DatedAddress first = book.announcements().get(ONE);
     book.learn(ONE, Map.of(ONE, THERE));
@@ -49,7 +49,7 @@ class AddressBookTest {
 
   /** A clock that was ahead does not keep an operator from moving a member. */
   @Test
-  void whatIsSaidIsLaterThanWhatWasKnown() {
+  void announcedAddressIsNewerThanTheKnownOne() {
     long ahead = System.currentTimeMillis() + 1_000_000_000;
     book.merge(ONE, new AddressBook.DatedAddress(HERE, ahead));
     book.announce(ONE, THERE);
@@ -58,7 +58,7 @@ class AddressBookTest {
   }
 
   @Test
-  void nobodyIsBelievedThatAMemberIsEverywhere() {
+  void wildcardAddressIsIgnored() {
     InetSocketAddress everywhere = InetSocketAddress.createUnresolved("0.0.0.0", 1);
     book.put(ONE, HERE);
     book.learn(ONE, Map.of(ONE, everywhere));
@@ -67,7 +67,7 @@ class AddressBookTest {
   }
 
   @Test
-  void onlyNewsIsToldToThoseWhoWatch() {
+  void watchersAreNotifiedOnlyOfChanges() {
     AtomicInteger told = new AtomicInteger();
     book.watch(told::incrementAndGet);
     book.put(ONE, new InetSocketAddress("127.0.0.1", 5));
@@ -79,7 +79,7 @@ class AddressBookTest {
   }
 
   @Test
-  void peersCannotFillItWithoutEnd() {
+  void peersCannotGrowItWithoutBound() {
     Map<MemberId, InetSocketAddress> many = new HashMap<>();
     for (int i = 1; i <= 1_000; i++) {
       many.put(new MemberId(i), HERE);

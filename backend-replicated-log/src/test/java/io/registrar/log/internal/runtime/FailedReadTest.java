@@ -25,10 +25,10 @@ class FailedReadTest {
 
   @TempDir private Path root;
 
-  private final Lines lines = new Lines();
+  private final InMemoryLinks lines = new InMemoryLinks();
 
   @Test
-  void whoCannotReadForAMomentFeedsAFollowerLater() throws Exception {
+  void followerCatchesUpAfterATransientReadFailure() throws Exception {
     FewFiles here = new FewFiles();
     FewFiles there = new FewFiles();
     try (ReplicaLoop leader = start(LEADS, here);
@@ -67,7 +67,7 @@ class FailedReadTest {
     WatchedStore store = new WatchedStore(TestReplicas.store(root, self), disk);
     return TestReplicas.start(
         TestReplicas.setup(self, List.of(LEADS, VOTES, BEHIND), store, lines.at(self)),
-        new IndifferentListener());
+        new NoOpListener());
   }
 
   /** Refuses to open a file so many times. */

@@ -64,7 +64,7 @@ class FailedSyncTest {
   void theListenerHearsOfTheEndThoughMemoryIsShortAtFirst() throws Exception {
     CountDownLatch attempts = new CountDownLatch(2);
     ReplicaListener listener =
-        new IndifferentListener() {
+        new NoOpListener() {
           @Override
           public void ended() {
             attempts.countDown();
@@ -144,7 +144,7 @@ class FailedSyncTest {
 
   private static ReplicaLoop start(RecordStore store) throws IOException {
     return TestReplicas.start(
-        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new IndifferentListener());
+        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new NoOpListener());
   }
 
   /** What fails from now on. */

@@ -45,7 +45,7 @@ class InitialAddressesTest {
   }
 
   @Test
-  void flagsThatHaveChangedAreTheOperatorsWord() throws Exception {
+  void changedFlagsOverrideStoredAddresses() throws Exception {
     AddressBook book = start(FLAGS, "10.0.0.1:51");
     end(book);
     AddressBook again = start("1@10.7.0.1:51,2@10.7.0.2:51", "10.7.0.1:51");
@@ -59,7 +59,7 @@ class InitialAddressesTest {
   }
 
   @Test
-  void oneThatListensElsewhereHasMovedThoughTheListIsOld() throws Exception {
+  void newListenAddressOverridesAStaleMemberList() throws Exception {
     end(start(FLAGS, "10.0.0.1:51"));
     AddressBook moved = start(FLAGS, "10.7.0.1:51");
     assertThat(told(moved, ONE)).isEqualTo("10.7.0.1:51");
@@ -69,13 +69,13 @@ class InitialAddressesTest {
 
   /** Its machine has an address of its own in another network, and may get another one there. */
   @Test
-  void oneThatIsReachedByAnotherAddressThanWhereItListensKeepsThat() throws Exception {
+  void advertisedAddressIsKeptIfItDiffersFromTheListenAddress() throws Exception {
     end(start(FLAGS, "172.17.0.5:51"));
     assertThat(told(start(FLAGS, "172.17.0.9:51"), ONE)).isEqualTo("10.0.0.1:51");
   }
 
   @Test
-  void nobodyIsToldThatItIsEverywhere() throws Exception {
+  void wildcardAddressIsNeverAdvertised() throws Exception {
     AddressBook book = start("", "0.0.0.0:51");
     assertThat(book.all()).isEmpty();
     book.announce(ONE, MemberAddress.read("10.0.0.1:51"));

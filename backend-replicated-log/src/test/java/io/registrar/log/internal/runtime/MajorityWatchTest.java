@@ -36,7 +36,7 @@ class MajorityWatchTest {
   @TempDir private Path directory;
 
   @Test
-  void whomItSeeksAndWhoAnswers() throws Exception {
+  void reportsExpectedAndRespondingMembers() throws Exception {
     Map<MemberId, InetSocketAddress> members = new TreeMap<>();
     for (int id = 1; id <= 3; id++) {
       members.put(new MemberId(id), free());

@@ -67,6 +67,6 @@ class ReplicaLoopTest {
 
   private static ReplicaLoop restore(RecordStore store) throws IOException {
     return ReplicaLoop.restore(
-        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new IndifferentListener());
+        TestReplicas.setup(SELF, List.of(SELF), store, new NoPeers()), new NoOpListener());
   }
 }

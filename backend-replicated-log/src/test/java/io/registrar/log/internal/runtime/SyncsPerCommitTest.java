@@ -26,8 +26,8 @@ class SyncsPerCommitTest implements WatchedStore.Watch {
     WatchedStore store = new WatchedStore(TestReplicas.store(root, SELF), this);
     try (ReplicaLoop leader =
         TestReplicas.start(
-            TestReplicas.setup(SELF, List.of(SELF), store, new Lines().at(SELF)),
-            new IndifferentListener())) {
+            TestReplicas.setup(SELF, List.of(SELF), store, new InMemoryLinks().at(SELF)),
+            new NoOpListener())) {
       long epoch = TestReplicas.acquire(leader);
       syncs.set(0);
       for (int version = 1; version <= COMMITS; version++) {

@@ -109,7 +109,7 @@ class DamageTest {
   }
 
   @Test
-  void theFirstFileIsMissedByWhoeverReadsItsEntries() throws IOException {
+  void missingFirstSegmentIsDetectedOnRead() throws IOException {
     fill();
     disk.remove(FIRST);
     try (SegmentedStore store = open(disk)) {
@@ -138,7 +138,7 @@ class DamageTest {
   }
 
   @Test
-  void anEndThatWasWrittenInPartIsDropped() throws IOException {
+  void tornTailIsDropped() throws IOException {
     try (SegmentedStore store = open(disk)) {
       append(store, SampleRecords.founded().toArray(DurableRecord[]::new));
       store.sync();
@@ -181,7 +181,7 @@ class DamageTest {
   }
 
   @Test
-  void whatWasDroppedDoesNotComeBack() throws IOException {
+  void droppedTailDoesNotReappear() throws IOException {
     try (SegmentedStore store = open(disk)) {
       append(store, SampleRecords.founded().toArray(DurableRecord[]::new));
       store.sync();
@@ -227,7 +227,7 @@ class DamageTest {
   }
 
   @Test
-  void anotherFormatIsRefusedInWords() throws IOException {
+  void unknownFormatIsRefusedWithAMessage() throws IOException {
     fill();
     mustRefuse(SegmentHeader.FORMAT + 1, "start the version that wrote it, or a later one");
     mustRefuse(SegmentHeader.FORMAT - 1, "start the version that wrote it");

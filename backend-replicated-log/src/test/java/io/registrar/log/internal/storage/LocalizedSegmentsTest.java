@@ -104,7 +104,7 @@ class LocalizedSegmentsTest {
   }
 
   @Test
-  void soItIsIfTheProcessEndedWhileItGaveNames() throws IOException {
+  void logOpensAfterACrashDuringRenaming() throws IOException {
     List<String> names = names(current);
     inPersian(current, names.subList(2, names.size()));
 
@@ -112,7 +112,7 @@ class LocalizedSegmentsTest {
   }
 
   @Test
-  void anObituaryBesideItGivesWay(@TempDir Path elsewhere) throws IOException {
+  void lossMarkerBesideALogIsIgnored(@TempDir Path elsewhere) throws IOException {
     Path aside = Files.move(current, elsewhere.resolve("aside"));
     writeObituary();
     inPersian(aside, names(aside));
@@ -124,7 +124,7 @@ class LocalizedSegmentsTest {
   }
 
   @Test
-  void aWholeLogThatWasSetAsideIsBroughtBackForItsObituary() throws IOException {
+  void intactLogThatWasSetAsideReplacesItsLossMarker() throws IOException {
     Files.move(current, home.resolve("set-aside-1"));
     writeObituary();
     inPersian(current, names(current));
@@ -134,7 +134,7 @@ class LocalizedSegmentsTest {
   }
 
   @Test
-  void soItIsIfTheProcessEndedInBetween() throws IOException {
+  void logIsRestoredAfterACrashInBetween() throws IOException {
     Files.move(current, home.resolve("set-aside-1"));
     writeObituary();
     Files.move(current, home.resolve("obituary"));

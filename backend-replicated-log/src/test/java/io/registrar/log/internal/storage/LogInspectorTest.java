@@ -50,7 +50,7 @@ class LogInspectorTest {
   }
 
   @Test
-  void sumsUpAStoreInOrder() throws IOException {
+  void summarizesAnIntactStore() throws IOException {
     try (LogInspector inspector = LogInspector.open(home)) {
       LogStatus status = inspector.status();
       assertThat(status.member()).contains(SampleRecords.SELF);

@@ -37,7 +37,7 @@ class SegmentedStoreTest {
   }
 
   @Test
-  void isEmptyAndInOrderAtFirst() throws IOException {
+  void startsEmptyAndIntact() throws IOException {
     try (SegmentedStore store = open()) {
       assertThat(store.survived()).isEmpty();
       assertThat(store.damage()).isEqualTo(Damage.none());
@@ -121,7 +121,7 @@ class SegmentedStoreTest {
   }
 
   @Test
-  void whatACutHadGivenUpIsDeletedAfterARestart() throws IOException {
+  void truncatedSegmentsAreDeletedAfterARestart() throws IOException {
     int before;
     try (SegmentedStore store = open()) {
       acceptSixty(store);

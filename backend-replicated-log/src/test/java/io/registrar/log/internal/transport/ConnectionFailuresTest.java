@@ -20,12 +20,12 @@ class ConnectionFailuresTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Connection refused", "Verbindungsaufbau abgelehnt", "تم رفض الاتصال"})
-  void aRefusalIsOneInEveryLanguage(String said) {
+  void connectionRefusedIsRecognizedInEveryLocale(String said) {
     assertThat(ConnectionFailures.isRefused(new ConnectException(said), AT_ONCE)).isTrue();
   }
 
   @Test
-  void whatTheSystemGivesUpIsNone() {
+  void systemTimeoutIsNotARefusal() {
     IOException timedOut = new ConnectException("Connection timed out");
 
     assertThat(ConnectionFailures.isRefused(timedOut, Duration.ofSeconds(1))).isFalse();

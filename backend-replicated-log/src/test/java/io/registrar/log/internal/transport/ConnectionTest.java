@@ -74,7 +74,7 @@ class ConnectionTest {
 
   /** Nobody reads at the other end: would the kernel not take it, this would wait for ever. */
   @Test
-  void whatIsTakenAtOnceNeedsNobodyWhoReads() throws Exception {
+  void writeWithinTheWindowNeedsNoReader() throws Exception {
     for (int size : new int[] {0, 10, 1_000, 10_000, 100_000}) {
       int written = 0;
       while (connection.canWriteWithoutBlocking(frame(size))) {
@@ -88,7 +88,7 @@ class ConnectionTest {
   }
 
   @Test
-  void whoeverHasReadMakesRoomOnceItSaysSo() throws Exception {
+  void acknowledgementReopensTheWindow() throws Exception {
     int written = 0;
     while (connection.canWriteWithoutBlocking(frame(1_000))) {
       connection.write(frame(1_000));
@@ -108,7 +108,7 @@ class ConnectionTest {
   }
 
   @Test
-  void nobodyConfirmsMoreThanWasSent() throws Exception {
+  void acknowledgingMoreThanWasSentIsRefused() throws Exception {
     far.getOutputStream().write(new byte[] {0, 0, 0, 0, 4, 127, -1, -1, -1, -1, -1, -1, -1});
     connection.read(0);
     int written = 0;
@@ -120,7 +120,7 @@ class ConnectionTest {
   }
 
   @Test
-  void whatIsTooLongIsRefusedFromItsLength() throws Exception {
+  void oversizedPacketIsRefusedByItsLength() throws Exception {
     for (byte first : new byte[] {0, 127, -1}) {
       byte[] header = new byte[Connection.HEADER_BYTES];
       header[0] = first;
@@ -135,7 +135,7 @@ class ConnectionTest {
   }
 
   @Test
-  void aPacketThatIsCutOffIsNone() throws Exception {
+  void truncatedPacketIsRejected() throws Exception {
     connection.write(frame(100));
     byte[] whole = far.getInputStream().readNBytes(Connection.HEADER_BYTES + 100);
     for (int length : new int[] {0, 4, 12, 13, 50, 112}) {
@@ -148,7 +148,7 @@ class ConnectionTest {
   }
 
   @Test
-  void aTextIsShownInOneLineAndNotForEver() {
+  void peerTextIsShownOnOneLineAndTruncated() {
     assertThat(Packet.text(Packet.Kind.REFUSED, "x".repeat(5_000)).text()).hasSize(1_000);
     Bytes twoLines =
         Bytes.of("one\r\ntwo\u001b[2J".getBytes(java.nio.charset.StandardCharsets.UTF_8));

@@ -29,18 +29,18 @@ class HostilePeersTest {
   private static final long SEED = 20261121;
   private static final long GROWTH = 32 << 20;
 
-  private static StrangeDialer stranger;
+  private static RogueDialer stranger;
 
   private TestPeer one;
   private TestPeer two;
   private InetSocketAddress port;
-  private LogWatch log;
+  private LogCapture log;
   private long before;
   private int exchanged;
 
   @BeforeAll
   static void prepare() throws IOException {
-    stranger = StrangeDialer.with(new Security.LoopbackOnly());
+    stranger = RogueDialer.with(new Security.LoopbackOnly());
   }
 
   @BeforeEach
@@ -52,7 +52,7 @@ class HostilePeersTest {
     port = one.address();
     exchange();
     before = usedHeap();
-    log = new LogWatch();
+    log = new LogCapture();
   }
 
   /** Nothing is noticed as silent, so that a frame that is missing has another cause. */
@@ -77,16 +77,16 @@ class HostilePeersTest {
   @Test
   void aFrameOverTheLimitEndsItsConnection() throws IOException {
     byte[] large = new byte[NetworkLimits.DEFAULT.frameBytes() + 1];
-    stranger.connect(port, StrangeDialer.hello(3), new Packet(Packet.Kind.FRAME, Bytes.of(large)));
+    stranger.connect(port, RogueDialer.hello(3), new Packet(Packet.Kind.FRAME, Bytes.of(large)));
     Deadline.after(LONG).await("it is counted", () -> one.refused(RejectReason.OVERSIZED) == 1);
     assertNothingHappened();
   }
 
   @Test
-  void aPacketThatNobodySendsEndsItsConnection() throws IOException {
+  void invalidPacketClosesItsConnection() throws IOException {
     List<Packet> packets =
         List.of(
-            StrangeDialer.hello(3),
+            RogueDialer.hello(3),
             new Packet(Packet.Kind.PULSE, Bytes.of((byte) 2)),
             new Packet(Packet.Kind.ADDRESSES, Bytes.EMPTY),
             new Packet(Packet.Kind.ADDRESSES, Bytes.of((byte) 1, (byte) 0, (byte) 0)),
@@ -99,15 +99,15 @@ class HostilePeersTest {
             new Packet(Packet.Kind.PART, Bytes.EMPTY),
             new Packet(Packet.Kind.END, Bytes.EMPTY));
     for (Packet packet : packets) {
-      assertThat(stranger.connect(port, StrangeDialer.hello(3), packet)).contains("MALFORMED");
+      assertThat(stranger.connect(port, RogueDialer.hello(3), packet)).contains("MALFORMED");
     }
     assertThat(one.refused(RejectReason.MALFORMED)).isEqualTo(packets.size());
     assertNothingHappened();
   }
 
   @Test
-  void aKindThatNobodyKnowsEndsItsConnection() throws IOException {
-    byte[] hello = StrangeDialer.hello(3).content().toArray();
+  void unknownPacketKindClosesItsConnection() throws IOException {
+    byte[] hello = RogueDialer.hello(3).content().toArray();
     for (int kind : new int[] {0, 11, 127, 255}) {
       try (Socket socket = new Socket(port.getAddress(), port.getPort())) {
         socket.setSoTimeout((int) LONG.toMillis());
@@ -128,7 +128,7 @@ class HostilePeersTest {
 
   @Test
   void aHelloThatIsNotOursIsRefused() throws IOException {
-    byte[] good = StrangeDialer.hello(3).content().toArray();
+    byte[] good = RogueDialer.hello(3).content().toArray();
     List<byte[]> hellos = new ArrayList<>();
     for (int length = 0; length < good.length; length++) {
       hellos.add(java.util.Arrays.copyOf(good, length));

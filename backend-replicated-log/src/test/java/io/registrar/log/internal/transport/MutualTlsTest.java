@@ -63,7 +63,7 @@ class MutualTlsTest {
   }
 
   @Test
-  void membersOfTheAuthorityAreTaken() throws IOException {
+  void membersSignedByTheCaAreAccepted() throws IOException {
     try (TestPeer one = start(1, first);
         TestPeer two = start(2, second)) {
       one.knows(two);
@@ -88,7 +88,7 @@ class MutualTlsTest {
 
   /** Whichever end finds it wrong, and whichever has dialed. */
   @Test
-  void aCertificateThatIsNotTakenIsNamedInTheLogOfTheMemberThatHasIt() throws Exception {
+  void rejectedCertificateIsLoggedByItsOwner() throws Exception {
     Security.MutualTls expired = ours.issue("late", "DNS:member-2", "-40d");
     Logger logger = (Logger) LoggerFactory.getLogger("io.registrar.log.net");
     Security.MutualTls foreign =
@@ -122,7 +122,7 @@ class MutualTlsTest {
   }
 
   @Test
-  void whoeverHasNoCertificateIsRefused() throws IOException {
+  void peerWithoutACertificateIsRefused() throws IOException {
     try (TestPeer one = start(1, first);
         TestPeer plain = start(2, new Security.LoopbackOnly())) {
       one.knows(plain);
@@ -142,19 +142,19 @@ class MutualTlsTest {
   void aCertificateSpeaksOnlyForTheMemberThatItNames() throws IOException {
     // Shown by a program that is not ours, since ours would not start with it.
     try (TestPeer one = start(1, first)) {
-      StrangeDialer impostor = StrangeDialer.with(second);
+      RogueDialer impostor = RogueDialer.with(second);
       assertThat(impostor.connectAs(3, one.address())).contains("NOT_CERTIFIED");
       assertThat(one.refused(RejectReason.NOT_CERTIFIED)).isEqualTo(1);
       assertThat(one.network.counters().peers()).doesNotContainKey(new MemberId(3));
     }
     try (TestPeer one = start(1, first)) {
-      StrangeDialer impostor = StrangeDialer.with(client);
+      RogueDialer impostor = RogueDialer.with(client);
       assertThat(impostor.connectAs(2, one.address())).contains("NOT_CERTIFIED");
     }
   }
 
   @Test
-  void whoeverAnswersMustBeTheMemberThatWasDialed() throws IOException {
+  void respondingPeerMustBeTheDialedMember() throws IOException {
     try (TestPeer one = start(1, first);
         TestPeer two = start(2, second)) {
       one.network.addresses().put(new MemberId(3), two.address());

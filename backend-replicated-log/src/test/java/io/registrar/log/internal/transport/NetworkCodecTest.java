@@ -37,8 +37,7 @@ class NetworkCodecTest {
   }
 
   @Test
-  void aHelloStaysFarBelowWhatIsReadOfOneAndTellsTheLowestPlaces()
-      throws ConnectionRejectedException {
+  void helloStaysBelowTheSizeLimitAndListsTheLowestIds() throws ConnectionRejectedException {
     Map<MemberId, InetSocketAddress> many = new HashMap<>();
     for (int i = 1; i <= 200; i++) {
       many.put(new MemberId(i), InetSocketAddress.createUnresolved("h".repeat(200), i));
@@ -86,7 +85,7 @@ class NetworkCodecTest {
   }
 
   @Test
-  void aRequestThatCannotBeIsRefused() {
+  void invalidRequestIsRefused() {
     byte[] negative = ClientRequestCodec.write(new ClientRequest.ReadChanges(0));
     negative[2] = -1;
     assertThatThrownBy(() -> ClientRequestCodec.read(negative))

@@ -97,7 +97,7 @@ class SocketLogClientTest {
   }
 
   @Test
-  void aRefusalIsToldInItsWords() throws IOException {
+  void refusalKeepsItsMessage() throws IOException {
     ClientHandler refusing =
         (request, answer) -> {
           answer.send(bytes("waiting until it has caught up"));
@@ -115,7 +115,7 @@ class SocketLogClientTest {
   }
 
   @Test
-  void whoeverLeavesInterruptsTheAnswer() throws IOException, InterruptedException {
+  void disconnectInterruptsTheResponse() throws IOException, InterruptedException {
     CountDownLatch interrupted = new CountDownLatch(1);
     ClientHandler endless =
         (request, answer) -> {
@@ -184,7 +184,7 @@ class SocketLogClientTest {
   }
 
   @Test
-  void nobodyThereIsSaidAtOnce() throws IOException {
+  void connectionRefusedFailsFast() throws IOException {
     InetSocketAddress nobody;
     try (TestPeer one = TestPeer.start(1)) {
       nobody = one.address();

@@ -79,7 +79,7 @@ class SocketPeerNetworkTest {
   }
 
   @Test
-  void theEndOfAProcessIsToldOnce() throws Exception {
+  void peerExitIsReportedOnce() throws Exception {
     try (TestPeer one = TestPeer.start(1);
         TestPeer three = TestPeer.start(3)) {
       one.knows(three);
@@ -98,7 +98,7 @@ class SocketPeerNetworkTest {
   }
 
   @Test
-  void oneThatDialsItselfIsRefused() throws IOException {
+  void connectionToSelfIsRefused() throws IOException {
     try (TestPeer one = TestPeer.start(1);
         TestPeer twin = TestPeer.start(1)) {
       one.network.addresses().put(new MemberId(2), twin.address());
@@ -220,7 +220,7 @@ class SocketPeerNetworkTest {
   }
 
   @Test
-  void aFrameToNobodyIsForgottenAndCounted() throws IOException {
+  void frameToAnUnknownPeerIsDroppedAndCounted() throws IOException {
     try (TestPeer one = TestPeer.start(1)) {
       one.network.send(new MemberId(9), bytes("lost"));
       assertThat(one.network.counters().framesDropped()).isEqualTo(1);
@@ -228,7 +228,7 @@ class SocketPeerNetworkTest {
   }
 
   @Test
-  void whoeverTakesAConnectionAndSaysNothingIsGivenUp() throws IOException {
+  void silentPeerTimesOut() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         TestPeer one = TestPeer.start(1)) {
       one.network

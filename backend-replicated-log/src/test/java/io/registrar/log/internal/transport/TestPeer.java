@@ -29,11 +29,11 @@ final class TestPeer implements AutoCloseable {
           Duration.ofMillis(20),
           Duration.ofMillis(200));
 
-  record Letter(MemberId from, Bytes frame) {}
+  record ReceivedFrame(MemberId from, Bytes frame) {}
 
   final MemberId id;
   final SocketPeerNetwork network;
-  final BlockingQueue<Letter> mailbox = new LinkedBlockingQueue<>();
+  final BlockingQueue<ReceivedFrame> mailbox = new LinkedBlockingQueue<>();
   final BlockingQueue<Member> ended = new LinkedBlockingQueue<>();
 
   private TestPeer(NetworkOptions options, Optional<EnsembleId> ensemble) {
@@ -45,7 +45,7 @@ final class TestPeer implements AutoCloseable {
   private final class Receiving implements PeerNetwork.Receiver {
     @Override
     public void received(MemberId from, Bytes frame) {
-      mailbox.add(new Letter(from, frame));
+      mailbox.add(new ReceivedFrame(from, frame));
     }
 
     @Override
@@ -116,8 +116,8 @@ final class TestPeer implements AutoCloseable {
   boolean receives(TestPeer from, Bytes frame, Duration within) {
     long end = System.nanoTime() + within.toNanos();
     try {
-      Letter next = mailbox.poll(within.toNanos(), TimeUnit.NANOSECONDS);
-      while (next != null && !next.equals(new Letter(from.id, frame))) {
+      ReceivedFrame next = mailbox.poll(within.toNanos(), TimeUnit.NANOSECONDS);
+      while (next != null && !next.equals(new ReceivedFrame(from.id, frame))) {
         next = mailbox.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
       }
       return next != null;

@@ -28,7 +28,9 @@ class ExhaustiveCampaignTest {
             .findFirst()
             .orElseThrow();
     List<String> answers =
-        List.of(Hunt.exhaust(mutant, request("FOUNDED")), Hunt.exhaust(mutant, request("LED")));
+        List.of(
+            MutantSearch.exhaust(mutant, request("FOUNDED")),
+            MutantSearch.exhaust(mutant, request("LED")));
     answers.forEach(answer -> System.out.println(mutant.name() + ": " + answer));
     assertThat(answers).anyMatch(answer -> answer.startsWith("found"));
   }

@@ -54,7 +54,7 @@ class MesosRulesTest {
   @MethodSource("replays")
   void losesAChosenValueInTheSimulatorToo(Path file) throws IOException {
     String replay = Files.readString(file, StandardCharsets.UTF_8);
-    assertThat(Hunt.replay(mutantOf(file, ".replay"), replay))
+    assertThat(MutantSearch.replay(mutantOf(file, ".replay"), replay))
         .as("with Apache Mesos's rule")
         .startsWith("I2: position ")
         .contains(" is chosen at ", " proposes ");
@@ -64,7 +64,7 @@ class MesosRulesTest {
   @ParameterizedTest
   @MethodSource("scenarios")
   void losesAChosenValue(Path scenario) throws IOException {
-    String happened = Hunt.play(mutantOf(scenario, ".txt"), scenario);
+    String happened = MutantSearch.play(mutantOf(scenario, ".txt"), scenario);
     if (Boolean.getBoolean("scenarios.rewrite")) {
       Files.writeString(scenario, happened, StandardCharsets.UTF_8);
     }

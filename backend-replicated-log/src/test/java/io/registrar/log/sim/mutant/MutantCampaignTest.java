@@ -33,7 +33,8 @@ class MutantCampaignTest {
     List<Long> taken = new ArrayList<>();
     for (Mutant mutant : Mutant.readAll(MUTANTS)) {
       if (mutant.name().startsWith(prefix)) {
-        Optional<Hunt.Catch> caught = Hunt.search(mutant, 1, seeds, Hunt.Shrink.SHRINK);
+        Optional<MutantSearch.Catch> caught =
+            MutantSearch.search(mutant, 1, seeds, MutantSearch.Shrink.SHRINK);
         caught.ifPresent(one -> taken.add(one.seeds()));
         System.out.println(line(mutant, caught));
         if (caught.isEmpty()) {
@@ -59,7 +60,7 @@ class MutantCampaignTest {
     assertThat(wrong).isEmpty();
   }
 
-  private static String line(Mutant mutant, Optional<Hunt.Catch> caught) {
+  private static String line(Mutant mutant, Optional<MutantSearch.Catch> caught) {
     return caught
         .map(
             one ->

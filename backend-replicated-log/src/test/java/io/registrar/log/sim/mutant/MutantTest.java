@@ -33,19 +33,19 @@ class MutantTest {
   @Execution(ExecutionMode.CONCURRENT)
   void isNoticed(Mutant mutant) throws IOException {
     if (!mutant.noticed().equals("-")) {
-      assertThat(Hunt.scenarios(mutant, mutant.noticed())).as("noticed by").isNotEmpty();
+      assertThat(MutantSearch.scenarios(mutant, mutant.noticed())).as("noticed by").isNotEmpty();
     } else if (!mutant.replayed().equals("-")) {
       String replay = Files.readString(REPLAYS.resolve(mutant.replayed()));
-      assertThat(Hunt.replay(mutant, replay)).as("broken by the replay").isNotEmpty();
+      assertThat(MutantSearch.replay(mutant, replay)).as("broken by the replay").isNotEmpty();
     } else {
-      assertThat(Hunt.search(mutant, mutant.seed(), SEEDS, Hunt.Shrink.PLAIN))
+      assertThat(MutantSearch.search(mutant, mutant.seed(), SEEDS, MutantSearch.Shrink.PLAIN))
           .as("a seed from %d on", mutant.seed())
           .isPresent();
     }
   }
 
   @Test
-  void theMutantsAreThoseOfTheListThoseOfMesosAndTenMore() throws IOException {
+  void mutantFilesMatchTheExpectedList() throws IOException {
     List<String> names =
         Mutant.readAll(MUTANTS).stream().map(mutant -> mutant.name().split("-")[0]).toList();
     List<String> wanted =

@@ -17,7 +17,7 @@ class LeasesTest {
   private final Leases leases = new Leases();
 
   @Test
-  void whoStopsIsToldBeforeThatItsLeaseHasEnded() {
+  void leaseEndsBeforeItsHolderStops() {
     leases.told(1, ELECTED);
     assertThatThrownBy(() -> leases.told(1, STOPPED))
         .isInstanceOf(Violation.class)

@@ -18,11 +18,11 @@ import java.util.Optional;
  */
 public final class Oracle {
   private final Ensembles ensembles = new Ensembles();
-  private final WireWatch wire = new WireWatch(ensembles);
+  private final WireChecker wire = new WireChecker(ensembles);
   private final Sessions sessions = new Sessions();
   private final Leases leases = new Leases();
-  private final Map<Integer, DiskWatch> disks = new HashMap<>();
-  private final Map<Integer, AppWatch> apps = new HashMap<>();
+  private final Map<Integer, DiskChecker> disks = new HashMap<>();
+  private final Map<Integer, AppChecker> apps = new HashMap<>();
 
   public Ensembles ensembles() {
     return ensembles;
@@ -48,7 +48,7 @@ public final class Oracle {
     return sessions;
   }
 
-  public AppWatch app(int host) {
+  public AppChecker app(int host) {
     return apps.get(host);
   }
 
@@ -66,8 +66,8 @@ public final class Oracle {
     if (how == Kept.ALL && disks.containsKey(host)) {
       requireNoneLost(host, disks.get(host).image(), image);
     }
-    disks.put(host, new DiskWatch(ensembles, host, image));
-    apps.put(host, new AppWatch(ensembles, host));
+    disks.put(host, new DiskChecker(ensembles, host, image));
+    apps.put(host, new AppChecker(ensembles, host));
   }
 
   /** How much of what was durable a disk still holds when a process starts on it. */
@@ -95,7 +95,7 @@ public final class Oracle {
   }
 
   public void persisted(int host, DurableRecord record) {
-    DiskWatch disk = disks.get(host);
+    DiskChecker disk = disks.get(host);
     disk.persisted(record);
     disk.image().ensemble().flatMap(ensembles::find).ifPresent(this::advance);
   }
@@ -131,7 +131,7 @@ public final class Oracle {
   }
 
   private void known(int host) {
-    AppWatch app = apps.get(host);
+    AppChecker app = apps.get(host);
     ensembles
         .ours()
         .filter(e -> app.footing().map(on -> on.base().ensemble()).equals(ensembles.ourId()))

@@ -40,20 +40,20 @@ class SurvivalTest {
   }
 
   @Test
-  void whoIsLeftCannotKnowThatItVotesAlone() {
+  void survivorCannotKnowThatItIsTheOnlyVoter() {
     disks.remove(A);
     assertThat(canGoOn()).isFalse();
   }
 
   @Test
-  void whoIsLeftHasLearnedThatItVotesAlone() {
+  void survivorHasLearnedThatItIsTheOnlyVoter() {
     disks.remove(A);
     disks.get(B).apply(new DurableRecord.ChosenThrough(new Position(1)));
     assertThat(canGoOn()).isTrue();
   }
 
   @Test
-  void whoChoseTheMembershipIsThereToTell() {
+  void voterThatChoseTheMembershipSurvives() {
     assertThat(canGoOn()).isTrue();
   }
 
@@ -65,7 +65,7 @@ class SurvivalTest {
   }
 
   @Test
-  void foundersNeedNobodyToTellThem() {
+  void foundersKnowTheInitialMembership() {
     Votes founded = new Votes(List.of(A, B));
     assertThat(new Survival(founded, voter -> Optional.of(new Image())).canGoOn()).isTrue();
   }

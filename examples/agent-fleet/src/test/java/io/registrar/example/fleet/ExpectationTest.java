@@ -34,7 +34,7 @@ class ExpectationTest {
   }
 
   @Test
-  void whatIsToLeaveMustBeThere() {
+  void agentBeingRemovedMustExist() {
     assertThat(certainly(THERE, ABSENT, 200)).isEqualTo(Verdict.DONE);
     assertThat(certainly(THERE, ABSENT, 404)).isEqualTo(Verdict.VIOLATION);
     assertThat(certainly(THERE, LOST, 409)).isEqualTo(Verdict.VIOLATION);

@@ -48,13 +48,13 @@ class FleetCheckTest {
   }
 
   @Test
-  void anAgentThatNeverAskedIsForged() throws IOException {
+  void agentThatNeverRegisteredIsReported() throws IOException {
     record(1, 0, "REGISTERED");
     assertThat(check().problems()).singleElement().asString().startsWith("unexpected: fleet-1-S1 ");
   }
 
   @Test
-  void anAgentThatCameTwiceIsForged() throws IOException {
+  void duplicateAgentIsReported() throws IOException {
     acknowledge(1, FIRST);
     record(1, 0, "REGISTERED");
     record(1, 0, "REGISTERED");

@@ -24,7 +24,7 @@ class FleetJournalTest {
   @TempDir private Path directory;
 
   @Test
-  void whatWasAcknowledgedIsCertainAfterwards() throws IOException {
+  void acknowledgedStateIsCertain() throws IOException {
     write(
         journal -> {
           journal.sent(5, FIRST);
@@ -59,7 +59,7 @@ class FleetJournalTest {
   }
 
   @Test
-  void aLineThatWasCutOffIsNone() throws IOException {
+  void truncatedLineIsIgnored() throws IOException {
     write(
         journal -> {
           journal.sent(5, FIRST);
@@ -73,7 +73,7 @@ class FleetJournalTest {
   }
 
   @Test
-  void whatWasSentAfterAReadingMayBeTrueAndWhatWasTrueMayStillBe() throws IOException {
+  void requestsAfterAReadAllowBothOldAndNewStates() throws IOException {
     write(
         journal -> {
           journal.sent(5, FIRST);
@@ -113,7 +113,7 @@ class FleetJournalTest {
   }
 
   @Test
-  void twoFleetsOnOneFileAreOneTooMany() throws Exception {
+  void secondFleetOnOneFileIsRefused() throws Exception {
     write(
         journal -> {
           journal.sent(5, FIRST);
@@ -128,7 +128,7 @@ class FleetJournalTest {
   }
 
   @Test
-  void whatIsKeptInMemoryDoesNotGrowWithTheRequests() throws Exception {
+  void memoryDoesNotGrowWithRequests() throws Exception {
     try (ChildJvm small =
         ChildJvm.start(
             Reading.class, Duration.ofMinutes(5), List.of("-Xmx24m"), List.of(file().toString()))) {

@@ -30,7 +30,7 @@ class KillAndRestartTest {
   @TempDir private Path directory;
 
   @Test
-  void whatWasAcknowledgedIsThereAfterEachKillAndTheFleetRegistersAgain() throws Exception {
+  void acknowledgedRecordsSurviveEachKillAndTheFleetReregisters() throws Exception {
     Path work = directory.resolve("work");
     ChildMaster master = ChildMaster.start(work, 0);
     int port = master.address().getPort();

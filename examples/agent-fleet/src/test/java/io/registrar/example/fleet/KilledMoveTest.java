@@ -155,8 +155,8 @@ class KilledMoveTest {
     for (int i = 0; i < KILLS; i++) {
       Path work = Files.createDirectory(home.resolve(from + i));
       String name = "r" + i;
-      MovingPlace old = new MovingPlace(from, name, fromOptions, work);
-      MovingPlace target = new MovingPlace(to, name, toOptions, work);
+      MigrationEndpoint old = new MigrationEndpoint(from, name, fromOptions, work);
+      MigrationEndpoint target = new MigrationEndpoint(to, name, toOptions, work);
       try (Storage empty = old.open()) {
         new RegistryImport(() -> SnapshotFile.open(many), empty, Role.COPY, Progress.NONE, TIMEOUT)
             .run();
@@ -170,7 +170,8 @@ class KilledMoveTest {
   }
 
   /** Whether the registry had left its old place by then. */
-  private boolean killedOnce(MovingPlace old, MovingPlace target, String as) throws Exception {
+  private boolean killedOnce(MigrationEndpoint old, MigrationEndpoint target, String as)
+      throws Exception {
     Set<String> acknowledged = moveAndKill(old, target);
     Optional<RegistryHead> before = old.head();
     Optional<RegistryHead> there = target.head();
@@ -200,7 +201,8 @@ class KilledMoveTest {
   }
 
   /** Answers the agents whose registration was acknowledged meanwhile. */
-  private Set<String> moveAndKill(MovingPlace old, MovingPlace target) throws Exception {
+  private Set<String> moveAndKill(MigrationEndpoint old, MigrationEndpoint target)
+      throws Exception {
     Set<String> acknowledged = new ConcurrentSkipListSet<>();
     try (ChildJvm master = master(old)) {
       URI address = leads(master);
@@ -242,7 +244,7 @@ class KilledMoveTest {
     }
   }
 
-  private void moveAgain(MovingPlace old, MovingPlace target) throws Exception {
+  private void moveAgain(MigrationEndpoint old, MigrationEndpoint target) throws Exception {
     try (ChildJvm master = master(old)) {
       URI address = leads(master);
       long began = System.nanoTime();
@@ -255,7 +257,7 @@ class KilledMoveTest {
   }
 
   /** The lease of the master that was killed may have to run out first. */
-  private static void finish(MovingPlace old, MovingPlace target) throws Exception {
+  private static void finish(MigrationEndpoint old, MigrationEndpoint target) throws Exception {
     List<String> flags = new ArrayList<>(old.flags());
     flags.add("--work_dir=" + old.work());
     Path file = Files.write(old.work().resolveSibling("flags"), flags);
@@ -271,7 +273,7 @@ class KilledMoveTest {
   }
 
   /** A master that is started at the old place is told where the registry is. */
-  private static void outOfHabit(MovingPlace old) throws Exception {
+  private static void outOfHabit(MigrationEndpoint old) throws Exception {
     try (ChildJvm master = master(old)) {
       assertThat(master.awaitExit()).as("%s", old).isEqualTo(8);
       assertThat(master.drain()).as("it does not lead").noneMatch(line -> line.startsWith(LEADS));
@@ -280,7 +282,7 @@ class KilledMoveTest {
     }
   }
 
-  private static void requireWhole(MovingPlace place, boolean inBetween) {
+  private static void requireWhole(MigrationEndpoint place, boolean inBetween) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
     List<String> arguments = new ArrayList<>(place.flags());
@@ -299,7 +301,7 @@ class KilledMoveTest {
     return URI.create(master.await(LEADS).substring(LEADS.length()).split(" ")[0]);
   }
 
-  private static ChildJvm master(MovingPlace at) throws IOException {
+  private static ChildJvm master(MigrationEndpoint at) throws IOException {
     List<String> arguments = new ArrayList<>(at.flags());
     arguments.addAll(List.of("--work_dir=" + at.work(), "--port=0", "--after_lost_lead=standby"));
     return ChildJvm.start(

@@ -109,20 +109,20 @@ class LogFailoverTest {
   }
 
   /** How long until another master writes, when this is done to the leader. */
-  private long another(LogMasters masters, Blow blow) throws Exception {
+  private long another(LogMasters masters, Fault fault) throws Exception {
     Member leader = awaitLeader(masters);
     List<URI> others = new ArrayList<>(masters.cluster().running());
     others.remove(leader.address());
     Instant moment = Instant.now();
     long since = System.nanoTime();
-    blow.strike(leader);
+    fault.inject(leader);
     long millis = probe.millisUntilWritten(since, others, masters.cluster()::restartEnded);
     leader.process().awaitExit();
     String log = awaitLeader(masters, leader).process().errorText();
     System.out.printf(
         "the old one: %s; the new one: %s, written %d ms%n",
-        FailoverCourse.since(moment, leader.process().errorText()),
-        FailoverCourse.since(moment, log),
+        FailoverTimeline.since(moment, leader.process().errorText()),
+        FailoverTimeline.since(moment, log),
         millis);
     masters.cluster().restartEnded();
     awaitAllVote(masters);
@@ -211,7 +211,7 @@ class LogFailoverTest {
 
   /** What happens to a leader. */
   @FunctionalInterface
-  private interface Blow {
-    void strike(Member leader);
+  private interface Fault {
+    void inject(Member leader);
   }
 }

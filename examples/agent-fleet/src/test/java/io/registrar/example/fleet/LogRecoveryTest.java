@@ -47,7 +47,7 @@ class LogRecoveryTest {
   }
 
   @Test
-  void anOldCopyIsNotBelieved() throws Exception {
+  void staleCopyIsDetected() throws Exception {
     Path copy = directory.resolve("copy");
     loseAndRecover(
         (masters, id) -> {
@@ -109,7 +109,7 @@ class LogRecoveryTest {
    * Of those whose disks are left, the one with the highest version has all that was acknowledged.
    */
   @Test
-  void aMajorityThatIsLostForGoodLeavesOneThatGoesOnAlone() throws Exception {
+  void survivorContinuesAloneAfterPermanentQuorumLoss() throws Exception {
     try (LogMasters masters = slow()) {
       masters.together(3);
       masters.cluster().awaitLeader();
@@ -166,7 +166,7 @@ class LogRecoveryTest {
   }
 
   /** Each blow falls on a follower that is down; it is restarted after each. */
-  private void loseAndRecover(Blow... blows) throws Exception {
+  private void loseAndRecover(Fault... faults) throws Exception {
     try (LogMasters masters = slow()) {
       masters.together(3);
       masters.cluster().awaitLeader();
@@ -174,10 +174,10 @@ class LogRecoveryTest {
           FleetProcess.start(masters.cluster().addresses(), 300, directory.resolve("fleet.log"))) {
         masters.awaitWork(fleet, 1_000);
         int victim = follower(masters, 0);
-        for (Blow blow : blows) {
+        for (Fault fault : faults) {
           Member member = masters.cluster().suspend(LogMasters.name(victim));
           masters.awaitWork(fleet, 500);
-          blow.strike(masters, victim);
+          fault.inject(masters, victim);
           Member again = masters.cluster().restart(member);
           awaitVote(masters, again);
           masters.awaitWork(fleet, 500);
@@ -222,7 +222,7 @@ class LogRecoveryTest {
 
   /** What happens to a member's files while it is down. */
   @FunctionalInterface
-  private interface Blow {
-    void strike(LogMasters masters, int id) throws Exception;
+  private interface Fault {
+    void inject(LogMasters masters, int id) throws Exception;
   }
 }

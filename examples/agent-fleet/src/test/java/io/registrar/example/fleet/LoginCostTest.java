@@ -41,7 +41,7 @@ class LoginCostTest {
   @TempDir private Path directory;
 
   @Test
-  void itIsUnderATenth() throws Exception {
+  void loginCostsUnderTenPercent() throws Exception {
     Path secrets = directory.resolve("secrets");
     try (ChildMaster master =
         ChildMaster.start(

@@ -26,7 +26,7 @@ class ReturningPrimaryTest {
   @TempDir private Path directory;
 
   @Test
-  void oneLeadsWithEveryRecordWhoeverAnswers() throws Exception {
+  void leaderHasEveryRecordWhicheverPrimaryResponds() throws Exception {
     try (PostgresServer first = PostgresServer.startNew();
         PostgresServer second = PostgresServer.startNew()) {
       String database = first.createDatabase();
@@ -65,7 +65,7 @@ class ReturningPrimaryTest {
   }
 
   @Test
-  void whoKnowsBetterWaitsForTheNewOneAndSaysSo() throws Exception {
+  void masterThatSawTheNewPrimaryWaitsAndLogsWhy() throws Exception {
     try (PostgresServer old = PostgresServer.startNew();
         PostgresServer promoted = PostgresServer.startNew()) {
       String database = old.createDatabase();

@@ -44,7 +44,7 @@ class ServerDeathTest {
 
   /** What a test does to the server. */
   private interface Fault {
-    void strike() throws Exception;
+    void inject() throws Exception;
   }
 
   @Test
@@ -59,7 +59,7 @@ class ServerDeathTest {
         for (int round = 0; round < 3; round++) {
           for (Fault fault : faults) {
             fleet.awaitAcknowledged(200);
-            fault.strike();
+            fault.inject();
             server.resume();
             fleet.awaitAcknowledged(200);
             assertThat(fleet.check().problems()).isEmpty();

@@ -105,7 +105,7 @@ class ZooKeeperKillSeriesTest {
   }
 
   @Test
-  void theLeadingMasterStandsStillAndWakes() throws Exception {
+  void leadingMasterIsPausedAndResumed() throws Exception {
     for (int stop = 1; stop <= OTHER_FAULTS; stop++) {
       Member leader = masters.awaitLeader();
       leader.process().stop();
@@ -119,7 +119,7 @@ class ZooKeeperKillSeriesTest {
   }
 
   @Test
-  void theLeadingServerStandsStillAndWakes() throws Exception {
+  void leadingServerIsPausedAndResumed() throws Exception {
     for (int stop = 1; stop <= OTHER_FAULTS; stop++) {
       int server = servers.leader();
       servers.server(server).stop();

@@ -73,7 +73,7 @@ class FlagFailoverTest {
   @ValueSource(strings = {"replicated_log", "jdbc", "zookeeper"})
   void afterEachKillAnotherLeadsAndNothingIsLost(String storage) throws Exception {
     start(storage);
-    for (int blow = 0; blow < BLOWS; blow++) {
+    for (int fault = 0; fault < BLOWS; fault++) {
       int leader = writer.leader();
       long before = writer.acknowledged();
       servers.get(leader).kill();
@@ -87,9 +87,9 @@ class FlagFailoverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicated_log", "jdbc", "zookeeper"})
-  void oneThatStoodStillWritesNoMoreAndStandsByAgain(String storage) throws Exception {
+  void pausedLeaderStopsWritingAndBecomesAStandby(String storage) throws Exception {
     start(storage);
-    for (int blow = 0; blow < BLOWS; blow++) {
+    for (int fault = 0; fault < BLOWS; fault++) {
       int leader = writer.leader();
       long before = writer.acknowledged();
       servers.get(leader).stop();

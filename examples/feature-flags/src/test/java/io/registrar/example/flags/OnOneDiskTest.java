@@ -17,7 +17,7 @@ class OnOneDiskTest {
   @TempDir private Path work;
 
   @Test
-  void whatWasSetIsThereAtTheNextStart() throws Exception {
+  void flagsSurviveARestart() throws Exception {
     OnOneDisk.main(new String[] {work.toString(), "dark-mode", "on"});
     OnOneDisk.main(new String[] {work.toString(), "beta", "off"});
     RegistrarOptions options =

@@ -33,7 +33,7 @@ class AccessHistoryTest {
   }
 
   @Test
-  void whoIsAddedChangedAndRemoved() throws Exception {
+  void recordsAddedChangedAndRemovedLogins() throws Exception {
     try (RunningMaster master = start()) {
       write("alice administrator", "carol agent", "dave operator for-others", "erin operator");
       await().atMost(PATIENCE).until(() -> told(master).size() == 4);
@@ -52,7 +52,7 @@ class AccessHistoryTest {
   /** A master that led then has noted the change; the next one, which has seen it too, does not. */
   @Tag("slow")
   @Test
-  void whatIsNotedIsNotNotedAgain() throws Exception {
+  void unchangedLoginsAreNotRecordedAgain() throws Exception {
     try (RunningMaster first = start();
         RunningMaster second = start()) {
       write("alice operator", "bob reader", "carol agent", "dave agent");

@@ -58,7 +58,7 @@ class AccessMatrixTest {
   }
 
   @Test
-  void whoIsLetInIsWhatTheDocumentSays() throws Exception {
+  void accessMatchesTheOpenApiDocument() throws Exception {
     List<String> wrong = new ArrayList<>();
     int asked = 0;
     for (Map.Entry<String, JsonNode> path : document().get("paths").properties()) {

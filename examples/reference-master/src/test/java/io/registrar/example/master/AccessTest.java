@@ -100,7 +100,7 @@ class AccessTest {
 
   /** The stage in which a cluster is: nobody is locked out, and it is seen who would be. */
   @Test
-  void whatIsNotInsistedOnIsLetInAndCounted() throws Exception {
+  void unenforcedViolationIsAllowedAndCounted() throws Exception {
     start();
     assertThat(master.put("/agents/a", AGENT).status()).isEqualTo(201);
     assertThat(send("PUT", "/agents/b", AGENT, "agent").status()).isEqualTo(201);
@@ -134,7 +134,7 @@ class AccessTest {
   }
 
   @Test
-  void aPasswordIsTriedTenTimesAndThenLater() throws Exception {
+  void passwordAttemptsAreThrottledAfterTen() throws Exception {
     String hash = BCrypt.hashpw("correct horse", BCrypt.gensalt(4));
     keys.line("alice", "alice administrator " + hash);
     start("--authenticate_http_readwrite=true");
@@ -189,7 +189,7 @@ class AccessTest {
         "--credentials=/nowhere/at/all",
         "--tls_cert=/nowhere/at/all",
       })
-  void flagsThatLetNobodyInAreRefused(String flag) {
+  void flagsThatLockEverybodyOutAreRefused(String flag) {
     assertThatThrownBy(
             () -> RunningMaster.start(StorageCatalog.discover(), "--registry=in_memory", flag))
         .isInstanceOf(UsageException.class);

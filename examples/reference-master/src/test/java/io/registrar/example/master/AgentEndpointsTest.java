@@ -36,7 +36,7 @@ class AgentEndpointsTest {
   }
 
   @Test
-  void registeringWithOtherWordsUpdates() {
+  void registeringWithOtherDataUpdates() {
     long before = master.put("/agents/moved", AGENT).json().get("version").asLong();
     Response moved = master.put("/agents/moved", AGENT.replace("h1", "h2"));
     assertThat(moved.status()).isEqualTo(200);
@@ -82,7 +82,7 @@ class AgentEndpointsTest {
   }
 
   @Test
-  void whatIsAskedOfAnUnknownAgentIsNotFound() {
+  void unknownAgentIsNotFound() {
     assertThat(master.get("/agents/nobody").status()).isEqualTo(404);
     assertThat(master.delete("/agents/nobody").status()).isEqualTo(404);
     assertThat(master.post("/agents/nobody/unreachable").status()).isEqualTo(404);
@@ -141,7 +141,7 @@ class AgentEndpointsTest {
   }
 
   @Test
-  void bytesThatAreNoTextMakeNoOtherId() {
+  void invalidUtf8DoesNotAliasAnotherId() {
     assertThat(master.put("/agents/%FF", AGENT).status()).isEqualTo(400);
     assertThat(master.put("/agents/%C3", AGENT).error()).contains("UTF-8");
     assertThat(master.put("/agent?id=%ED%A0%80", AGENT).status()).isEqualTo(400);

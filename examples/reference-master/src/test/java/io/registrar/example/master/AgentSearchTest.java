@@ -63,12 +63,12 @@ class AgentSearchTest {
     "state=drained,db-2",
     "state=registered&attribute=rack%3Dr1&machine=host-2&search=db,db-1"
   })
-  void allThatIsGivenHolds(String query, String ids) {
+  void allFiltersApplyTogether(String query, String ids) {
     assertThat(String.join(" ", found(query))).isEqualTo(ids);
   }
 
   @Test
-  void whoSkipsIsToldHowManyThereAre() {
+  void skippingReportsTheTotal() {
     assertThat(found("skip=1&limit=2")).containsExactly("db-2", "web-1");
     assertThat(master.get("/agents?skip=1&limit=2").json().get("matching").asInt()).isEqualTo(4);
     assertThat(master.get("/agents?skip=9").json().get("matching").asInt()).isEqualTo(4);

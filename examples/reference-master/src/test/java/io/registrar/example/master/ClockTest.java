@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClockTest {
   @Test
-  void anOperatorSaysWhatTimeItIsAndTheDifferenceIsShown() throws Exception {
+  void operatorConfirmsTheTimeAndTheOffsetIsShown() throws Exception {
     try (RunningMaster master = RunningMaster.inMemory()) {
       assertThat(master.get("/clock").json().has("aheadMillis")).isFalse();
       assertThat(metrics(master).path("registrar/clocks").asInt()).isEqualTo(1);

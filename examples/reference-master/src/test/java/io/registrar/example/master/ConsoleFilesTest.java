@@ -35,7 +35,7 @@ class ConsoleFilesTest {
   }
 
   @Test
-  void everyFileIsTheMastersOwnAndNamesNoOther() {
+  void allAssetsAreServedByTheMaster() {
     Map<String, String> files = new TreeMap<>();
     Deque<String> next = new ArrayDeque<>();
     next.add("/");
@@ -64,7 +64,7 @@ class ConsoleFilesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"index.html", "..%2Fopenapi.json", "%2e%2e%2flogback.xml", "none.js", "x.txt"})
-  void nothingElseIsThere(String name) {
+  void otherPathsAreNotFound(String name) {
     assertThat(master.get("/console/" + name).status()).isEqualTo(404);
   }
 }

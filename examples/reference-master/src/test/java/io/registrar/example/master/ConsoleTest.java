@@ -107,7 +107,7 @@ class ConsoleTest {
   }
 
   @Test
-  void whatARecordSaysIsTextWhateverItSays() {
+  void recordContentIsEscaped() {
     browser.open(leader.address() + "/#/agents?search=img");
     browser.awaitText("1–1 of 1");
     browser.press("a/b " + MARKUP);
@@ -116,7 +116,7 @@ class ConsoleTest {
   }
 
   @Test
-  void anAgentIsDeactivatedByWhoHasLoggedInOnceTheQuestionIsAnswered() {
+  void loggedInUserDeactivatesAnAgentAfterConfirming() {
     browser.open(leader.address() + "/#/agents/agent-7");
     assertThat(browser.awaitText("Log in to make changes")).contains("Deactivate…");
     assertThat(browser.run("document.querySelector('.actions button').disabled").asBoolean())
@@ -147,11 +147,12 @@ class ConsoleTest {
         .contains("standby", "s old", "The leader is at " + leader.address())
         .contains("Make changes on the leader", "rack=r0");
     browser.open(standby.address() + "/#/overview");
-    assertThat(browser.awaitText("Recent changes")).contains("registered\n61", "only on the leader");
+    assertThat(browser.awaitText("Recent changes"))
+        .contains("registered\n61", "only on the leader");
   }
 
   @Test
-  void aTelephoneShowsItAllWithoutScrollingSideways() {
+  void pagesFitAPhoneScreen() {
     browser.resize(390, 800);
     for (String page : List.of("overview", "agents", "agents/agent-3", "maintenance", "history")) {
       browser.open(leader.address() + "/#/" + page);

@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * them; the test can depose it, and cut all of them off.
  */
 final class ElectingProvider implements StorageProvider {
-  private final Throne throne = new Throne();
+  private final FakeElection election = new FakeElection();
   private final AtomicReference<CountDownLatch> gate = new AtomicReference<>(new CountDownLatch(0));
   private final AtomicBoolean away = new AtomicBoolean();
   private final Storage shared;
@@ -45,8 +45,8 @@ final class ElectingProvider implements StorageProvider {
   }
 
   /** Who leads. */
-  Throne throne() {
-    return throne;
+  FakeElection election() {
+    return election;
   }
 
   /** From now on the engine cannot be reached, or can be again. */
@@ -128,7 +128,7 @@ final class ElectingProvider implements StorageProvider {
     public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
         throws StorageException {
       reach();
-      Optional<Leadership> won = throne.ascend(candidate, timeout);
+      Optional<Leadership> won = election.ascend(candidate, timeout);
       if (away.get()) { // nobody wins a lease that cannot be reached
         won.ifPresent(Leadership::resign);
       }
@@ -139,7 +139,7 @@ final class ElectingProvider implements StorageProvider {
     @Override
     public Optional<Candidate> leader(Duration timeout) throws StorageException {
       reach();
-      return throne.holder();
+      return election.holder();
     }
 
     @Override

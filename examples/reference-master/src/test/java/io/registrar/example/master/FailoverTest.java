@@ -25,7 +25,7 @@ class FailoverTest {
 
   @Tag("slow")
   @Test
-  void whoDoesNotComeBackIsUnreachableAndWhoDoesIsNot() throws Exception {
+  void onlyAgentsThatDoNotReregisterAreMarkedUnreachable() throws Exception {
     withAgents(4);
     try (RunningMaster master = start("--agent_reregister_timeout=8secs")) {
       JsonNode before = master.get("/failover").json();
@@ -47,7 +47,7 @@ class FailoverTest {
   }
 
   @Test
-  void theRateLimitsHowManyAreGivenUp() throws Exception {
+  void markingUnreachableIsRateLimited() throws Exception {
     withAgents(3);
     try (RunningMaster master =
         start("--agent_reregister_timeout=100ms", "--agent_removal_rate_limit=1/1hrs")) {
@@ -101,7 +101,7 @@ class FailoverTest {
   }
 
   @Test
-  void whatWasSetIsThereAfterARestart() throws Exception {
+  void settingsSurviveARestart() throws Exception {
     List<String> paths =
         List.of(
             "/quota", "/weights", "/frameworks", "/maintenance/status", "/maintenance/schedule");

@@ -37,13 +37,13 @@ class FailuresTest {
 
   @AfterEach
   void stop() {
-    storage.strike(FaultyProvider.NONE);
+    storage.inject(FaultyProvider.NONE);
     master.close();
   }
 
   @Test
-  void aStorageThatIsAwayIsToldAndTheMasterLeadsOn() {
-    storage.strike(
+  void unavailableStorageIsReportedAndTheMasterKeepsLeading() {
+    storage.inject(
         () -> {
           throw new UnavailableException("no route to the disk");
         });
@@ -51,15 +51,15 @@ class FailuresTest {
     assertThat(away.status()).isEqualTo(503);
     assertThat(away.headers().get("Retry-After")).containsExactly("1");
     assertThat(away.error()).contains("no route to the disk").contains("nothing was changed");
-    storage.strike(FaultyProvider.NONE);
+    storage.inject(FaultyProvider.NONE);
     assertThat(master.put("/agents/a", AGENT).status()).isEqualTo(201);
     assertThat(master.get("/metrics/snapshot").json().get("registrar/failures/unreachable").asInt())
         .isEqualTo(1);
   }
 
   @Test
-  void anOutcomeThatIsUnknownIsToldAndTheMasterEnds() throws Exception {
-    storage.strike(
+  void unknownOutcomeIsReportedAndTheMasterExits() throws Exception {
+    storage.inject(
         () -> {
           throw new CommitUnknownException("the answer was lost");
         });
@@ -74,7 +74,7 @@ class FailuresTest {
 
   @Test
   void aMasterThatIsFencedEndsWithItsOwnExitCode() throws Exception {
-    storage.strike(
+    storage.inject(
         () -> {
           throw new FencedException("epoch 9 leads");
         });
@@ -113,10 +113,10 @@ class FailuresTest {
   }
 
   @Test
-  void aFullQueueIsToldAndWhatWaitsIsAnsweredOnceItIsDurable() throws Exception {
+  void fullQueueIsReportedAndQueuedRequestsComplete() throws Exception {
     CountDownLatch committing = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
-    storage.strike(
+    storage.inject(
         () -> {
           committing.countDown();
           await(go);
@@ -137,10 +137,10 @@ class FailuresTest {
   }
 
   @Test
-  void whatIsInFlightIsAnsweredWhenTheMasterIsToldToStop() throws Exception {
+  void inFlightRequestsCompleteOnShutdown() throws Exception {
     CountDownLatch committing = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
-    storage.strike(
+    storage.inject(
         () -> {
           committing.countDown();
           await(go);

@@ -24,7 +24,7 @@ final class FaultyProvider implements StorageProvider {
   /** Happens before each write. */
   @FunctionalInterface
   interface Fault {
-    void strike() throws StorageException;
+    void inject() throws StorageException;
   }
 
   static final Fault NONE = () -> {};
@@ -36,7 +36,7 @@ final class FaultyProvider implements StorageProvider {
   private final AtomicReference<Fault> fault = new AtomicReference<>(NONE);
 
   /** From now on this happens before each commit, and each change of format. */
-  void strike(Fault next) {
+  void inject(Fault next) {
     fault.set(next);
   }
 
@@ -94,7 +94,7 @@ final class FaultyProvider implements StorageProvider {
 
     @Override
     public void upgrade(int level, Duration timeout) throws StorageException {
-      fault.get().strike();
+      fault.get().inject();
     }
   }
 
@@ -106,7 +106,7 @@ final class FaultyProvider implements StorageProvider {
 
     @Override
     public long commit(Batch batch, Duration timeout) throws StorageException {
-      fault.get().strike();
+      fault.get().inject();
       return super.commit(batch, timeout);
     }
 

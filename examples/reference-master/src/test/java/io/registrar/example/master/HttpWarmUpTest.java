@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class HttpWarmUpTest {
   /** In play, the real port, which may be taken, and who may come do not count. */
   @Test
-  void agentsRegisterWithAMasterInPlay() throws Exception {
+  void agentsRegisterWithAWarmUpMaster() throws Exception {
     MasterFlags flags =
         new FlagReader(StorageCatalog.discover())
             .read(

@@ -45,7 +45,7 @@ class MembersTest {
   }
 
   @Test
-  void oneThatHasMovedIsToldToAll() throws Exception {
+  void newAddressIsAnnounced() throws Exception {
     try (RunningMaster master = RunningMaster.start(WITH_MEMBERS, "--registry=members")) {
       RunningMaster.Response moved = master.put("/members/3/address", "{\"address\":\"h9:3\"}");
       assertThat(moved.json().path("flags").asText()).isEqualTo("--at=h9:3");
@@ -57,7 +57,7 @@ class MembersTest {
   }
 
   @Test
-  void aNewOneIsToldItsFlags() throws Exception {
+  void addingAMemberReturnsItsFlags() throws Exception {
     try (RunningMaster master = RunningMaster.start(WITH_MEMBERS, "--registry=members")) {
       assertThat(master.put("/members/4", "{\"address\":\"h4:4\"}").json().path("flags").asText())
           .isEqualTo("--id=4 --at=h4:4");
@@ -84,7 +84,7 @@ class MembersTest {
   }
 
   @Test
-  void whereThereAreNoneThatIsSaid() throws Exception {
+  void storageWithoutMembersIsReported() throws Exception {
     try (RunningMaster master = RunningMaster.inMemory()) {
       RunningMaster.Response list = master.get("/members");
       assertThat(list.status()).isEqualTo(404);

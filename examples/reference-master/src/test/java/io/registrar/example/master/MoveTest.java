@@ -23,7 +23,7 @@ class MoveTest {
   @TempDir private Path directory;
 
   @Test
-  void itEndsWithAStatusOfItsOwnAndSaysWithWhatToStartItFromNowOn() throws Exception {
+  void exitsWithItsOwnStatusAndPrintsTheNewFlags() throws Exception {
     Path next = directory.resolve("next");
     try (RunningMaster master = start(directory.resolve("old"))) {
       assertThat(master.awaitLeads().put("/agents/a1", AGENT).status()).isEqualTo(201);

@@ -40,7 +40,7 @@ class PrometheusTest {
   }
 
   @Test
-  void everySampleHasAHelpAndATypeAndANameAsIsTheCustom() {
+  void everySampleHasHelpTypeAndAConventionalName() {
     HttpResponse<String> response = master.text("/metrics");
     assertThat(response.headers().firstValue("Content-Type").orElseThrow())
         .startsWith("text/plain; version=0.0.4");
@@ -82,7 +82,7 @@ class PrometheusTest {
   }
 
   @Test
-  void whatAlertsAndTheDashboardAskForIsThere() throws IOException {
+  void metricsUsedByAlertsAndDashboardExist() throws IOException {
     String text = master.text("/metrics").body();
     for (Path file : QUESTIONS) {
       List<String> asked =

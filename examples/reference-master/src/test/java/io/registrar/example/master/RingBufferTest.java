@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class RingBufferTest {
   @Test
-  void theOldestIsForgottenForEachBeyondTheMost() {
+  void evictsTheOldestBeyondCapacity() {
     RingBuffer<Integer> latest = new RingBuffer<>(3);
     for (int n = 1; n <= 5; n++) {
       latest.add(n);

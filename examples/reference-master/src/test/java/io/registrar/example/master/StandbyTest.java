@@ -77,7 +77,7 @@ class StandbyTest {
   }
 
   @Test
-  void aCopyIsKeptAsLongAsItMayBeAndShownWithItsAgeWhenTheStorageIsAway() throws Exception {
+  void copyIsCachedAndServedWithItsAgeDuringAnOutage() throws Exception {
     startBoth("--standby_copy_age=1hrs");
     assertThat(second.get("/agents").json().get("agents")).isEmpty();
     assertThat(first.put("/agents/a", AGENT).status()).isEqualTo(201);
@@ -88,7 +88,7 @@ class StandbyTest {
   }
 
   @Test
-  void withoutAnyCopyAReadIsToldToComeAgain() throws Exception {
+  void readWithoutACopyAsksForARetry() throws Exception {
     startBoth();
     storage.cutOff(true);
     Response none = second.get("/agents");
@@ -131,7 +131,7 @@ class StandbyTest {
   @Test
   void aLeaderThatLosesItsLeaseSaysSoAtOnceAndEnds() throws Exception {
     startBoth();
-    storage.throne().vacate();
+    storage.election().vacate();
     ExitReason end = first.ended().get(30, TimeUnit.SECONDS);
     assertThat(end.code()).isEqualTo(ExitCode.LOST_LEADERSHIP);
     second.awaitLeads();
@@ -148,7 +148,7 @@ class StandbyTest {
   void aLeaderThatLosesItsLeaseStandsByAgainWhereItIsToldTo() throws Exception {
     startBoth("--after_lost_lead=standby", "--standby_copy_age=1ms");
     assertThat(first.put("/agents/a", AGENT).status()).isEqualTo(201);
-    storage.throne().vacate();
+    storage.election().vacate();
     second.awaitLeads();
     await()
         .atMost(SOON)
@@ -177,29 +177,29 @@ class StandbyTest {
 
   @Test
   void aLeaderOfAnotherProgramIsRedirectedToAsWell() throws Exception {
-    storage.throne().seat(STRANGER);
+    storage.election().seat(STRANGER);
     second = start();
     assertThat(second.put("/agents/a", AGENT).headers().get("Location"))
         .containsExactly("http://192.0.2.7:5050/agents/a");
-    storage.throne().vacate();
+    storage.election().vacate();
     second.awaitLeads();
   }
 
   @Test
-  void aLeaseOfItsOwnEarlierLifeSendsNobodyInCircles() throws Exception {
-    storage.throne().seat(new Candidate("its earlier life", "http://192.0.2.8:80"));
+  void staleOwnLeaseCausesNoRedirectLoop() throws Exception {
+    storage.election().seat(new Candidate("its earlier life", "http://192.0.2.8:80"));
     second = start("--advertise_ip=192.0.2.8", "--advertise_port=80");
     for (Response none : List.of(second.put("/agents/a", AGENT), second.get("/redirect"))) {
       assertThat(none.status()).isEqualTo(503);
       assertThat(none.headers().get("Retry-After")).containsExactly("1");
       assertThat(none.error()).contains("no master leads at the moment");
     }
-    storage.throne().vacate();
+    storage.election().vacate();
     second.awaitLeads();
   }
 
   @Test
-  void whileNobodyLeadsTheyAreToldToComeAgain() throws Exception {
+  void clientsAreAskedToRetryWithoutALeader() throws Exception {
     CountDownLatch recovered = new CountDownLatch(1);
     storage.holdTakeovers(recovered);
     first = start();
@@ -215,7 +215,7 @@ class StandbyTest {
   }
 
   @Test
-  void oneThatIsElectedAndMayNotLeadGivesTheLeaseBack() throws Exception {
+  void electedMasterThatMayNotLeadReleasesTheLease() throws Exception {
     CountDownLatch elected = new CountDownLatch(1);
     storage.holdTakeovers(elected);
     first = start();

@@ -20,7 +20,7 @@ class StartTest {
   @TempDir private Path directory;
 
   @Test
-  void aMissingWorkDirectoryIsMadeAndLetGoOfAtTheEnd() throws Exception {
+  void missingWorkDirectoryIsCreatedAndReleasedOnExit() throws Exception {
     Path work = directory.resolve("deep/er");
     start(work).close();
     assertThat(work.resolve(Witness.FILE_NAME)).exists();

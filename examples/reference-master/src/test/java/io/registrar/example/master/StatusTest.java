@@ -19,7 +19,7 @@ class StatusTest {
   private static final Duration SOON = Duration.ofSeconds(60);
 
   @Test
-  void aLeaderAndAStandbyTellHowTheyAreAndWhoLeads(@TempDir Path backups) throws Exception {
+  void leaderAndStandbyReportTheirStatus(@TempDir Path backups) throws Exception {
     Instant before = Instant.now();
     StorageCatalog storages = StorageCatalog.of(List.of(new ElectingProvider()));
     String keeping = "--backup_dir=" + backups;
@@ -70,7 +70,7 @@ class StatusTest {
   }
 
   @Test
-  void whereNobodyIsElectedTheLeadStays() throws Exception {
+  void transferIsRefusedWithoutAnElection() throws Exception {
     try (RunningMaster master = RunningMaster.inMemory().awaitLeads()) {
       assertThat(master.post("/leader/transfer").status()).isEqualTo(409);
       assertThat(master.get("/status").json().path("state").asText()).isEqualTo("leading");
@@ -78,7 +78,7 @@ class StatusTest {
   }
 
   @Test
-  void howMuchItLogsIsChangedWhileItRuns() throws Exception {
+  void logLevelChangesAtRuntime() throws Exception {
     String name = "io.registrar.example.nothing";
     try (RunningMaster master = RunningMaster.inMemory()) {
       String debug = "{\"level\":\"debug\",\"logger\":\"" + name + "\"}";

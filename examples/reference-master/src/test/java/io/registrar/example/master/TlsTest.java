@@ -84,7 +84,7 @@ class TlsTest {
   }
 
   @Test
-  void whileAClusterGetsTlsBothAreTakenAndAFileIsExchanged() throws Exception {
+  void tlsAndPlainHttpWorkDuringRolloutAndFilesAreReloaded() throws Exception {
     Path certificate = Files.copy(certificates.file("master-1.pem"), work.resolve("own.pem"));
     Path key = Files.copy(certificates.file("master-1.key"), work.resolve("own.key"));
     try (RunningMaster master =
@@ -182,7 +182,7 @@ class TlsTest {
 
   /** Before it has to lead, a standby plays it, with agents that know no certificates. */
   @Test
-  void aMasterInPlayTakesPlainHttp() throws Exception {
+  void warmUpMasterAcceptsPlainHttp() throws Exception {
     String[] flags = {
       "--registry=in_memory",
       certificates.flag("tls_cert", "master-1.pem"),

@@ -29,7 +29,7 @@ class UpgradeTest {
               + newest
               + ",\"finished\":true,\"olderMembers\":[]}";
       assertThat(master.get("/upgrade").json()).hasToString(finished);
-      storage.strike(
+      storage.inject(
           () -> {
             throw new UnavailableException("shared with others");
           });
@@ -37,7 +37,7 @@ class UpgradeTest {
       assertThat(waits.path("finished").asBoolean()).isFalse();
       assertThat(waits.path("waitsFor").asText()).isEqualTo("shared with others");
       assertThat(master.get("/upgrade").json()).isEqualTo(waits);
-      storage.strike(FaultyProvider.NONE);
+      storage.inject(FaultyProvider.NONE);
       assertThat(master.post("/upgrade?seconds=9").json()).hasToString(finished);
       assertThat(master.post("/upgrade?seconds=0").status()).isEqualTo(400);
       JsonNode metrics = master.get("/metrics/snapshot").json();

@@ -55,7 +55,7 @@ class SchedulerTest {
   }
 
   @Test
-  void jobsAreGivenInTheOrderOfTheirComingEachToOne() throws Exception {
+  void jobsAreAssignedInOrderToOneWorkerEach() throws Exception {
     applied(scheduler.register("w2", INFO));
     Job first = applied(scheduler.submit("make"));
     Job second = applied(scheduler.submit("make test"));

@@ -125,14 +125,14 @@ class CodecTest {
 
   @ParameterizedTest
   @MethodSource("contents")
-  void aContentComesBack(Content content) throws MalformedException {
+  void contentRoundTrips(Content content) throws MalformedException {
     Entry entry = new Entry(TAG, content);
     assertThat(Entry.read(new WireReader(entry.encode()))).isEqualTo(entry);
   }
 
   @ParameterizedTest
   @MethodSource("messages")
-  void aMessageComesBack(Message message) throws MalformedException {
+  void messageRoundTrips(Message message) throws MalformedException {
     Envelope envelope = envelope(message);
     assertThat(EnvelopeCodec.decode(EnvelopeCodec.encode(envelope, ProtocolVersion.V2)))
         .isEqualTo(envelope);
@@ -140,7 +140,7 @@ class CodecTest {
 
   @ParameterizedTest
   @MethodSource("records")
-  void aRecordComesBack(DurableRecord durable) throws MalformedException {
+  void recordRoundTrips(DurableRecord durable) throws MalformedException {
     assertThat(RecordCodec.decode(RecordCodec.encode(durable))).isEqualTo(durable);
   }
 

@@ -23,7 +23,7 @@ class DurableProgressTest {
   }
 
   @Test
-  void whoeverBeganWithLessLacksItHoweverFarItHasComeSince() {
+  void memberThatStartedBehindStillCountsAsRolledBack() {
     assertThat(later(HIGH, FIVE).isBehind(SEEN)).isFalse();
     assertThat(later(LOW, FIVE).isBehind(SEEN)).isTrue();
     assertThat(later(HIGH, FOUR).isBehind(SEEN)).isTrue();
@@ -32,7 +32,7 @@ class DurableProgressTest {
   }
 
   @Test
-  void whatWasSeenOfThisStartIsNoMeasureOfHowItBegan() {
+  void progressOfThisStartDoesNotImplyARollback() {
     DurableProgress now = later(LOW, FOUR);
     assertThat(now.isBehind(new DurableProgress(now.start(), HIGH, FIVE))).isFalse();
   }

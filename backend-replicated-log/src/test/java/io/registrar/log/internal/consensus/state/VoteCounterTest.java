@@ -62,7 +62,7 @@ class VoteCounterTest {
   }
 
   @Test
-  void whoShowsLessThanWasSeenDoesNotCountUntilItShowsMore() {
+  void rolledBackVoterDoesNotCountUntilItCatchesUp() {
     tally.count(vote(A, progress(FIRST, 5)));
     tally.count(vote(B, progress(FIRST, 5)));
     observations.merge(new Observation(B, progress(FIRST, 6)));
@@ -72,7 +72,7 @@ class VoteCounterTest {
   }
 
   @Test
-  void aTwinDoesNotVouchForTheOther() {
+  void clonedMemberDoesNotVouchForTheOriginal() {
     tally.count(vote(A, progress(FIRST, 5)));
     tally.count(vote(B, progress(FIRST, 5)));
     observations.merge(new Observation(B, progress(new Start(2, 7), 5)));

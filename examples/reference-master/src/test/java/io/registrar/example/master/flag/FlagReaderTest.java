@@ -47,7 +47,7 @@ class FlagReaderTest {
   }
 
   @Test
-  void whatBecomesOfAgentsIsReadTyped() throws UsageException {
+  void agentFailoverFlagsAreParsed() throws UsageException {
     MasterFlags flags =
         read(
             "--registry=in_memory",
@@ -60,7 +60,7 @@ class FlagReaderTest {
   }
 
   @Test
-  void wordsAreJoinedByEither() throws UsageException {
+  void dashesAndUnderscoresAreEquivalent() throws UsageException {
     MasterFlags flags =
         read("--registry=in_memory", "--work-dir", "/w", "--registry-store_timeout=500ms");
     assertThat(flags.workDirectory().path()).isEqualTo(Path.of("/w"));
@@ -145,7 +145,7 @@ class FlagReaderTest {
   }
 
   @Test
-  void whatDoesNotCountIsNotJudged() throws Exception {
+  void overriddenValuesAreNotValidated() throws Exception {
     Path file = file("port=none\nregistry=in_memory\n");
     Map<String, String> environment =
         Map.of("REGISTRAR_PORT", "no", "REGISTRAR_FLAGS_FILE", file.toString());
@@ -155,7 +155,7 @@ class FlagReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tcp://10.96.7.12:5050", "", " "})
-  void aVariableThatIsKubernetesOwnOrEmptyIsNone(String port) throws Exception {
+  void kubernetesAndEmptyVariablesAreIgnored(String port) throws Exception {
     Path file = file("port=4\nregistry=in_memory\n");
     Map<String, String> environment =
         Map.of("REGISTRAR_PORT", port, "REGISTRAR_FLAGS_FILE", file.toString());
@@ -198,7 +198,7 @@ class FlagReaderTest {
   }
 
   @Test
-  void whatIsWrongElsewhereIsNamedWithWhere() throws IOException {
+  void errorsNameTheirSource() throws IOException {
     assertThatThrownBy(
             () -> reader.read(new String[] {"--ip=127.0.0.1"}, Map.of("REGISTRAR_PORT", "x")))
         .hasMessageContaining("--port")

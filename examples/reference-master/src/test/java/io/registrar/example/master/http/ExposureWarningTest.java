@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** What a master says at its start about who can do what. */
 class ExposureWarningTest {
   @Test
-  void beyondThisMachineItSaysWhatAnybodyCanDo() throws Exception {
+  void warnsOfAnonymousAccessBeyondLoopback() throws Exception {
     assertThat(told("0.0.0.0", Set.of(), AccessRules.Administration.ANYWHERE))
         .singleElement()
         .asString()

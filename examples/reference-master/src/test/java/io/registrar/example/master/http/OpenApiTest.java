@@ -39,7 +39,7 @@ class OpenApiTest {
   }
 
   @Test
-  void whatItRefersToIsThere() {
+  void allReferencesResolve() {
     Set<String> references = new TreeSet<>(description.findValuesAsText("$ref"));
     assertThat(references).hasSizeGreaterThan(40);
     assertThat(references)

@@ -13,7 +13,7 @@ class RecentWorkTest {
   private final RecentWork recent = new RecentWork();
 
   @Test
-  void whatWasDoneIsToldOnce() {
+  void workIsReportedOnce() {
     recent.answered(30);
     for (int millis = 1; millis <= 100; millis++) {
       recent.committed(Duration.ofMillis(millis));

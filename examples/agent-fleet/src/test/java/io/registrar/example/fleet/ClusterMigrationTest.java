@@ -1,0 +1,170 @@
+package io.registrar.example.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.RegistryState;
+import io.registrar.example.fleet.MasterCluster.Member;
+import io.registrar.jdbc.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three masters that keep the registry in a log among themselves move to another storage together,
+ * as an operator would have them do it, under a fleet. One of them is switched off meanwhile.
+ */
+@Tag("full")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ClusterMigrationTest {
+  private static final int MOVED = 8;
+  private static final int AGENTS = 100;
+  private static final int WORK = 200;
+
+  private final PostgresServer server = PostgresServer.shared();
+  @TempDir private Path directory;
+
+  @Test
+  void theyAllFollowAndNothingIsLost() throws Exception {
+    String url = server.url(server.createDatabase());
+    MigrationEndpoint target =
+        new MigrationEndpoint(
+            "jdbc",
+            "registry",
+            Map.of(
+                "jdbc_url",
+                url,
+                "jdbc_user",
+                PostgresServer.USER,
+                "jdbc_password_file",
+                server.passwordFile().toString()),
+            Files.createDirectory(directory.resolve("none")));
+    try (LogMasters old = new LogMasters(directory);
+        MasterCluster next = new MasterCluster(server, url, directory)) {
+      old.together(3);
+      old.cluster().awaitLeader();
+      List<Member> masters = old.cluster().members();
+      try (FleetProcess fleet =
+          FleetProcess.start(old.cluster().running(), AGENTS, directory.resolve("fleet.log"))) {
+        fleet.awaitAcknowledged(WORK);
+        leave(old, target);
+        for (Member master : masters) {
+          next.reserve(master.name(), master.address().getPort());
+          next.start(master.name());
+        }
+        fleet.awaitAcknowledged(WORK);
+        assertThat(fleet.check().problems()).isEmpty();
+      }
+      for (int i = 0; i < masters.size(); i++) {
+        next.suspend(next.awaitLeader().name()); // each machine's turn comes
+      }
+    }
+  }
+
+  /**
+   * The leader was killed before its last step; no two masters lead, and a log of three needs two.
+   */
+  @Test
+  void aMoveThatWasCutOffIsFinishedWhileASupervisorStartsTheOthers() throws Exception {
+    String database = server.createDatabase();
+    MigrationEndpoint target = in(database);
+    try (LogMasters old = new LogMasters(directory)) {
+      old.together(3);
+      leave(old, target);
+      try (Connection connection = server.connect(database);
+          Statement undo = connection.createStatement()) {
+        undo.execute(
+            "update registrar_head set header = convert_to("
+                + "replace(convert_from(header, 'UTF8'), '\"ACTIVE\"', '\"IMPORTING\"'), 'UTF8')");
+      }
+      assertThat(target.head().orElseThrow().state()).isEqualTo(RegistryState.IMPORTING);
+      Member here = old.cluster().members().get(0);
+      old.cluster().retire(here.name());
+      List<String> flags = new ArrayList<>(List.of("--registry=replicated_log"));
+      flags.addAll(List.of(old.flagsOf(Integer.parseInt(here.name().substring(1)), 3)));
+      flags.add("--work_dir=" + directory.resolve(here.name()));
+      Path file = Files.write(directory.resolve("flags"), flags);
+      CompletableFuture<LogMasters.Result> finish =
+          CompletableFuture.supplyAsync(() -> target.migrateTo("--from=" + file));
+      while (!finish.isDone()) {
+        old.cluster().restartEnded();
+        LockSupport.parkNanos(10_000_000);
+      }
+      assertThat(finish.get().status()).as(finish.get().text()).isZero();
+      assertThat(target.head().orElseThrow().state()).isEqualTo(RegistryState.ACTIVE);
+    }
+  }
+
+  @Test
+  void theLeaderContinuesOnTheTargetAndTheStandbysAreToldTheFlags() throws Exception {
+    Map<String, String> options = in(server.createDatabase()).options();
+    try (LogMasters old = new LogMasters(directory)) {
+      old.together(3);
+      Member leader = old.cluster().awaitLeader();
+      MigrationEndpoint target =
+          new MigrationEndpoint("jdbc", "registry", options, directory.resolve(leader.name()));
+      try (FleetProcess fleet =
+          FleetProcess.start(old.cluster().running(), AGENTS, directory.resolve("fleet.log"))) {
+        fleet.awaitAcknowledged(WORK);
+
+        LogMasters.Result moved =
+            target.migrateTo("--master=" + leader.address(), "--keep_leading");
+
+        assertThat(moved.status()).as(moved.text()).isZero();
+        for (Member member : old.cluster().members()) {
+          if (member != leader) {
+            assertToldTheFlags(member);
+          }
+        }
+        fleet.awaitAcknowledged(WORK);
+        assertThat(fleet.check().problems()).isEmpty();
+      }
+    }
+  }
+
+  private MigrationEndpoint in(String database) throws IOException {
+    return new MigrationEndpoint(
+        "jdbc",
+        "registry",
+        Map.of(
+            "jdbc_url", server.url(database),
+            "jdbc_user", PostgresServer.USER,
+            "jdbc_password_file", server.passwordFile().toString()),
+        Files.createDirectory(directory.resolve("none")));
+  }
+
+  /** Afterwards all masters have ended, and have said what to start them with. */
+  private static void leave(LogMasters old, MigrationEndpoint target) throws Exception {
+    Member leader = old.cluster().awaitLeader();
+    Member off =
+        old.cluster().members().stream()
+            .filter(member -> member != leader)
+            .findFirst()
+            .orElseThrow();
+    old.cluster().suspend(off.name());
+    LogMasters.Result moved = target.migrateTo("--master=" + old.cluster().awaitLeader().address());
+    assertThat(moved.status()).as(moved.text()).isZero();
+    assertThat(moved.text()).contains("start the masters with --registry=jdbc");
+    for (Member member : old.cluster().members()) {
+      // The last one has no majority any more, and could not ask where the registry is.
+      assertToldTheFlags(member);
+    }
+  }
+
+  private static void assertToldTheFlags(Member member) throws Exception {
+    assertThat(member.process().awaitExit()).as("%s", member).isEqualTo(MOVED);
+    assertThat(member.process().drain()).as("output to its end").isNotNull();
+    assertThat(member.process().errorText())
+        .contains("to --registry=jdbc", "start this master with");
+  }
+}
