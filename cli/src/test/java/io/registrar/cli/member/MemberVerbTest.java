@@ -165,7 +165,7 @@ class MemberVerbTest {
   void truncatedResponseIsNotASuccess() {
     assertThat(run(leader, "remove", "1")).isEqualTo(ExitStatus.CANNOT_RUN.status());
     assertThat(err.toString()).contains("was interrupted", "registrar member list");
-    assertThat(out.toString()).doesNotContain("does not vote");
+    assertThat(out.toString()).doesNotContain("no longer a voter");
   }
 
   @Test

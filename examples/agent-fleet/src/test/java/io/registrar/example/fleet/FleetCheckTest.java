@@ -106,7 +106,7 @@ class FleetCheckTest {
     assertThat(check().isClean()).isTrue();
     record(1, 0, "REGISTERED");
     assertThat(check().isClean()).isTrue();
-    assertThat(check().toString()).contains("1 of unknown outcome");
+    assertThat(check().toString()).contains("1 consistent with an unanswered request");
   }
 
   @Test
