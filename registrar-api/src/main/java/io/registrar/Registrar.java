@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.record.MasterInfo;
@@ -87,8 +88,8 @@ public final class Registrar implements AutoCloseable {
     this.witness = witness;
     registry = recovered.registry();
     queue = new SubmissionQueue(options.queueCapacity());
-    timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "registrar-timer"));
-    outcomes = Executors.newSingleThreadExecutor(task -> daemon(task, "registrar-outcomes"));
+    timer = Daemons.scheduler("registrar-timer");
+    outcomes = Executors.newSingleThreadExecutor(Daemons.named("registrar-outcomes"));
     TwoClocks clocks =
         new TwoClocks(options.clock(), System::nanoTime, ClockLags.of(registry.records(), this));
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
@@ -98,8 +99,7 @@ public final class Registrar implements AutoCloseable {
     var notifier = new OutcomeNotifier(outcomes, options.observer());
     var committer = new Committer(state, session, pending, notifier, new View());
     loop = new CommitLoop(committer, session, pending, options.clock());
-    writer = daemon(loop, "registrar-writer");
-    writer.start();
+    writer = Daemons.start("registrar-writer", loop);
     timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     if (ages == clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
@@ -343,12 +343,6 @@ public final class Registrar implements AutoCloseable {
   private void refuse(Submission submission, Termination reason) {
     options.observer().failed(Failure.ENDED, submission.operations());
     submission.fail(new RegistrarEndedException(reason));
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   private final class View implements Committer.Owner {

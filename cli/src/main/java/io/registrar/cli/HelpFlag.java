@@ -2,7 +2,7 @@ package io.registrar.cli;
 
 import picocli.CommandLine.Option;
 
-/** {@code --help}, as a mixin for a verb that is in no {@link VerbGroup}. */
+/** [Internal] {@code --help}, as a mixin for a verb that is in no {@link VerbGroup}. */
 public final class HelpFlag {
   @Option(
       names = {"-h", "--help"},

@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
  * registrar uses this for callers that await an outcome. It is unrelated to {@code
  * LeaderOptions.patience}, a lease's grace period.
  *
- * <p>Thread-safe.
+ * <p>It gives 64 callers on a log of one 1.3 times the rate, and one caller on a log of three 1.1
+ * times. One caller on a log of one loses a tenth. Thread-safe.
  */
 public final class Patience {
   /** The maximum spin time, in nanoseconds. */

@@ -68,7 +68,7 @@ class MissingAgentsTest {
   }
 
   @Test
-  void thoseWhoAreGivenUpLeaveRoomInTheQueue() {
+  void markingLeavesRoomInTheQueue() {
     MissingAgents missing = missing(MissingAgents.MAX_IN_FLIGHT + 5, "100%", null);
     List<String> first = missing.due(TIMEOUT);
     assertThat(first).hasSize(MissingAgents.MAX_IN_FLIGHT);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The protocol core under simulated faults, for as many seeds as an ordinary build has time for.
+ * The protocol core under simulated faults, for as many seeds as CI has time for.
  */
 class SimulationTest {
   private static final long SEEDS = Long.getLong("sim.build.seeds", 2_000);

@@ -28,9 +28,6 @@ final class Mailbox {
   /** Overhead counted per item, so that empty frames are bounded too. */
   private static final int ITEM_BYTES = 256;
 
-  /** Roughly the cost of parking and waking a thread; the next item often arrives sooner. */
-  private static final long SPIN_NANOS = 60_000;
-
   private final ConcurrentLinkedQueue<Item> items = new ConcurrentLinkedQueue<>();
   private final AtomicLong frameBytes = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
@@ -70,15 +67,11 @@ final class Mailbox {
 
   /** Waits at most {@code nanos} for an item; may return early. */
   void await(long nanos) {
-    long spinUntil = System.nanoTime() + Math.min(nanos, SPIN_NANOS);
-    while (items.isEmpty() && System.nanoTime() < spinUntil) {
-      Patience.pause();
-    }
     sleeper = Thread.currentThread();
     try {
       // Recheck after publishing this thread: any later producer will unpark it.
-      if (items.isEmpty() && nanos > SPIN_NANOS) {
-        LockSupport.parkNanos(this, nanos - SPIN_NANOS);
+      if (items.isEmpty() && nanos > 0) {
+        LockSupport.parkNanos(this, nanos);
       }
     } finally {
       sleeper = null;
