@@ -15,6 +15,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -57,14 +58,14 @@ final class Recovery {
   }
 
   private Registrar recover() throws RecoveryException {
-    long start = System.nanoTime();
+    LatestRegistry.Mark mark = options.latest().mark();
     RegistryValidation validation = onWitness(() -> RegistryValidation.of(storage, options));
     try {
       // A master that may not lead must not fence the current leader.
       validation.check(reading(() -> RegistryReader.readHead(storage, options.fetchTimeout())));
       StorageSession session =
           reading(() -> storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout()));
-      return takeOver(session, validation, start);
+      return takeOver(session, validation, mark);
     } catch (CommitUnknownException e) {
       throw new RecoveryException(
           "it is not known whether the first commit took effect; restart to find out: "
@@ -75,7 +76,8 @@ final class Recovery {
     }
   }
 
-  private Registrar takeOver(StorageSession session, RegistryValidation validation, long start)
+  private Registrar takeOver(
+      StorageSession session, RegistryValidation validation, LatestRegistry.Mark start)
       throws StorageException, RecoveryException {
     try {
       FetchedRegistry fetched;
@@ -85,13 +87,14 @@ final class Recovery {
         fetched = fetch(snapshot, validation);
       }
       Records records = fetched.records();
-      Duration took = Duration.ofNanos(System.nanoTime() - start);
+      Duration took = Duration.ofNanos(System.nanoTime() - start.nanos());
       options.observer().recovered(took, records.size(), records.sizeBytes());
       Recovered recovered =
           lead(session, fetched, fetched.header().takenOver(session.epoch(), found));
       FormatUpgrader formats = new FormatUpgrader(storage);
       writing(() -> formats.follow(recovered.header().level(), options.storeTimeout()));
       WitnessUpdater witness = onWitness(() -> WitnessUpdater.start(recovered, storage, options));
+      options.latest().read(start, recovered.registry());
       return new Registrar(recovered, storage, options, formats, witness);
     } catch (StorageException | RecoveryException | RuntimeException | Error e) {
       guard.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);

@@ -1,15 +1,20 @@
 package io.registrar;
 
-import io.registrar.internal.Daemons;
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.Selection;
+import io.registrar.watch.internal.WatchLoop;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +76,7 @@ public final class Registrar implements AutoCloseable {
   private final CountDownLatch ended = new CountDownLatch(1);
   private final WitnessUpdater witness;
   private final Ages ages;
+  private final LatestRegistry latest = new LatestRegistry();
   private final CompletableFuture<Termination> terminated = new CompletableFuture<>();
 
   private volatile Registry registry;
@@ -87,6 +94,7 @@ public final class Registrar implements AutoCloseable {
     this.formats = formats;
     this.witness = witness;
     registry = recovered.registry();
+    latest.read(latest.mark(), registry);
     queue = new SubmissionQueue(options.queueCapacity());
     timer = Daemons.scheduler("registrar-timer");
     outcomes = Executors.newSingleThreadExecutor(Daemons.named("registrar-outcomes"));
@@ -204,6 +212,14 @@ public final class Registrar implements AutoCloseable {
    */
   public Registry registry() {
     return registry;
+  }
+
+  /**
+   * Tells a listener of the records of a type now, and then of each change, until the watch is
+   * closed or this registrar has ended. To go on after that, use {@code LeaderElector.watch}.
+   */
+  public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
+    return WatchLoop.start(latest, () -> {}, Selection.of(type), listener);
   }
 
   /**
@@ -346,9 +362,13 @@ public final class Registrar implements AutoCloseable {
   }
 
   private final class View implements Committer.Owner {
+    private final LatestRegistry electors = options.latest();
+
     @Override
     public void published(Registry now) {
-      registry = now;
+      registry = now; // first: a listener may read it
+      latest.advance(now);
+      electors.advance(now);
       witness.saw(now);
     }
 
@@ -372,6 +392,7 @@ public final class Registrar implements AutoCloseable {
         outcomes.execute(OutOfMemory.retrying(() -> completeTermination(why)));
         outcomes.shutdown();
       }
+      latest.close();
       ended.countDown();
     }
 

@@ -11,6 +11,7 @@ import io.registrar.record.Reservation;
 import io.registrar.record.ResourceProvider;
 import io.registrar.record.Weight;
 import io.registrar.spi.RecordKey;
+import io.registrar.watch.internal.LatestRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -109,6 +110,18 @@ public final class RegistrarOptions {
     return moved.build();
   }
 
+  /** Internal, and not promised: how an elector learns of each state that this process sees. */
+  public RegistrarOptions publishingTo(LatestRegistry latest) {
+    Builder publishing = settings.copy();
+    publishing.latest = latest;
+    return publishing.build();
+  }
+
+  /** Where to publish states; nobody reads it unless an elector has supplied it. */
+  LatestRegistry latest() {
+    return settings.latest != null ? settings.latest : new LatestRegistry();
+  }
+
   /** The source of operation timestamps; never used to measure durations. */
   public Clock clock() {
     return settings.clock;
@@ -143,6 +156,7 @@ public final class RegistrarOptions {
     private boolean clockTrusted;
     private RegistrarObserver observer = RegistrarObserver.NONE;
     private @Nullable Witness witness;
+    private @Nullable LatestRegistry latest;
     private int newestLevel = RegistryHeader.NEWEST_LEVEL;
 
     private Builder(MasterInfo master) {
@@ -268,6 +282,7 @@ public final class RegistrarOptions {
       copy.clockTrusted = clockTrusted;
       copy.observer = observer;
       copy.witness = witness;
+      copy.latest = latest;
       copy.newestLevel = newestLevel;
       return copy;
     }

@@ -85,6 +85,11 @@ public final class RegistryEdit {
     return records.after(type, id);
   }
 
+  /** The records of a type whose ids begin with this text, in the order of their ids' bytes. */
+  public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
+    return records.withPrefix(type, prefix);
+  }
+
   /** The records that have this key in an index, as edited so far. */
   public <V> List<V> lookUp(RecordIndex<V> index, String key) {
     return records.lookUp(index, key);

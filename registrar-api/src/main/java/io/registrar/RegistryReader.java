@@ -1,10 +1,13 @@
 package io.registrar;
 
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -43,32 +46,29 @@ public final class RegistryReader {
 
   /** As {@link #read()}, but reads only the header if the given copy is still current. */
   public Registry readAfter(Registry known) throws StorageException, RecoveryException {
-    if (storage instanceof HeadLookup lookup) {
-      RegistryValidation validation = RegistryValidation.of(storage, options);
-      HeadLookup.Head head = lookup.readHead(options.fetchTimeout());
-      if (head.version() == known.version()
-          && validation
-              .check(head)
-              .filter(header -> header.describes(known.records()))
-              .isPresent()) {
-        validation.saw(head);
-        return known;
-      }
-    }
     return read(
         options.fetchTimeout(),
         version -> Optional.of(known).filter(copy -> copy.version() == version));
   }
 
   /**
-   * As {@link #read()}, but validates only the header and reads no record. A standby that does not
-   * follow the changes calls this every second or so, to keep its witness current.
+   * As {@link #read()}, but validates only the header and reads no record. A standby calls this
+   * every second or so, to keep its witness current.
    */
   public void check() throws StorageException, RecoveryException {
+    LatestRegistry.Mark mark = options.latest().mark();
     RegistryValidation validation = RegistryValidation.of(storage, options);
-    HeadLookup.Head head = readHead(storage, options.fetchTimeout());
-    validation.check(head);
+    HeadLookup.Head head = readHead(storage, backgroundTimeout());
+    Optional<RegistryHeader> header = validation.check(head);
     validation.saw(head);
+    options.latest().readHead(mark, head.version(), records -> describes(header, records));
+  }
+
+  /** Short for a replica, whose reads wait for a quorum and delay the closing of its storage. */
+  Duration backgroundTimeout() {
+    return storage.capabilities().contains(Capability.CHANGES)
+        ? Duration.ofSeconds(1)
+        : options.fetchTimeout();
   }
 
   static HeadLookup.Head readHead(Storage storage, Duration timeout) throws StorageException {
@@ -96,30 +96,49 @@ public final class RegistryReader {
    */
   Registry read(Duration timeout, LongFunction<Optional<Registry>> known)
       throws StorageException, RecoveryException {
-    RegistryValidation registryValidation = RegistryValidation.of(storage, options);
+    LatestRegistry.Mark mark = options.latest().mark();
+    RegistryValidation validation = RegistryValidation.of(storage, options);
+    Optional<Registry> copy = Optional.empty();
+    if (storage instanceof HeadLookup lookup) {
+      copy = validCopy(lookup.readHead(timeout), validation, known);
+    }
+    Registry registry = copy.isPresent() ? copy.get() : readSnapshot(timeout, validation, known);
+    options.latest().read(mark, registry);
+    return registry;
+  }
+
+  private Registry readSnapshot(
+      Duration timeout, RegistryValidation validation, LongFunction<Optional<Registry>> known)
+      throws StorageException, RecoveryException {
     try (Snapshot snapshot = storage.read(timeout)) {
       HeadLookup.Head head = headOf(snapshot);
-      Optional<Registry> copy = known.apply(head.version());
-      Registry registry =
-          copy.isPresent() && isValidCopy(copy.get(), snapshot, registryValidation)
-              ? copy.get()
-              : new Registry(
-                  head.version(),
-                  head.epoch(),
-                  FetchedRegistry.read(snapshot, registryValidation, options).readable());
-      registryValidation.saw(head);
-      return registry;
+      Optional<Registry> copy =
+          storage instanceof HeadLookup ? Optional.empty() : validCopy(head, validation, known);
+      if (copy.isPresent()) {
+        return copy.get();
+      }
+      Records records = FetchedRegistry.read(snapshot, validation, options).readable();
+      validation.saw(head);
+      return new Registry(head.version(), head.epoch(), records);
     }
   }
 
-  /** A newer copy cannot match this header, but was verified earlier and followed since. */
-  private static boolean isValidCopy(
-      Registry copy, Snapshot snapshot, RegistryValidation registryValidation)
+  /** A newer copy cannot match this header, but was verified against its own. */
+  private static Optional<Registry> validCopy(
+      HeadLookup.Head head, RegistryValidation validation, LongFunction<Optional<Registry>> known)
       throws RecoveryException {
-    if (copy.version() > snapshot.version()) {
-      registryValidation.check(snapshot);
-      return true;
+    Optional<RegistryHeader> header = validation.check(head);
+    Optional<Registry> copy =
+        known
+            .apply(head.version())
+            .filter(it -> it.version() > head.version() || describes(header, it.records()));
+    if (copy.isPresent()) {
+      validation.saw(head);
     }
-    return FetchedRegistry.known(snapshot, registryValidation, copy.records()).isPresent();
+    return copy;
+  }
+
+  private static boolean describes(Optional<RegistryHeader> header, Records records) {
+    return header.map(found -> found.describes(records)).orElse(records.size() == 0);
   }
 }

@@ -4,117 +4,88 @@ import io.registrar.record.Registry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the latest copy of a registry, which one thread updates and others await. Thread-safe. */
 final class WarmCopy {
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private @Nullable Registry latest;
-  private boolean refused;
+  private String whyNone = "this master has not finished reading its copy";
+  private boolean loading = true;
+  private boolean givenUp;
   private boolean closed;
 
-  Optional<Registry> latest() {
-    lock.lock();
-    try {
-      return Optional.ofNullable(latest);
-    } finally {
-      lock.unlock();
-    }
+  synchronized Optional<Registry> latest() {
+    return Optional.ofNullable(latest);
   }
 
-  /** Waits for any copy; false on timeout, failed validation or close. */
-  boolean await(Duration timeout) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      long left = timeout.toNanos();
-      while (!closed && latest == null && !refused && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-      return latest != null;
-    } finally {
-      lock.unlock();
-    }
+  /** Why there is no copy, or why the last one was dropped. */
+  synchronized String whyNone() {
+    return whyNone;
+  }
+
+  /** Waits for any copy; false on timeout, close, or if none is to be expected soon. */
+  synchronized boolean await(Duration timeout) throws InterruptedException {
+    waitUntil(() -> latest != null || givenUp, timeout);
+    return latest != null;
   }
 
   /** Waits for the existing copy to reach at least this version. */
-  Optional<Registry> await(long version, Duration timeout) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      long left = timeout.toNanos();
-      while (!closed && latest != null && latest.version() < version && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-      return Optional.ofNullable(latest).filter(copy -> copy.version() >= version);
-    } finally {
-      lock.unlock();
-    }
+  synchronized Optional<Registry> await(long version, Duration timeout)
+      throws InterruptedException {
+    waitUntil(() -> latest == null || latest.version() >= version, timeout);
+    return latest().filter(copy -> copy.version() >= version);
   }
 
-  void keep(Registry copy) {
-    lock.lock();
-    try {
-      latest = closed ? null : copy;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  /** Waits for a read of all records that is under way, so that nobody makes a second. */
+  synchronized void awaitLoad(Duration timeout) throws InterruptedException {
+    waitUntil(() -> !loading, timeout);
+  }
+
+  synchronized void beginLoad() {
+    loading = true;
+  }
+
+  synchronized void keep(Registry copy) {
+    latest = closed ? null : copy;
+    loading = false;
+    notifyAll();
   }
 
   /** Discards a copy that can no longer be kept current. */
-  void drop() {
-    lock.lock();
-    try {
-      latest = null;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void drop(String why) {
+    latest = null;
+    whyNone = why;
+    loading = false;
+    notifyAll();
   }
 
-  /** Releases waiting threads because the registry failed validation. */
-  void refuse() {
-    lock.lock();
-    try {
-      refused = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  /** Releases those who wait for any copy. */
+  synchronized void giveUp() {
+    givenUp = true;
+    notifyAll();
   }
 
-  boolean isClosed() {
-    lock.lock();
-    try {
-      return closed;
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean isClosed() {
+    return closed;
   }
 
   /** Sleeps for the given time or until closed. */
-  void pause(long millis) throws InterruptedException {
-    long left = TimeUnit.MILLISECONDS.toNanos(millis);
-    lock.lockInterruptibly();
-    try {
-      while (!closed && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-    } finally {
-      lock.unlock();
-    }
+  synchronized void pause(long millis) throws InterruptedException {
+    waitUntil(() -> false, Duration.ofMillis(millis));
   }
 
-  void close() {
-    lock.lock();
-    try {
-      closed = true;
-      latest = null;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+  synchronized void close() {
+    closed = true;
+    drop("the copy was closed");
+  }
+
+  private void waitUntil(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+    long start = System.nanoTime();
+    long left = timeout.toNanos();
+    while (!closed && !condition.getAsBoolean() && left > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      left = timeout.toNanos() - (System.nanoTime() - start);
     }
   }
 }

@@ -2,19 +2,14 @@ package io.registrar;
 
 import io.registrar.internal.Daemons;
 import io.registrar.record.Records;
-import io.registrar.record.RecordsFollower;
 import io.registrar.record.Registry;
-import io.registrar.spi.ChangeEvent;
-import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +17,8 @@ import org.slf4j.LoggerFactory;
  * [For embedders] A copy of the registry that is kept up to date while another master leads. It is
  * read, decoded and verified once, then updated by every commit. {@link Registrar#recover(Storage,
  * RegistrarOptions, WarmRegistry)} thus processes only the latest commits instead of the whole
- * registry. It needs a storage whose changes can be followed ({@code Capability.CHANGES}).
+ * registry. It needs a storage whose changes can be followed ({@code Capability.CHANGES} or {@link
+ * io.registrar.spi.MergedChanges}).
  *
  * <p>It is best-effort and never fences: if the copy is missing or does not match, recovery reads
  * all records. One thread follows the change feed until {@link #close}. Thread-safe.
@@ -30,29 +26,31 @@ import org.slf4j.LoggerFactory;
 public final class WarmRegistry implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WarmRegistry.class);
 
-  /** Short, because closing the storage waits for this read. */
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+  /** Spares a storage whose feed breaks again and again. */
+  private static final Duration REREAD_PERIOD = Duration.ofSeconds(5);
 
-  private static final long PAUSE_MILLIS = 200;
+  private static final long PROBE_MILLIS = 1_000;
 
   /** Longer than applying a backlog takes, and shorter than rereading all records. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-  private final Storage storage;
   private final RegistrarOptions options;
   private final RegistryReader reader;
-  private final RecordsFollower follower;
   private final WarmCopy copy = new WarmCopy();
-  private final FollowedHead followed;
-  private final AtomicReference<@Nullable ChangeFeed> open = new AtomicReference<>();
+  private final ChangeFollower follower;
   private volatile Optional<RecoveryException> moved = Optional.empty();
 
-  private WarmRegistry(Storage storage, RegistrarOptions options) {
-    this.storage = storage;
+  // Confined to the thread that follows.
+  private Optional<Registry> given;
+  private long brokenAt = -1;
+  private long readAt = System.nanoTime() - REREAD_PERIOD.toNanos();
+  private boolean sparing;
+
+  private WarmRegistry(Storage storage, RegistrarOptions options, Optional<Registry> known) {
     this.options = options;
-    this.followed = new FollowedHead(storage, options);
     this.reader = new RegistryReader(storage, options);
-    this.follower = new RecordsFollower(options.types());
+    this.follower = new ChangeFollower(storage, options, copy);
+    this.given = known;
   }
 
   /**
@@ -76,8 +74,8 @@ public final class WarmRegistry implements AutoCloseable {
 
   private static WarmRegistry follow(
       Storage storage, RegistrarOptions options, Optional<Registry> known) {
-    WarmRegistry warm = new WarmRegistry(storage, options);
-    Daemons.start("registrar-warm-copy", () -> warm.run(known));
+    WarmRegistry warm = new WarmRegistry(storage, options, known);
+    Daemons.start("registrar-warm-copy", warm::run);
     return warm;
   }
 
@@ -90,6 +88,12 @@ public final class WarmRegistry implements AutoCloseable {
    * @throws RecoveryException if what was read must not be served
    */
   public Registry read() throws StorageException, RecoveryException {
+    try {
+      copy.awaitLoad(options.fetchTimeout());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted while waiting for the copy", e);
+    }
     return reader.read(options.fetchTimeout(), this::since);
   }
 
@@ -130,37 +134,78 @@ public final class WarmRegistry implements AutoCloseable {
 
   /** The records at exactly this version; waits briefly for the copy to catch up. */
   Optional<Records> at(long version) {
-    return since(version).filter(copy -> copy.version() == version).map(Registry::records);
+    Optional<Registry> found = since(version).filter(it -> it.version() == version);
+    if (found.isEmpty() && version > 0) {
+      LOG.warn(
+          "the takeover reads all records: {}",
+          copy.latest()
+              .map(it -> "the copy is at version " + it.version() + ", the storage at " + version)
+              .orElseGet(copy::whyNone));
+    }
+    return found.map(Registry::records);
   }
 
-  private void run(Optional<Registry> known) {
-    String loggedReason = "";
-    Optional<Registry> resumeFrom = known;
+  private void run() {
+    String logged = "";
     try {
       while (!copy.isClosed()) {
         try {
-          Registry from = resumeFrom.isPresent() ? resumeFrom.get() : reader.read(READ_TIMEOUT);
-          resumeFrom = Optional.empty();
-          moved = Optional.empty();
-          follow(from);
-          loggedReason = "";
+          followOnce();
+          logged = "";
         } catch (UnavailableException | ClosedException e) {
           LOG.debug("the warm copy of the registry is temporarily unavailable", e);
+          copy.drop(String.valueOf(e.getMessage()));
         } catch (StorageException | RecoveryException | IllegalArgumentException e) {
           moved = move(e).or(() -> moved);
           String reason = String.valueOf(e.getMessage());
-          if (!reason.equals(loggedReason)) { // do not log every retry
+          if (!reason.equals(logged)) { // do not log every retry
             LOG.warn("cannot maintain a warm copy of the registry: {}", reason);
           }
-          loggedReason = reason;
-          copy.refuse();
+          logged = reason;
+          abandon(reason, follower.merges());
+          copy.giveUp();
         }
-        copy.drop();
-        copy.pause(PAUSE_MILLIS);
+        copy.pause(ChangeFollower.PAUSE_MILLIS);
       }
     } catch (InterruptedException e) {
       LOG.debug("interrupted; no longer updating the warm copy", e);
+    } finally {
+      copy.drop("the thread that kept the copy has ended");
     }
+  }
+
+  /** Follows from the newest state in this process, or else from a read of all records. */
+  private void followOnce() throws StorageException, RecoveryException, InterruptedException {
+    Optional<Registry> from = given.or(() -> published().filter(it -> it.version() != brokenAt));
+    given = Optional.empty();
+    if (from.isEmpty()) {
+      if (sparing && !isRereadWorthwhile()) {
+        copy.giveUp();
+        copy.pause(PROBE_MILLIS);
+        return;
+      }
+      copy.beginLoad();
+      readAt = System.nanoTime();
+      from = Optional.of(reader.read(reader.backgroundTimeout()));
+      moved = Optional.empty();
+    }
+    ChangeFollower.Break why = follower.follow(from.get());
+    abandon(why.explanation, follower.merges() || why == ChangeFollower.Break.MISMATCH);
+  }
+
+  private boolean isRereadWorthwhile() throws StorageException, InterruptedException {
+    return System.nanoTime() - readAt >= REREAD_PERIOD.toNanos()
+        && (!follower.merges() || follower.isFeedKept());
+  }
+
+  private void abandon(String why, boolean spareTheStorage) {
+    brokenAt = published().map(Registry::version).orElse(-1L);
+    sparing = spareTheStorage;
+    copy.drop(why);
+  }
+
+  private Optional<Registry> published() {
+    return options.latest().state().map(LatestRegistry.State::registry);
   }
 
   private static Optional<RecoveryException> move(Exception failure) {
@@ -170,55 +215,6 @@ public final class WarmRegistry implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Applies changes until the feed requires a new snapshot or this is closed. */
-  private void follow(Registry read)
-      throws StorageException, RecoveryException, InterruptedException {
-    Registry now = read;
-    copy.keep(now);
-    try (ChangeFeed feed = storage.changes(now.version())) {
-      open.set(feed);
-      // Either a concurrent close sees the feed, or this thread sees the close.
-      boolean running = !copy.isClosed();
-      while (running) {
-        Optional<ChangeEvent> event = next(feed);
-        if (event.isPresent() && event.get() instanceof ChangeEvent.Committed commit) {
-          failIfMoved(commit);
-          Records after = follower.after(now.records(), commit.batch());
-          now = new Registry(commit.version(), commit.epoch(), after);
-          copy.keep(now);
-          followed.saw(commit);
-        }
-        followed.recordIfDue();
-        running =
-            !copy.isClosed() && !(event.orElse(null) instanceof ChangeEvent.StartFromSnapshot);
-      }
-    }
-  }
-
-  /**
-   * Detects a move's final commit in the feed. Its leader is terminating, and if that costs the
-   * source its quorum, the header can no longer be read from the storage.
-   */
-  private void failIfMoved(ChangeEvent.Committed commit) throws RecoveryException {
-    boolean mayBeLast = commit.batch().deletes().contains(RegistryHeader.NO_RECORD);
-    if (mayBeLast && RegistryHeader.read(commit.batch().header()).state() == RegistryState.MOVED) {
-      RegistryValidation.of(storage, options)
-          .check(commit.batch().header(), commit.epoch(), commit.version());
-    }
-  }
-
-  /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
-  private Optional<ChangeEvent> next(ChangeFeed feed)
-      throws StorageException, InterruptedException {
-    try {
-      return Optional.of(SharedArrays.next(feed, FollowedHead.PERIOD));
-    } catch (UnavailableException e) {
-      LOG.debug("the change feed is temporarily unavailable", e);
-      copy.pause(PAUSE_MILLIS);
-      return Optional.empty();
-    }
-  }
-
   /**
    * Stops following and releases the copy. Waits only for a write of the witness that is under way,
    * and for a bounded time. Idempotent.
@@ -226,10 +222,6 @@ public final class WarmRegistry implements AutoCloseable {
   @Override
   public void close() {
     copy.close();
-    followed.close();
-    ChangeFeed feed = open.get();
-    if (feed != null) {
-      feed.close();
-    }
+    follower.close();
   }
 }

@@ -29,12 +29,7 @@ final class CachedValue<T> {
   /** Loads the value; blocks for a bounded time. */
   @FunctionalInterface
   interface Source<T> {
-    /**
-     * Reads the value.
-     *
-     * @param last the previous value, which may still be current
-     */
-    T read(Optional<T> last) throws StorageException, RecoveryException;
+    T read() throws StorageException, RecoveryException;
   }
 
   /**
@@ -81,7 +76,7 @@ final class CachedValue<T> {
   private Reading<T> read() throws UnavailableException {
     long begun = System.nanoTime();
     try {
-      Reading<T> now = new Reading<>(source.read(latest.map(Reading::value)), begun);
+      Reading<T> now = new Reading<>(source.read(), begun);
       latest = Optional.of(now);
       return now;
     } catch (StorageException | RecoveryException e) {

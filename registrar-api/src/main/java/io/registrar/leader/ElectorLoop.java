@@ -9,7 +9,6 @@ import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
-import io.registrar.record.Registry;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -47,7 +46,6 @@ final class ElectorLoop {
 
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
-  private Optional<Registry> known = Optional.empty();
   private StorageSource source;
   private RegistrarOptions registrarOptions;
   private Optional<Records> justMoved = Optional.empty();
@@ -58,7 +56,7 @@ final class ElectorLoop {
       StorageSource source, LeaderOptions options, LeaderListener listener, StandbyState standby) {
     this.source = source;
     this.options = options;
-    this.registrarOptions = options.registrar();
+    this.registrarOptions = standby.options();
     this.listener = listener;
     this.standby = standby;
     this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
@@ -81,7 +79,7 @@ final class ElectorLoop {
 
   private String trouble() {
     String refusal = standby.storage().map(OpenStorage::refusal).orElse("");
-    return Stream.of(refusal, warning.latest(), candidacy.trouble())
+    return Stream.of(refusal, warning.latest(), candidacy.trouble(), standby.trouble())
         .filter(reason -> !reason.isEmpty())
         .findFirst()
         .orElse("");
@@ -104,8 +102,7 @@ final class ElectorLoop {
     Term now =
         term.filter(current -> !current.isOver())
             .orElseThrow(() -> new UnavailableException("this master does not lead"));
-    OpenStorage opened =
-        OpenStorage.openTarget(target, options.registrar().movedTo(place.backend()));
+    OpenStorage opened = OpenStorage.openTarget(target, standby.options().movedTo(place.backend()));
     return new PendingMove(target, opened)
         .run(now, standby.self(), opened.moveHere(place, progress));
   }
@@ -247,8 +244,7 @@ final class ElectorLoop {
       }
       justMoved = Optional.empty();
     }
-    storage.keepWarm(known);
-    known = Optional.empty();
+    storage.keepWarm();
     standBy();
     warmUp();
     return candidacy.campaign(storage, election);
@@ -269,8 +265,6 @@ final class ElectorLoop {
       backoff.led(System.nanoTime() - begun);
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
         follow(now.move().orElseThrow(), registrar.registry().records());
-      } else {
-        known = Optional.of(registrar.registry());
       }
       term = Optional.empty();
       return why;
@@ -287,10 +281,8 @@ final class ElectorLoop {
 
   private Registrar recover(OpenStorage storage) throws RecoveryException {
     long begun = System.nanoTime();
-    known = storage.followed(); // reused by the next attempt if recovery fails
     try {
       Registrar registrar = storage.recover(justMoved);
-      known = Optional.empty();
       LOG.info(
           "recovered {} records in {} ms",
           registrar.registry().size(),

@@ -10,33 +10,29 @@ import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the header every second while a master stands by and does not follow the changes. So its
- * witness knows the registry and any move, and its health any refusal, even if nobody asks this
- * master for records.
+ * Reads the header every second while a master stands by. So its witness knows the registry and any
+ * move, its health any refusal, and its copy its age, even if nobody asks this master for records.
  */
 final class HeadWatch {
   private static final Logger LOG = LoggerFactory.getLogger(HeadWatch.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final RegistryReader reader;
-  private final BooleanSupplier follows;
   private final Thread thread = Daemons.unstarted("registrar-head-watch", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private volatile Optional<RecoveryException> moved = Optional.empty();
 
-  private HeadWatch(RegistryReader reader, BooleanSupplier follows) {
-    this.follows = follows;
+  private HeadWatch(RegistryReader reader) {
     this.reader = reader;
   }
 
-  static HeadWatch start(RegistryReader reader, BooleanSupplier follows) {
-    HeadWatch watch = new HeadWatch(reader, follows);
+  static HeadWatch start(RegistryReader reader) {
+    HeadWatch watch = new HeadWatch(reader);
     watch.thread.start();
     return watch;
   }
@@ -49,9 +45,7 @@ final class HeadWatch {
 
   private void check() {
     try {
-      if (!follows.getAsBoolean()) {
-        reader.check();
-      }
+      reader.check();
       moved = Optional.empty();
       warning.reset();
     } catch (RecoveryException e) {

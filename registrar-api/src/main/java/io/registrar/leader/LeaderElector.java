@@ -4,12 +4,16 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
+import io.registrar.record.RecordType;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.Selection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * [For embedders] Makes a master highly available: start several of them on one storage, and one
@@ -91,7 +95,26 @@ public final class LeaderElector implements AutoCloseable {
   }
 
   private Optional<RegistryCopy> own() {
-    return registrar().map(leads -> new RegistryCopy(leads.registry(), Duration.ZERO));
+    return registrar()
+        .flatMap(leads -> standby.lastCopy())
+        .map(last -> new RegistryCopy(last.registry(), Duration.ZERO));
+  }
+
+  /**
+   * Tells a listener of the records of a type, as soon as this master has them, and then of each
+   * change. The {@link Watch} goes on while this master stands by, leads, reopens its storage or
+   * moves the registry, until it or this elector is closed. Does not block.
+   *
+   * <p>A standby follows the storage. If the storage cannot be followed, it reads all records again
+   * when they have changed, at most once per {@link LeaderOptions#copyAge(Duration)}.
+   */
+  public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
+    return standby.watch(Selection.of(type), listener);
+  }
+
+  /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
+  public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
+    return standby.watch(Selection.ALL, listener);
   }
 
   /**

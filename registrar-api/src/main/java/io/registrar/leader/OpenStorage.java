@@ -13,6 +13,7 @@ import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class OpenStorage implements AutoCloseable {
   private final Optional<Election> election;
   private volatile Optional<WarmRegistry> warm = Optional.empty();
   private volatile Optional<HeadWatch> watch = Optional.empty();
+  private volatile boolean standsBy;
 
   private OpenStorage(Storage storage, RegistrarOptions options, Optional<Election> election) {
     this.storage = storage;
@@ -103,33 +105,35 @@ final class OpenStorage implements AutoCloseable {
   }
 
   /**
-   * Starts a warm copy, if the storage supports it, so that a takeover reads no records. Otherwise
-   * watches the header, to keep the witness current.
-   *
-   * @param known the last registry known to this process
+   * Starts a warm copy, if the storage supports it, so that a takeover reads no records. Watches
+   * the header, which keeps the witness and the copy's age current.
    */
-  void keepWarm(Optional<Registry> known) {
-    if (watch.filter(HeadWatch::isRunning).isEmpty() && options.witness().isPresent()) {
-      RegistryReader reader = new RegistryReader(storage, options);
-      watch = Optional.of(HeadWatch.start(reader, () -> followed().isPresent()));
+  void keepWarm() {
+    boolean follows =
+        storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
+    if (watch.filter(HeadWatch::isRunning).isEmpty()
+        && (follows || options.witness().isPresent())) {
+      watch = Optional.of(HeadWatch.start(new RegistryReader(storage, options)));
     }
-    if (warm.isEmpty() && storage.capabilities().contains(Capability.CHANGES)) {
-      warm =
-          Optional.of(
-              known.isPresent()
-                  ? WarmRegistry.follow(storage, options, known.get())
-                  : WarmRegistry.follow(storage, options));
+    if (warm.isEmpty() && follows) {
+      warm = Optional.of(WarmRegistry.follow(storage, options));
     }
+    standsBy = true;
+  }
+
+  /** Whether this master waits for the election, and so neither recovers nor leads. */
+  boolean standsBy() {
+    return standsBy;
+  }
+
+  /** Whether this master keeps a copy without being asked. */
+  boolean follows() {
+    return warm.isPresent();
   }
 
   /** Why this master would refuse to lead the storage; empty if it would not. */
   String refusal() {
     return watch.map(HeadWatch::refusal).orElse("");
-  }
-
-  /** The latest state of the warm copy. */
-  Optional<Registry> followed() {
-    return warm.flatMap(WarmRegistry::latest);
   }
 
   /**
@@ -167,12 +171,16 @@ final class OpenStorage implements AutoCloseable {
    * @param moved the records, if this process has just moved them here
    */
   Registrar recover(Optional<Records> moved) throws RecoveryException {
+    standsBy = false;
     watch.ifPresent(HeadWatch::stop);
     if (moved.isPresent()) {
       return Registrar.recoverAfterMove(storage, options, moved.get());
     }
     Optional<WarmRegistry> followed = warm;
     warm = Optional.empty();
+    if (followed.isEmpty() && election.isPresent()) {
+      LOG.info("the takeover reads all records: this storage cannot be followed");
+    }
     return followed.isPresent()
         ? Registrar.recover(storage, options, followed.get())
         : Registrar.recover(storage, options);

@@ -2,20 +2,24 @@ package io.registrar.leader;
 
 import io.registrar.RecoveryException;
 import io.registrar.RegistrarOptions;
-import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.Selection;
+import io.registrar.watch.internal.WatchLoop;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A standby's cached view of the leader and the records. Both are read on demand and survive
- * reopening the storage. Thread-safe.
+ * A master's view of the leader and the records, which survives terms and reopening the storage.
+ * Either is read on demand if it is too old. Thread-safe.
  */
 final class StandbyState {
   private static final Logger LOG = LoggerFactory.getLogger(StandbyState.class);
@@ -27,15 +31,27 @@ final class StandbyState {
 
   private final Candidate self;
   private final CachedValue<Optional<Candidate>> leader;
-  private final CachedValue<Registry> copy;
+  private final LatestRegistry latest = new LatestRegistry();
+  private final RegistrarOptions options;
+  private final Duration copyAge;
+
+  // Lets one caller read at a time. What it reads arrives in the latest registry.
+  private final CachedValue<Long> versionRead;
   private @Nullable OpenStorage storage;
   private boolean closed;
 
   StandbyState(LeaderOptions options) {
     RegistrarOptions registrar = options.registrar();
     this.self = new Candidate(registrar.master().id(), registrar.master().address());
-    this.leader = new CachedValue<>(last -> queryLeader(), LEADER_AGE);
-    this.copy = new CachedValue<>(this::read, options.copyAge());
+    this.leader = new CachedValue<>(this::queryLeader, LEADER_AGE);
+    this.options = registrar.publishingTo(latest);
+    this.copyAge = options.copyAge();
+    this.versionRead = new CachedValue<>(this::read, copyAge);
+  }
+
+  /** The options with which everything that is read or committed becomes this master's copy. */
+  RegistrarOptions options() {
+    return options;
   }
 
   /** This master, as it stands for election. */
@@ -86,6 +102,7 @@ final class StandbyState {
     synchronized (this) {
       closed = true;
     }
+    latest.close();
     closeStorage();
   }
 
@@ -105,20 +122,40 @@ final class StandbyState {
   /** The records, refreshed if too old; the stale copy if the refresh fails. */
   RegistryCopy copy() throws UnavailableException {
     try {
-      return toCopy(copy.get());
+      if (lastCopy().filter(last -> last.age().compareTo(copyAge) < 0).isEmpty()) {
+        versionRead.get();
+      }
+      return lastCopy().orElseThrow();
     } catch (UnavailableException e) {
       LOG.debug("cannot refresh the copy", e); // callers see its age
       return lastCopy().orElseThrow(() -> e);
     }
   }
 
-  /** The cached copy, if any, without refreshing it. */
+  /** The copy, if any, without refreshing it. */
   Optional<RegistryCopy> lastCopy() {
-    return copy.latest().map(StandbyState::toCopy);
+    return latest.state().map(state -> new RegistryCopy(state.registry(), state.age()));
   }
 
-  private static RegistryCopy toCopy(CachedValue.Reading<Registry> reading) {
-    return new RegistryCopy(reading.value(), reading.age());
+  /** What a healthy standby would have by now; empty if nothing is missing. */
+  String trouble() {
+    boolean missing =
+        latest.state().isEmpty() && storage().filter(OpenStorage::follows).isPresent();
+    return missing ? "it has no copy of the records yet" : "";
+  }
+
+  <V> Watch watch(Selection<V> selection, Consumer<Watch.Update<V>> listener) {
+    return WatchLoop.start(latest, this::refreshForListener, selection, listener);
+  }
+
+  private void refreshForListener() {
+    try {
+      if (storage().filter(OpenStorage::standsBy).isPresent()) {
+        copy();
+      }
+    } catch (UnavailableException e) {
+      LOG.debug("a listener waits for the first copy", e);
+    }
   }
 
   private Optional<Candidate> queryLeader() throws StorageException {
@@ -126,8 +163,8 @@ final class StandbyState {
     return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
   }
 
-  private Registry read(Optional<Registry> last) throws StorageException, RecoveryException {
-    return requireOpen().read(last);
+  private Long read() throws StorageException, RecoveryException {
+    return requireOpen().read(lastCopy().map(RegistryCopy::registry)).version();
   }
 
   private OpenStorage requireOpen() throws UnavailableException {

@@ -7,10 +7,13 @@ import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.record.Machine;
 import io.registrar.record.MachineId;
+import io.registrar.record.RecordIndex;
+import io.registrar.record.Registry;
+import io.registrar.spi.RecordKey;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * [For embedders] Takes machines down atomically. Registered agents on them, matched by host name
@@ -23,6 +26,22 @@ import java.util.stream.Collectors;
  */
 public record StartMaintenance(List<MachineId> machines)
     implements Operation<StartMaintenance.Result> {
+  private static final RecordIndex<Agent> REGISTERED_BY_HOST =
+      RecordIndex.of(
+          Agent.TYPE,
+          agent ->
+              agent.state() == AgentState.REGISTERED
+                  ? Set.of(MachineId.nameOf(agent.hostname()))
+                  : Set.of());
+
+  /**
+   * Brings the index of agents by host up to date on the calling thread. Optional: otherwise the
+   * operation does that, while other writes wait.
+   */
+  public static void prepare(Registry registry) {
+    registry.lookUp(REGISTERED_BY_HOST, "");
+  }
+
   /**
    * @param machines as they are now
    * @param removed the agents that were removed, by id
@@ -52,14 +71,12 @@ public record StartMaintenance(List<MachineId> machines)
 
   private static List<Agent> removeAgents(RegistryEdit edit, List<Machine> machines)
       throws Refusal {
-    Set<String> down =
+    List<Agent> there =
         machines.stream()
             .flatMap(machine -> machine.id().names().stream())
-            .collect(Collectors.toSet());
-    List<Agent> there =
-        edit.all(Agent.TYPE)
-            .filter(agent -> agent.state() == AgentState.REGISTERED)
-            .filter(agent -> down.contains(MachineId.nameOf(agent.hostname())))
+            .distinct()
+            .flatMap(name -> edit.lookUp(REGISTERED_BY_HOST, name).stream())
+            .sorted(Comparator.comparing(Agent::id, RecordKey::compareIds))
             .toList();
     for (Agent agent : there) {
       new RemoveAgent(agent.id()).perform(edit);

@@ -25,6 +25,16 @@ final class DifferingKeys implements Iterator<RecordKey> {
     rightKinds.forEach(tree -> right.add(tree.root()));
   }
 
+  /** Compares two trees of one kind, which may be empty. */
+  DifferingKeys(EntryNode leftRoot, EntryNode rightRoot) {
+    if (leftRoot.width() > 0) {
+      left.add(leftRoot);
+    }
+    if (rightRoot.width() > 0) {
+      right.add(rightRoot);
+    }
+  }
+
   @Override
   public boolean hasNext() {
     while (found == null && !(left.isEmpty() && right.isEmpty())) {

@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
  * height stays logarithmic in the number of insertions since the tree was loaded.
  */
 final class EntryTree implements Iterable<RecordEntry> {
-  static final EntryTree EMPTY = new EntryTree(EntryNode.of(List.of()), 0);
+  static final EntryTree EMPTY = new EntryTree(EntryNode.of(List.of()), 0, new IndexTables());
 
   private static final int MAX_WIDTH = 32;
 
   private final EntryNode root;
   private final int size;
+  private final IndexTables relatedTables;
+  private volatile @Nullable IndexTables ownTables;
 
-  private EntryTree(EntryNode root, int size) {
+  private EntryTree(EntryNode root, int size, IndexTables relatedTables) {
+    this.relatedTables = relatedTables;
     this.root = root;
     this.size = size;
   }
@@ -44,7 +47,7 @@ final class EntryTree implements Iterable<RecordEntry> {
       }
       level = above;
     }
-    return new EntryTree(EntryNode.of(level), entries.size());
+    return new EntryTree(EntryNode.of(level), entries.size(), new IndexTables());
   }
 
   int size() {
@@ -55,10 +58,27 @@ final class EntryTree implements Iterable<RecordEntry> {
     return root;
   }
 
-  @Nullable RecordEntry get(String id) {
-    if (size == 0) {
-      return null;
+  /** The tables of exactly this tree. A race may lose one, which is then derived again. */
+  IndexTables ownTables() {
+    IndexTables own = ownTables;
+    if (own == null) {
+      own = new IndexTables();
+      ownTables = own;
     }
+    return own;
+  }
+
+  /** The latest tables of any tree that shares nodes with this one. */
+  IndexTables relatedTables() {
+    return relatedTables;
+  }
+
+  @Nullable RecordEntry get(String id) {
+    return size == 0 ? null : find(root, id);
+  }
+
+  /** The entry below a node that is not empty. */
+  static @Nullable RecordEntry find(EntryNode root, String id) {
     EntryNode node = root;
     int index = node.floor(id);
     while (node.slot(index) instanceof EntryNode child) {
@@ -71,14 +91,14 @@ final class EntryTree implements Iterable<RecordEntry> {
   /** With this entry, in place of the one with its id if there is one. */
   EntryTree with(RecordEntry entry) {
     if (size == 0) {
-      return new EntryTree(EntryNode.of(List.of(entry)), 1);
+      return new EntryTree(EntryNode.of(List.of(entry)), 1, new IndexTables());
     }
     Insertion insertion = new Insertion(entry);
     EntryNode top = insertion.into(root);
     if (top.width() > MAX_WIDTH) {
       top = EntryNode.of(List.of(top.lowerHalf(), top.upperHalf()));
     }
-    return new EntryTree(top, insertion.replaced ? size : size + 1);
+    return new EntryTree(top, insertion.replaced ? size : size + 1, relatedTables);
   }
 
   EntryTree without(String id) {
@@ -89,7 +109,7 @@ final class EntryTree implements Iterable<RecordEntry> {
     while (top.width() == 1 && top.slot(0) instanceof EntryNode only) {
       top = only;
     }
-    return new EntryTree(top, size - 1);
+    return new EntryTree(top, size - 1, relatedTables);
   }
 
   @Override

@@ -141,6 +141,14 @@ public final class Records {
     return ofKind(type.kind()).after(id).map(entry -> valueOf(entry, type));
   }
 
+  /** The values of a type whose ids begin with this text, in the order of their ids' bytes. */
+  public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
+    EntryTree tree = ofKind(type.kind());
+    return Stream.concat(Stream.ofNullable(tree.get(prefix)), tree.after(prefix))
+        .takeWhile(entry -> entry.key().id().startsWith(prefix))
+        .map(entry -> valueOf(entry, type));
+  }
+
   /** The values that have this key in an index, in the order of their ids' bytes. */
   public <V> List<V> lookUp(RecordIndex<V> index, String key) {
     return index.lookUp(ofKind(index.kind()), key);
@@ -168,6 +176,11 @@ public final class Records {
    */
   public Iterator<RecordKey> differences(Records others) {
     return new DifferingKeys(kinds.values(), others.kinds.values());
+  }
+
+  /** As {@link #differences(Records)}, for the records of one kind. */
+  public Iterator<RecordKey> differences(Records others, String kind) {
+    return new DifferingKeys(ofKind(kind).root(), others.ofKind(kind).root());
   }
 
   private Stream<RecordEntry> entries() {

@@ -39,6 +39,16 @@ public record Registry(long version, long epoch, Records records) {
     return records.after(type, id);
   }
 
+  /** The records of a type whose ids begin with this text, in the order of their ids' bytes. */
+  public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
+    return records.withPrefix(type, prefix);
+  }
+
+  /** The records that have this key in an index, in the order of their ids' bytes. */
+  public <V> List<V> lookUp(RecordIndex<V> index, String key) {
+    return records.lookUp(index, key);
+  }
+
   /** How many records of a type there are. */
   public int count(RecordType<?> type) {
     return records.count(type.kind());

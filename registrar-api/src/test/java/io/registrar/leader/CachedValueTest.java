@@ -17,11 +17,11 @@ class CachedValueTest {
   @Test
   void freshValueIsNotReloaded() throws Exception {
     CachedValue<Integer> young =
-        new CachedValue<>(last -> reads.incrementAndGet(), Duration.ofHours(1));
+        new CachedValue<>(() -> reads.incrementAndGet(), Duration.ofHours(1));
     assertThat(young.latest()).isEmpty();
     assertThat(young.get().value()).isEqualTo(1);
     assertThat(young.get().value()).isEqualTo(1);
-    CachedValue<Integer> old = new CachedValue<>(last -> reads.incrementAndGet(), Duration.ZERO);
+    CachedValue<Integer> old = new CachedValue<>(() -> reads.incrementAndGet(), Duration.ZERO);
     assertThat(old.get().value()).isEqualTo(2);
     assertThat(old.get().value()).isEqualTo(3);
   }
@@ -32,7 +32,7 @@ class CachedValueTest {
     CountDownLatch answered = new CountDownLatch(1);
     CachedValue<Integer> slow =
         new CachedValue<>(
-            last -> {
+            () -> {
               int read = reads.incrementAndGet();
               if (read == 2) {
                 reading.countDown();
@@ -54,7 +54,7 @@ class CachedValueTest {
   void aReadingThatFailsSaysWhyAndTheLastOneStays() throws Exception {
     CachedValue<Integer> failing =
         new CachedValue<>(
-            last -> {
+            () -> {
               if (reads.incrementAndGet() > 1) {
                 throw new UnavailableException("it is away");
               }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -41,5 +42,41 @@ class RecordIndexTest {
     records.with(RecordType.json("other", Job.class, Job::id), A).lookUp(byTag, "blue");
 
     assertThat(indexed).containsExactly(A, B);
+  }
+
+  @Test
+  void aLookupReadsOnlyWhatHasChanged() {
+    records.lookUp(byTag, "red");
+    indexed.clear();
+    Job changed = new Job("b", Set.of("blue"));
+
+    assertThat(records.with(JOB, changed).lookUp(byTag, "blue")).containsExactly(A, changed);
+    assertThat(indexed).containsExactlyInAnyOrder(B, changed);
+  }
+
+  /** Going on from an old view is what a refused operation makes the writer do. */
+  @Test
+  void lookupsAndPrefixesMatchAScanInEveryView() {
+    long seed = Long.getLong("seed", 35);
+    Random random = new Random(seed);
+    List<Records> views = new ArrayList<>(List.of(Records.EMPTY));
+    for (int step = 0; step < 5_000; step++) {
+      Records from = views.get(Math.max(0, views.size() - 1 - random.nextInt(21) / 20 * 7));
+      String id = Integer.toString(random.nextInt(step < 100 ? 2 : 400), 4);
+      Set<String> tags = Set.of("a" + random.nextInt(3), "b" + random.nextInt(200));
+      views.add(
+          random.nextInt(3) == 0 ? from.without(JOB.key(id)) : from.with(JOB, new Job(id, tags)));
+
+      Records view = views.get(random.nextInt(9) > 0 ? step + 1 : random.nextInt(views.size()));
+      for (String tag : tags) {
+        assertThat(view.lookUp(byTag, tag))
+            .as("seed %d, step %d", seed, step)
+            .isEqualTo(view.all(JOB).filter(job -> job.tags().contains(tag)).toList());
+      }
+      String prefix = id.substring(0, random.nextInt(id.length() + 1));
+      assertThat(view.withPrefix(JOB, prefix).toList())
+          .as("seed %d, step %d", seed, step)
+          .isEqualTo(view.all(JOB).filter(job -> job.id().startsWith(prefix)).toList());
+    }
   }
 }

@@ -6,9 +6,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The protocol core under simulated faults, for as many seeds as CI has time for.
- */
+/** The protocol core under simulated faults, for as many seeds as CI has time for. */
 class SimulationTest {
   private static final long SEEDS = Long.getLong("sim.build.seeds", 2_000);
   private static final Set<FaultClass> ALL = FaultClass.all();

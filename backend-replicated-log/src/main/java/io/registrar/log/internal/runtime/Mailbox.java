@@ -1,6 +1,5 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.spi.Patience;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -64,6 +64,7 @@ final class MachineResource implements Resource {
   }
 
   private void down(Context ctx) {
+    StartMaintenance.prepare(changes.now());
     changes.perform(
         ctx,
         new StartMaintenance(read(ctx)),

@@ -20,7 +20,8 @@ import org.eclipse.jetty.util.Promise;
 
 /**
  * Answers the usual {@code PUT /agents/ID} at the leader without the router and the servlet layer.
- * After a failover every agent sends one, to a JVM that has compiled none of that code yet. Without this class, they take 1.6 to 1.9 times as long to come back.
+ * After a failover every agent sends one, to a JVM that has compiled none of that code yet. Without
+ * this class, they take 1.6 to 1.9 times as long to come back.
  *
  * <p>Access, parsing and answers are the route's own code. This handler is called on the thread
  * that watches the connections, so whatever may block goes to the thread pool.

@@ -1,0 +1,153 @@
+package io.registrar.watch.internal;
+
+import io.registrar.record.Records;
+import io.registrar.record.Registry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest durable state that a process has seen, whoever saw it: its writer, a follower of the
+ * storage or a reader. They race, so an older state is ignored, unless it proves a rollback.
+ * Thread-safe.
+ */
+public final class LatestRegistry {
+  // A condition, because it wakes one waiter at a time: a commit pays for one, however many watch.
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+  private volatile @Nullable State state;
+  private volatile boolean closed;
+
+  // The storage had no later version than this at that time; the state has not reached it yet.
+  private long awaitedVersion = Long.MAX_VALUE;
+  private long awaitedSince;
+
+  /**
+   * @param rollbacks how often the storage was found to have gone back
+   * @param currentAt by {@link System#nanoTime}; every commit acknowledged before it is included
+   */
+  public record State(Registry registry, int rollbacks, long currentAt) {
+    public Duration age() {
+      return Duration.ofNanos(System.nanoTime() - currentAt);
+    }
+  }
+
+  /** What was known when a read of the storage began. The read must show at least that. */
+  public record Mark(@Nullable State known, long nanos) {}
+
+  public Optional<State> state() {
+    return Optional.ofNullable(state);
+  }
+
+  /** To be called before a read of the storage. */
+  public Mark mark() {
+    return new Mark(state, System.nanoTime());
+  }
+
+  /** Takes the result of a read that began at the mark. */
+  public void read(Mark mark, Registry found) {
+    locked(
+        () -> {
+          State now = state;
+          State known = mark.known;
+          if (now == null) {
+            publish(new State(found, 0, mark.nanos));
+          } else if (known == null || known.rollbacks == now.rollbacks) {
+            if (known != null && isBehind(found, known.registry)) {
+              awaitedVersion = Long.MAX_VALUE;
+              publish(new State(found, now.rollbacks + 1, mark.nanos));
+            } else {
+              advance(found);
+              confirm(found.version(), mark.nanos);
+            }
+          }
+        });
+  }
+
+  /** Takes the result of a read of the head alone, which may show that the state is current. */
+  public void readHead(Mark mark, long version, Predicate<Records> describes) {
+    Registry known = mark.known == null ? null : mark.known.registry;
+    if (known != null
+        && (version > known.version()
+            || (version == known.version() && describes.test(known.records())))) {
+      locked(() -> confirm(version, mark.nanos));
+    }
+  }
+
+  /** Takes the state after a commit, made or followed on top of one that was {@link #read}. */
+  public void advance(Registry next) {
+    lock.lock();
+    try {
+      State now = state;
+      if (now != null && next.version() > now.registry.version()) {
+        publish(new State(next, now.rollbacks, now.currentAt));
+        if (next.version() >= awaitedVersion) {
+          awaitedVersion = Long.MAX_VALUE;
+          confirm(next.version(), awaitedSince);
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Lets each watch end once it has delivered the last state. */
+  public void close() {
+    closed = true;
+    wakeAll();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Waits until the condition holds, which is tested again after each change, or time is up. */
+  void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      long left = timeout.toNanos();
+      while (!closed && !condition.getAsBoolean() && left > 0) {
+        left = changed.awaitNanos(left);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  void wakeAll() {
+    locked(changed::signalAll);
+  }
+
+  private static boolean isBehind(Registry found, Registry known) {
+    return found.version() < known.version()
+        || (found.version() == known.version() && !found.digest().equals(known.digest()));
+  }
+
+  private void confirm(long version, long nanos) {
+    State now = state;
+    if (now != null && now.registry.version() < version) {
+      awaitedVersion = version;
+      awaitedSince = nanos;
+    } else if (now != null && nanos - now.currentAt > 0) {
+      state = new State(now.registry, now.rollbacks, nanos);
+    }
+  }
+
+  private void publish(State next) {
+    state = next;
+    changed.signalAll();
+  }
+
+  private void locked(Runnable step) {
+    lock.lock();
+    try {
+      step.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+}

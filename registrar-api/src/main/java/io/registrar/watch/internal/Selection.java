@@ -1,0 +1,48 @@
+package io.registrar.watch.internal;
+
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import io.registrar.watch.Watch.Change;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * The records that a watch is about, and the form of their values.
+ *
+ * @param differences the selected keys on which two sets of records differ
+ */
+public record Selection<V>(
+    BiFunction<Records, Records, Iterator<RecordKey>> differences,
+    BiFunction<Records, RecordKey, Optional<V>> value) {
+  /** The records of every kind, as they are stored. */
+  public static final Selection<byte[]> ALL = new Selection<>(Records::differences, Records::bytes);
+
+  public static <V> Selection<V> of(RecordType<V> type) {
+    return new Selection<>(
+        (after, before) -> after.differences(before, type.kind()),
+        (records, key) -> records.get(type, key.id()));
+  }
+
+  /** Decodes lazily, so that a first update does not hold a second copy of the registry. */
+  List<Change<V>> changes(Records before, Records after) {
+    List<RecordKey> keys = new ArrayList<>();
+    differences.apply(after, before).forEachRemaining(keys::add);
+    return new AbstractList<>() {
+      @Override
+      public Change<V> get(int index) {
+        RecordKey key = keys.get(index);
+        return new Change<>(key, value.apply(before, key), value.apply(after, key));
+      }
+
+      @Override
+      public int size() {
+        return keys.size();
+      }
+    };
+  }
+}

@@ -1,0 +1,113 @@
+package io.registrar.watch.internal;
+
+import io.registrar.internal.Daemons;
+import io.registrar.record.Records;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of one listener. It keeps the state that the listener has last seen and compares it
+ * with the latest, so there is no queue.
+ */
+public final class WatchLoop<V> implements Watch {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchLoop.class);
+  private static final Duration REFRESH_PERIOD = Duration.ofMillis(200);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+  private final LatestRegistry latest;
+  private final Runnable refresh;
+  private final Selection<V> selection;
+  private final Consumer<Update<V>> listener;
+  private volatile boolean closed;
+
+  // Confined to the thread.
+  private @Nullable State seen;
+  private boolean failing;
+
+  private WatchLoop(
+      LatestRegistry latest,
+      Runnable refresh,
+      Selection<V> selection,
+      Consumer<Update<V>> listener) {
+    this.latest = latest;
+    this.refresh = refresh;
+    this.selection = selection;
+    this.listener = Objects.requireNonNull(listener, "listener");
+  }
+
+  /**
+   * @param refresh called often while nothing changes; reads the storage if the state is too old
+   */
+  public static <V> Watch start(
+      LatestRegistry latest,
+      Runnable refresh,
+      Selection<V> selection,
+      Consumer<Update<V>> listener) {
+    WatchLoop<V> loop = new WatchLoop<>(latest, refresh, selection, listener);
+    Daemons.start("registrar-watch", loop::run);
+    return loop;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    latest.wakeAll();
+  }
+
+  private void run() {
+    boolean last = false;
+    while (!closed && !last) {
+      last = latest.isClosed();
+      try {
+        step();
+      } catch (InterruptedException e) { // a listener's own interrupt must not end its watch
+        LOG.debug("a watch was interrupted, and goes on", e);
+      }
+    }
+  }
+
+  private void step() throws InterruptedException {
+    try {
+      State now = unseen();
+      if (now == null) {
+        refresh.run();
+      } else {
+        deliver(now);
+      }
+      failing = false;
+    } catch (Throwable e) {
+      if (!failing) {
+        LOG.error("a watch's listener has failed; it gets the changes again until it succeeds", e);
+      }
+      failing = true;
+      latest.await(() -> closed, RETRY_PAUSE);
+    }
+    latest.await(() -> closed || unseen() != null, REFRESH_PERIOD);
+  }
+
+  private @Nullable State unseen() {
+    State before = seen;
+    return latest
+        .state()
+        .filter(now -> before == null || now.registry() != before.registry())
+        .orElse(null);
+  }
+
+  private void deliver(State now) {
+    State before = seen;
+    Records from = before == null ? Records.EMPTY : before.registry().records();
+    List<Change<V>> changes = selection.changes(from, now.registry().records());
+    boolean wentBack = before != null && before.rollbacks() != now.rollbacks();
+    if (!closed && (before == null || wentBack || !changes.isEmpty())) {
+      listener.accept(new Update<>(now.registry(), changes, wentBack));
+    }
+    seen = now;
+  }
+}
