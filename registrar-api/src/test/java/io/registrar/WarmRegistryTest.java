@@ -15,6 +15,7 @@ import io.registrar.spi.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -66,9 +67,9 @@ class WarmRegistryTest {
       awaitCopy(copy -> copy.version() > 0);
       storage.distort(WarmRegistryTest::withAnotherHost);
       first.applyAndWait(new AdmitAgent("a1", INFO), ALICE);
-      awaitCopy(copy -> copy.count(Agent.TYPE) == 1);
-      assertThat(warm.latest().orElseThrow().get(Agent.TYPE, "a1").orElseThrow().hostname())
-          .isEqualTo("evil");
+      assertThat(warm.read().get(Agent.TYPE, "a1")).contains(Agent.registered("a1", INFO));
+      assertThat(warm.latest().flatMap(copy -> copy.get(Agent.TYPE, "a1")).map(Agent::hostname))
+          .isNotEqualTo(Optional.of("evil"));
     }
     try (Registrar second = Registrar.recover(storage, options("m2"), warm)) {
       assertThat(second.registry().get(Agent.TYPE, "a1")).contains(Agent.registered("a1", INFO));

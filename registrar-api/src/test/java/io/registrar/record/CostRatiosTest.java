@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +46,16 @@ class CostRatiosTest {
   void findingOneDifferenceCostsAboutTheSameAmongManyRecords() {
     assertThat(ratio(findOneDifference(MANY), findOneDifference(FEW)).time)
         .isLessThan(20); // a scan takes over 100
+  }
+
+  @Test
+  void aLookupAfterAChangeCostsAboutTheSameAmongManyRecords() {
+    int many = Integer.getInteger("index.records", MANY);
+    Cost ratio = ratio(changeAndLookUp(many), changeAndLookUp(5_000));
+    System.out.println("a lookup among " + many + " records over one among 5,000: " + ratio);
+
+    assertThat(ratio.bytes).isLessThan(1.5);
+    assertThat(ratio.time).isLessThan(2);
   }
 
   @Test
@@ -131,6 +143,20 @@ class CostRatiosTest {
     Records before = Records.load(agents(count).map(CostRatiosTest::stored).toList(), List.of());
     Records after = before.without(Agent.TYPE.key("agent-99"));
     return round -> assertThat(after.differences(before).next().id()).isEqualTo("agent-99");
+  }
+
+  private static IntConsumer changeAndLookUp(int count) {
+    RecordIndex<Agent> byHost = RecordIndex.of(Agent.TYPE, agent -> Set.of(agent.hostname()));
+    Records[] now = {Records.load(agents(count).map(CostRatiosTest::stored).toList(), List.of())};
+    Random random = new Random(count);
+    return round -> {
+      for (int i = 0; i < FEW; i++) {
+        Agent moved =
+            Agent.registered("agent-" + random.nextInt(count), info(count + round * FEW + i));
+        now[0] = now[0].with(Agent.TYPE, moved);
+        assertThat(now[0].lookUp(byHost, moved.hostname())).contains(moved);
+      }
+    };
   }
 
   private static void registerByAddress(TestRegistrar registrar) {

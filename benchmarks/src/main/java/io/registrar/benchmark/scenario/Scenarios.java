@@ -1,5 +1,8 @@
 package io.registrar.benchmark.scenario;
 
+import static java.util.Collections.nCopies;
+
+import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Scenario;
 import io.registrar.benchmark.harness.Trial;
 import java.io.IOException;
@@ -41,6 +44,16 @@ public final class Scenarios {
           Map.entry(
               "written-full", trial -> LogScenarios.bytesWritten(trial, trial.options().records)),
           Map.entry("disk", LogScenarios::diskUse),
+          Map.entry(
+              "standby-log",
+              trial ->
+                  StandbyScenario.run(trial, StoreLocation.members(trial, Loopback.freePorts(3)))),
+          Map.entry(
+              "standby-jdbc",
+              trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.jdbc(trial)))),
+          Map.entry(
+              "standby-zookeeper",
+              trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.zooKeeper(trial)))),
           Map.entry("socket", SocketScenario::run),
           Map.entry("masters", HttpScenario::run));
 

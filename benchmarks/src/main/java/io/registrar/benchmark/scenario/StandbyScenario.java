@@ -1,0 +1,96 @@
+package io.registrar.benchmark.scenario;
+
+import io.registrar.benchmark.harness.Measurements;
+import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.Subprocess;
+import io.registrar.benchmark.harness.Trial;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** How soon a standby's listener sees a change, and how soon a standby takes over. */
+final class StandbyScenario {
+  private static final int SINGLE_CHANGES = 21;
+  private static final int RATE = 2000;
+  private static final long POLL_MILLIS = 20;
+
+  private final Trial trial;
+  private final List<StoreLocation> locations;
+  private final List<Subprocess> masters = new ArrayList<>();
+
+  private StandbyScenario(Trial trial, List<StoreLocation> locations) {
+    this.trial = trial;
+    this.locations = locations;
+  }
+
+  /** Starts a {@link WatchingMaster} for each location. */
+  static void run(Trial trial, List<StoreLocation> locations) throws Exception {
+    StandbyScenario scenario = new StandbyScenario(trial, locations);
+    for (StoreLocation location : locations) {
+      scenario.masters.add(scenario.start(location));
+    }
+    scenario.measureLag();
+    scenario.measureTakeover();
+  }
+
+  private void measureLag() throws Exception {
+    int leader = awaitLeader(-1);
+    Subprocess standby = masters.get((leader + 1) % masters.size());
+    ask(masters.get(leader), "fill");
+    change(leader, RATE, (int) (RATE * trial.options().warmUpSeconds));
+    ask(standby, "lag 0.5");
+    change(leader, RATE, (int) (RATE * trial.options().seconds));
+    trial.report("lag99", ask(standby, "lag 0.99"));
+    long before = ProcFiles.io(standby.process(), "rchar");
+    change(leader, 3, SINGLE_CHANGES);
+    trial.report(
+        "read", (ProcFiles.io(standby.process(), "rchar") - before) / 1e3 / SINGLE_CHANGES);
+    trial.report("lag", ask(standby, "lag 0.5"));
+  }
+
+  private void measureTakeover() throws Exception {
+    Measurements takeovers = new Measurements();
+    for (int round = 0; round < trial.options().starts; round++) {
+      int leader = awaitLeader(-1);
+      change(leader, RATE, RATE);
+      long signalled = System.nanoTime();
+      masters.get(leader).process().toHandle().destroy();
+      takeovers.add((ask(masters.get(awaitLeader(leader)), "led") - signalled) / 1e9);
+      masters.get(leader).process().waitFor();
+      masters.set(leader, start(locations.get(leader)));
+    }
+    trial.report("takeover", takeovers.median());
+  }
+
+  /** Has the leader make changes, and waits until every listener has seen them. */
+  private void change(int leader, int rate, int count) throws IOException {
+    long version = (long) ask(masters.get(leader), "change " + rate + " " + count);
+    for (Subprocess master : masters) {
+      ask(master, "await " + version);
+    }
+  }
+
+  private int awaitLeader(int except) throws IOException, InterruptedException {
+    while (true) { // the scenario's own timeout bounds this
+      for (int i = 0; i < masters.size(); i++) {
+        if (i != except && ask(masters.get(i), "led") != 0) {
+          return i;
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+
+  private Subprocess start(StoreLocation location) throws IOException {
+    return Subprocess.java(
+        List.of("-Drecords=" + trial.options().records),
+        WatchingMaster.class,
+        location.arguments());
+  }
+
+  private static double ask(Subprocess master, String line) throws IOException {
+    master.writeLine(line);
+    return master.readNumber();
+  }
+}
