@@ -2,7 +2,6 @@ package io.registrar;
 
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -12,21 +11,15 @@ import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.Selection;
 import io.registrar.watch.internal.WatchLoop;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * [For embedders] Stores a cluster master's records. This is the library's entry point.
@@ -60,7 +53,6 @@ import org.jspecify.annotations.Nullable;
 public final class Registrar implements AutoCloseable {
   private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
   private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
-  private static final long WITNESS_BEFORE_END_MILLIS = 1_000;
 
   private final RegistrarOptions options;
   private final Storage storage;
@@ -68,19 +60,13 @@ public final class Registrar implements AutoCloseable {
   private final SubmissionQueue queue;
   private final Patience patience = new Patience();
   private final Thread writer;
-  private final ExecutorService outcomes;
   private final CommittedState state;
   private final PendingOperations pending;
   private final CommitLoop loop;
-  private final ScheduledExecutorService timer;
-  private final CountDownLatch ended = new CountDownLatch(1);
   private final WitnessUpdater witness;
   private final Ages ages;
-  private final LatestRegistry latest = new LatestRegistry();
-  private final CompletableFuture<Termination> terminated = new CompletableFuture<>();
+  private final RegistrarStatus status;
 
-  private volatile Registry registry;
-  private volatile @Nullable Termination termination;
   private volatile boolean closing;
 
   Registrar(
@@ -93,26 +79,24 @@ public final class Registrar implements AutoCloseable {
     this.storage = storage;
     this.formats = formats;
     this.witness = witness;
-    registry = recovered.registry();
-    latest.read(latest.mark(), registry);
+    status = new RegistrarStatus(recovered.registry(), witness, options.latest());
     queue = new SubmissionQueue(options.queueCapacity());
-    timer = Daemons.scheduler("registrar-timer");
-    outcomes = Executors.newSingleThreadExecutor(Daemons.named("registrar-outcomes"));
     TwoClocks clocks =
-        new TwoClocks(options.clock(), System::nanoTime, ClockLags.of(registry.records(), this));
+        new TwoClocks(
+            options.clock(), System::nanoTime, ClockLags.of(status.registry().records(), this));
     ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
     state = new CommittedState(recovered, storage, options, ages);
     pending = new PendingOperations(queue, options.queueCapacity());
     var session = new WatchedSession(recovered.session(), options.storeTimeout(), patience);
-    var notifier = new OutcomeNotifier(outcomes, options.observer());
-    var committer = new Committer(state, session, pending, notifier, new View());
+    var notifier = new OutcomeNotifier(status.outcomes, options.observer());
+    var committer = new Committer(state, session, pending, notifier, status);
     loop = new CommitLoop(committer, session, pending, options.clock());
     writer = Daemons.start("registrar-writer", loop);
-    timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
+    status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     if (ages == clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
-      terminated.thenRun(reader::end);
-      timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
+      status.terminated.thenRun(reader::end);
+      status.timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
     }
   }
 
@@ -140,6 +124,7 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
+      warm.awaitLoad();
       return Recovery.run(storage, options, warm::at);
     }
   }
@@ -211,7 +196,7 @@ public final class Registrar implements AutoCloseable {
    * The state after the latest commit. Does not block; another leader may have taken over since.
    */
   public Registry registry() {
-    return registry;
+    return status.registry();
   }
 
   /**
@@ -219,7 +204,7 @@ public final class Registrar implements AutoCloseable {
    * closed or this registrar has ended. To go on after that, use {@code LeaderElector.watch}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(latest, () -> {}, Selection.of(type), listener);
+    return WatchLoop.start(status.latest, () -> {}, Selection.of(type), listener);
   }
 
   /**
@@ -227,7 +212,7 @@ public final class Registrar implements AutoCloseable {
    * optional. To save it on a busy leader, use {@link io.registrar.snapshot.SavePacer}.
    */
   public Snapshot snapshot() {
-    Registry now = registry;
+    Registry now = registry();
     return new InMemorySnapshot(now, state.headerFor(now));
   }
 
@@ -295,12 +280,12 @@ public final class Registrar implements AutoCloseable {
     formats.follow(state.level(), timeout);
     return raised instanceof Outcome.Applied<Integer> applied
         ? new Outcome.Applied<>(upgradeStatus(), applied.version())
-        : new Outcome.Unchanged<>(upgradeStatus(), registry.version());
+        : new Outcome.Unchanged<>(upgradeStatus(), registry().version());
   }
 
   /** Completes, with the reason, when the registrar has ended; never exceptionally. */
   public CompletableFuture<Termination> terminated() {
-    return terminated.copy();
+    return status.terminated.copy();
   }
 
   /** How many operations wait for a commit now. */
@@ -319,7 +304,7 @@ public final class Registrar implements AutoCloseable {
     boolean interrupted = false;
     while (true) {
       try {
-        ended.await();
+        status.ended.await();
         writer.join(SESSION_CLOSES_WITHIN_MILLIS);
         witness.awaitEnd(WITNESS_ENDS_WITHIN_MILLIS);
         break;
@@ -337,7 +322,7 @@ public final class Registrar implements AutoCloseable {
   }
 
   private void submit(Submission submission) {
-    Termination reason = termination;
+    Termination reason = status.termination();
     if (reason != null || closing) {
       refuse(submission, reason != null ? reason : Termination.CLOSED);
     } else if (!queue.offer(submission)) {
@@ -347,7 +332,7 @@ public final class Registrar implements AutoCloseable {
               "the registrar's queue is full with " + options.queueCapacity() + " operations",
               null));
     } else {
-      reason = termination;
+      reason = status.termination();
       if (reason != null) { // terminated concurrently, possibly after its final drain
         for (Submission late : queue.drain()) {
           refuse(late, reason);
@@ -359,51 +344,5 @@ public final class Registrar implements AutoCloseable {
   private void refuse(Submission submission, Termination reason) {
     options.observer().failed(Failure.ENDED, submission.operations());
     submission.fail(new RegistrarEndedException(reason));
-  }
-
-  private final class View implements Committer.Owner {
-    private final LatestRegistry electors = options.latest();
-
-    @Override
-    public void published(Registry now) {
-      registry = now; // first: a listener may read it
-      latest.advance(now);
-      electors.advance(now);
-      witness.saw(now);
-    }
-
-    @Override
-    public void moved(RegistrySuccessor there) {
-      witness.moved(there);
-    }
-
-    @Override
-    public void ending(Termination why) {
-      termination = why;
-    }
-
-    @Override
-    public void ended(Termination why) {
-      if (!timer.isShutdown()) {
-        timer.shutdown();
-        witness.end();
-      }
-      if (!outcomes.isShutdown()) {
-        outcomes.execute(OutOfMemory.retrying(() -> completeTermination(why)));
-        outcomes.shutdown();
-      }
-      latest.close();
-      ended.countDown();
-    }
-
-    /** Waits briefly for the witness first, because a listener may exit the process. */
-    private void completeTermination(Termination why) {
-      try {
-        witness.awaitEnd(WITNESS_BEFORE_END_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-      terminated.complete(why);
-    }
   }
 }

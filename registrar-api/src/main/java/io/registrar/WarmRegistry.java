@@ -88,13 +88,17 @@ public final class WarmRegistry implements AutoCloseable {
    * @throws RecoveryException if what was read must not be served
    */
   public Registry read() throws StorageException, RecoveryException {
+    awaitLoad();
+    return reader.read(options.fetchTimeout(), this::since);
+  }
+
+  /** A second read of all records beside the first would end later, and take twice the heap. */
+  void awaitLoad() {
     try {
       copy.awaitLoad(options.fetchTimeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while waiting for the copy", e);
     }
-    return reader.read(options.fetchTimeout(), this::since);
   }
 
   private Optional<Registry> since(long version) {

@@ -166,6 +166,11 @@ final class ElectorLoop {
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
         standby.closeStorage();
       }
+      // Before the pause, so that listeners see the next leader's changes at once.
+      standby
+          .storage()
+          .filter(open -> open.election().isPresent())
+          .ifPresent(OpenStorage::keepWarm);
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
       if (why.reason() == LeaderEnd.Reason.RESIGNED) {

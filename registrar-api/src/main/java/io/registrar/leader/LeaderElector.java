@@ -103,7 +103,7 @@ public final class LeaderElector implements AutoCloseable {
   /**
    * Tells a listener of the records of a type, as soon as this master has them, and then of each
    * change. The {@link Watch} goes on while this master stands by, leads, reopens its storage or
-   * moves the registry, until it or this elector is closed. Does not block.
+   * moves the registry, until it is closed or this elector has ended. Does not block.
    *
    * <p>A standby follows the storage. If the storage cannot be followed, it reads all records again
    * when they have changed, at most once per {@link LeaderOptions#copyAge(Duration)}.
