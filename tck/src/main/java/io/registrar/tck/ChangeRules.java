@@ -9,6 +9,7 @@ import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
@@ -220,8 +221,13 @@ interface ChangeRules extends RuleGroup {
   default void rule_6_1_closeEndsFeeds() throws Exception {
     underTest().requires(Capability.CHANGES, "there is nothing to follow");
     Storage storage = underTest().open();
+    mustEndOnClose(storage, storage::changes);
+  }
+
+  /** Closes a feed and then the storage, each beside a call that waits. */
+  static void mustEndOnClose(Storage storage, MergedChanges feeds) throws Exception {
     for (boolean all : new boolean[] {false, true}) {
-      ChangeFeed feed = storage.changes(0);
+      ChangeFeed feed = feeds.mergedChanges(0);
       try (Workers workers = new Workers()) {
         CountDownLatch waits = new CountDownLatch(1);
         Future<ClosedException> waiting =
@@ -250,7 +256,7 @@ interface ChangeRules extends RuleGroup {
           () -> feed.next(RegistryUnderTest.timeout()));
     }
     ExpectedFailures.refused(
-        ClosedException.class, "changes, after close", () -> storage.changes(0));
+        ClosedException.class, "a new feed, after close", () -> feeds.mergedChanges(0));
   }
 
   /** A feed that ends the wait with Quiet must fail on the next call. */

@@ -51,6 +51,9 @@ public final class ContractRules {
           "8.3",
           "9.1",
           "9.2",
+          "9.3",
+          "9.4",
+          "9.5",
           "10",
           "11",
           HistoryRules.NUMBER);

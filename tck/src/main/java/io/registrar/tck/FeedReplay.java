@@ -127,7 +127,7 @@ final class FeedReplay {
         break;
       }
     }
-    mustMatch(after, told, who);
+    mustMatch(after, told, who, false);
     return oldest;
   }
 
@@ -156,7 +156,7 @@ final class FeedReplay {
     if (!(told instanceof ChangeEvent.Committed commit)) {
       throw new AssertionError("the commit after " + after + " was to be told, and not " + told);
     }
-    mustMatch(after, List.of(commit), "a feed");
+    mustMatch(after, List.of(commit), "a feed", false);
     return commit.batch();
   }
 
@@ -190,12 +190,12 @@ final class FeedReplay {
 
   /** Compares what was collected from version 0 on, and returns the last version of it. */
   long mustMatchCollected(String who) {
-    mustMatch(0, collected, who);
+    mustMatch(0, collected, who, false);
     return collected.size();
   }
 
   /** Fails unless each event, applied to the state before it, gives the state of its version. */
-  private void mustMatch(long after, List<ChangeEvent.Committed> told, String who) {
+  void mustMatch(long after, List<ChangeEvent.Committed> told, String who, boolean merged) {
     RegistryContents state = Objects.requireNonNull(states.get(after));
     for (ChangeEvent.Committed commit : told) {
       String what = who + " delivered version " + commit.version();
@@ -203,12 +203,16 @@ final class FeedReplay {
       if (durable == null) {
         throw new AssertionError(what + ", which never took effect");
       }
-      Assertions.assertEquals(
-          states.higherKey(state.version()), commit.version(), what + " out of order");
+      if (!merged) {
+        Assertions.assertEquals(
+            states.higherKey(state.version()), commit.version(), what + " out of order");
+      }
       state = state.after(commit.batch(), commit.version());
       state.mustBe(durable, what + ", but not as it took effect");
       long epoch = epochs.getOrDefault(commit.version(), commit.epoch());
-      Assertions.assertEquals(epoch, commit.epoch(), what + " with another epoch");
+      // A merged step has a snapshot's epoch, which an acquire may have raised since the commit.
+      long expected = merged ? Math.max(epoch, commit.epoch()) : epoch;
+      Assertions.assertEquals(expected, commit.epoch(), what + " with another epoch");
     }
   }
 }

@@ -80,7 +80,7 @@ interface ReplayRules extends RuleGroup {
   }
 
   /** Each replaces a record, adds one and deletes one: seldom a divisor of a page's size. */
-  private static Batch[] small(int count) {
+  static Batch[] small(int count) {
     Batch[] batches = new Batch[count];
     for (int n = 0; n < count; n++) {
       batches[n] =

@@ -57,6 +57,7 @@ public abstract class StorageTck
         CutOffRules,
         ChangeRules,
         ReplayRules,
+        MergedChangeRules,
         FailedWriteRules,
         HistoryRules {
 

@@ -3,6 +3,7 @@ package io.registrar.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.tck.plain.FollowedPlainStorageProvider;
+import io.registrar.tck.plain.MergingPlainStorage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +15,15 @@ class ChangeRulesTest {
     assertThat(
             BrokenStoragesTest.run(
                 BrokenStoragesTest.KitOfTheBroken.class, FollowedPlainStorageProvider.class, rule))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9.3", "9.4", "9.5"})
+  void correctMergedChangesAreAccepted(String rule) {
+    assertThat(
+            BrokenStoragesTest.run(
+                BrokenStoragesTest.KitOfTheBroken.class, MergingPlainStorage.Provider.class, rule))
         .isEmpty();
   }
 }

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each broken feed and lease is rejected by the one test that names its fault. */
 class FeedsAndLeasesTest {
-  private static final String CUT_FEED = "rule_9_1_aFeedGoesOnAfterACutConnection";
   private static PlainServer server;
 
   @BeforeAll
@@ -51,10 +50,12 @@ class FeedsAndLeasesTest {
     mustFail(KitOfTheBroken.class, named(BrokenReplays.class, broken), "rule_9_1_" + test, says);
   }
 
-  @Test
-  void aFeedMustSurviveItsConnection() {
-    assertThat(BrokenStoragesTest.run(Cut.class, RemoteFeedProvider.class, CUT_FEED)).isEmpty();
-    mustFail(Cut.class, RemoteFeedProvider.MovesOnBeforeItArrives.class, CUT_FEED, "was cut");
+  @ParameterizedTest
+  @ValueSource(strings = {"9_1", "9_5"})
+  void aFeedMustSurviveItsConnection(String rule) {
+    String test = "rule_" + rule + "_aFeedGoesOnAfterACutConnection";
+    assertThat(BrokenStoragesTest.run(Cut.class, RemoteFeedProvider.class, test)).isEmpty();
+    mustFail(Cut.class, RemoteFeedProvider.MovesOnBeforeItArrives.class, test, "was cut");
   }
 
   @Execution(ExecutionMode.CONCURRENT)

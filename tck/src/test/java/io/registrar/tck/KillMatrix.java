@@ -170,6 +170,18 @@ final class KillMatrix {
     add("9.2", BrokenChanges.ForgetsItAllUnsaid.class, "changes of earlier processes are skipped");
     add("9.2", BrokenChanges.WaitsForWhatIsBeyond.class, "waits for a version that is not there");
     add("9.2", BrokenChanges.GoesOnAfterTheSnapshot.class, "continues after StartFromSnapshot");
+    add("9.3", BrokenMerges.MergesWithoutDeletes.class, "only the keys of puts are journalled");
+    add("9.3", BrokenMerges.CancelsAPutByADelete.class, "a put and a later delete cancel out");
+    add("9.3", BrokenMerges.ReadsValuesAfterTheHead.class, "values are newer than the version");
+    add("9.3", BrokenMerges.MergesUnderTheFirstEpoch.class, "the epoch is read only once");
+    add("9.3", BrokenMerges.GivesUpAtATakeover.class, "a new session empties the journal");
+    add("9.4", BrokenMerges.MergesWhatIsLeft.class, "a journal that has wrapped is used");
+    add("9.4", BrokenMerges.JournalsNoLargeCommit.class, "a large commit counts as empty");
+    add("9.4", BrokenMerges.AwaitsAVersionBeyond.class, "waits for a version that is not there");
+    add("9.4", BrokenMerges.MergesAfterGivingUp.class, "continues after StartFromSnapshot");
+    add("9.5", BrokenMerges.CutsShortWaits.class, "a wait under a second ends at once");
+    add("9.5", BrokenMerges.IsNotWokenByACommit.class, "a commit is noticed at the timeout");
+    add("9.5", BrokenMerges.IsNotWokenByAClose.class, "closing a feed does not wake its reader");
     add("10", BrokenSessions.HasNoElectionAndDoesNotSaySo.class, "throws an unchecked exception");
     add(
         "10",

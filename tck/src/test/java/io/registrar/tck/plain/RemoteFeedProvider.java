@@ -2,6 +2,7 @@ package io.registrar.tck.plain;
 
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
@@ -34,7 +35,16 @@ public class RemoteFeedProvider extends RemotePlainStorageProvider {
     PlainStore wire = new RemotePlainStore(server, "feed", this::follows);
     Path directory = settings.workDirectory();
     ENGINES.putIfAbsent(directory, new FollowedPlainStorage(new SharedPlainFiles(directory)));
-    return new ForwardingStorage(ENGINES.get(directory)) {
+    class Remote extends ForwardingStorage implements MergedChanges {
+      Remote() {
+        super(ENGINES.get(directory));
+      }
+
+      @Override
+      public ChangeFeed mergedChanges(long afterVersion) throws StorageException {
+        return changes(afterVersion);
+      }
+
       @Override
       public ChangeFeed changes(long afterVersion) throws StorageException {
         ChangeFeed feed = super.changes(afterVersion);
@@ -55,7 +65,8 @@ public class RemoteFeedProvider extends RemotePlainStorageProvider {
       public void close() {
         // The engine outlives its clients.
       }
-    };
+    }
+    return new Remote();
   }
 
   /** Broken: the position moves on before the event has arrived. */

@@ -1,0 +1,144 @@
+package io.registrar.tck;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Limits;
+import io.registrar.spi.MergedChanges;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
+import io.registrar.tck.fault.TcpProxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Assertions;
+
+/** Rules 9.3 to 9.5. Apply to storages that implement {@link MergedChanges}. */
+interface MergedChangeRules extends RuleGroup {
+  @Rule(
+      value = "9.3",
+      expects = "each step gives the records and header of its version: live, and from behind",
+      lookAt = "values read later than the head; deletes, and records created again, in one step")
+  default void rule_9_3_eachStepLeadsToADurableVersion() throws Exception {
+    Storage own = merging();
+    Storage storage = underTest().beside(new SteadyStorage(own));
+    FeedReplay replay = new FeedReplay();
+    try (MergedFollower live = new MergedFollower(own, 0);
+        Workers workers = new Workers()) {
+      for (int count : List.of(3, 40, 100)) {
+        StorageSession session = RegistryUnderTest.lead(storage);
+        long start = replay.version();
+        try (MergedFollower behind = new MergedFollower(own, start)) {
+          Future<Boolean> following = workers.start(() -> live.reaches(start + count));
+          replay.commit(session, ReplayRules.small(count));
+          Workers.result(following);
+          live.mustKeepUp(replay, "a feed beside commits");
+          behind.mustKeepUp(replay, "a feed " + count + " small commits behind");
+        }
+      }
+    }
+    RegistryUnderTest.read(own).mustBe(replay.latest(), "a read after the replay");
+  }
+
+  @Rule(
+      value = "9.4",
+      expects = "a feed that cannot tell what has changed says so, and a new one works again",
+      lookAt = "a journal that has wrapped or lacks a commit; a version beyond the storage's")
+  default void rule_9_4_whatIsNotKnownIsNeverSkipped() throws Exception {
+    Storage own = merging();
+    Storage storage = underTest().beside(new SteadyStorage(own));
+    FeedReplay replay = new FeedReplay();
+    Batch[] large = {Samples.puts(Limits.LEAST_BATCH_KEYS - 1, "large")};
+    // The empty round has only the jump to its floor (2.3).
+    for (Batch[] batches : List.of(ReplayRules.small(1_100), new Batch[0], large)) {
+      long start = replay.version();
+      Floor floor = new Floor(0, batches.length == 0 ? start + 5 : 0);
+      StorageSession session = storage.acquire("tck", floor, RegistryUnderTest.timeout());
+      session.snapshot().close();
+      try (MergedFollower behind = new MergedFollower(own, start)) {
+        replay.commit(session, Samples.put("after " + start, "written only once"));
+        replay.commit(session, batches);
+        behind.reaches(replay.version());
+        replay.mustMatch(start, behind.steps, "a feed that fell behind", true);
+      }
+      try (MergedFollower anew = new MergedFollower(own, replay.version())) {
+        replay.commit(session, ReplayRules.small(2));
+        anew.mustKeepUp(replay, "a new feed from the latest version");
+      }
+    }
+    StorageSession session = RegistryUnderTest.lead(storage);
+    try (ChangeFeed beyond = ((MergedChanges) own).mergedChanges(replay.version() + 1)) {
+      for (Batch batch : ReplayRules.small(3)) {
+        ChangeEvent told = next(beyond, Deadline.scaled(OutcomeRules.GRACE));
+        Assertions.assertInstanceOf(ChangeEvent.StartFromSnapshot.class, told, "from beyond");
+        replay.commit(session, batch);
+      }
+    }
+  }
+
+  @Rule(
+      value = "9.5",
+      expects = "next waits for its timeout and no longer, and a commit or a close ends the wait",
+      lookAt = "waits that nobody wakes; a notification that is not asked for again")
+  default void rule_9_5_aWaitEndsByTimeoutCommitOrClose() throws Exception {
+    Storage own = merging();
+    ChangeRules.mustEndOnClose(own, (MergedChanges) own);
+    own = merging();
+    StorageSession session = RegistryUnderTest.lead(underTest().beside(new SteadyStorage(own)));
+    Duration brief = Duration.ofMillis(200);
+    try (ChangeFeed feed = ((MergedChanges) own).mergedChanges(0);
+        Workers workers = new Workers()) {
+      for (int n = 1; n <= 2; n++) {
+        long began = System.nanoTime();
+        Assertions.assertInstanceOf(ChangeEvent.Quiet.class, next(feed, brief), "of no commit");
+        OutcomeRules.mustBeInTime("next", brief, began);
+        Assertions.assertTrue(System.nanoTime() - began > brief.toNanos() / 2, "next did not wait");
+        Future<ChangeEvent> waiting =
+            workers.start(() -> next(feed, Deadline.scaled(OutcomeRules.GRACE).multipliedBy(2)));
+        // The delay lets the wait begin; the verdict on a correct feed does not depend on it.
+        LockSupport.parkNanos(brief.toNanos() / 2);
+        RegistryUnderTest.commit(session, Samples.put("a", "value " + n));
+        began = System.nanoTime();
+        Assertions.assertInstanceOf(ChangeEvent.Committed.class, Workers.result(waiting));
+        OutcomeRules.mustBeInTime("next, after a commit,", Duration.ZERO, began);
+      }
+    }
+  }
+
+  @Rule(
+      value = "9.5",
+      expects = "a feed whose connection is cut goes on from the last version that it delivered",
+      lookAt = "a position that moves on before the step has arrived; a wait on a dead connection")
+  default void rule_9_5_aFeedGoesOnAfterACutConnection() throws Exception {
+    StorageSession session = RegistryUnderTest.lead(new SteadyStorage(merging()));
+    Faults.Connection connection = underTest().offeredConnection();
+    FeedReplay replay = new FeedReplay();
+    try (TcpProxy proxy = TcpProxy.to(connection.engine());
+        Storage far = connection.detour().through(underTest().target(), proxy.address()).open();
+        MergedFollower follower = new MergedFollower(far, 0)) {
+      for (int bytes : List.of(1, 150, 1)) {
+        proxy.cutAfter(Direction.TO_CLIENT, bytes);
+        replay.commit(session, Samples.put("n" + replay.version(), "1"), Samples.put("a", "1"));
+        follower.mustKeepUp(replay, "a feed whose connection was cut");
+      }
+    }
+  }
+
+  /** The provider's own storage, since the kit's wrappers hide optional interfaces. */
+  private Storage merging() throws StorageException {
+    Storage own = underTest().openUnwrapped();
+    if (!(own instanceof MergedChanges)) {
+      throw new NotApplicable("MergedChanges is not implemented");
+    }
+    return own;
+  }
+
+  private static ChangeEvent next(ChangeFeed feed, Duration wait) throws StorageException {
+    return RetryBudget.with("next", RegistryUnderTest.timeout(), () -> feed.next(wait));
+  }
+}

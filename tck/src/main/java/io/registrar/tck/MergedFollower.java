@@ -1,0 +1,55 @@
+package io.registrar.tck;
+
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.MergedChanges;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.tck.fault.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assertions;
+
+/** Collects the steps of a feed of merged changes, and compares them with what was committed. */
+final class MergedFollower implements AutoCloseable {
+  final ChangeFeed feed;
+  final List<ChangeEvent.Committed> steps = new ArrayList<>();
+  private final long start;
+  private long at;
+
+  MergedFollower(Storage own, long start) throws StorageException {
+    this.feed = ((MergedChanges) own).mergedChanges(start);
+    this.start = start;
+    this.at = start;
+  }
+
+  /** Follows up to a version; false if the feed answers {@code StartFromSnapshot} instead. */
+  boolean reaches(long version) throws StorageException {
+    Deadline end = Deadline.after(ConnectionRules.WORKS);
+    // A call that runs out of time must not lose the step that it was fetching.
+    for (Duration wait = Duration.ofMillis(1); at < version; wait = Duration.ofSeconds(1)) {
+      Assertions.assertFalse(end.hasPassed(), "the feed does not get beyond version " + at);
+      ChangeEvent event = FeedReplay.poll(feed, wait);
+      if (event instanceof ChangeEvent.StartFromSnapshot) {
+        return false;
+      } else if (event instanceof ChangeEvent.Committed step) {
+        Assertions.assertTrue(step.version() > at, "a step from " + at + " to " + step.version());
+        steps.add(step);
+        at = step.version();
+      }
+    }
+    return true;
+  }
+
+  /** Fails unless the feed arrives at the latest version, by correct steps. */
+  void mustKeepUp(FeedReplay replay, String who) throws StorageException {
+    Assertions.assertTrue(reaches(replay.version()), () -> who + " gave up at version " + at);
+    replay.mustMatch(start, steps, who, true);
+  }
+
+  @Override
+  public void close() {
+    feed.close();
+  }
+}
