@@ -1,5 +1,6 @@
 package io.registrar.example.flags;
 
+import static java.net.URLEncoder.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
@@ -19,7 +20,9 @@ import io.registrar.leader.StorageSource;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -33,13 +36,15 @@ import java.util.stream.Stream;
 
 /**
  * The program: {@code FlagServer PORT STORAGE WORK_DIR [OPTION=VALUE...]}. {@code PUT /NAME} with a
- * value sets a flag, {@code GET /} shows all. Start several on one storage, and one of them leads:
- * the others show what they know, and send changes on to it.
+ * value sets a flag, {@code GET /} shows all, and pushes changes to a client that accepts
+ * server-sent events. Start several on one storage, and one of them leads: the others show what
+ * they know, and send changes on to it.
  */
 public final class FlagServer {
   private static final int OK = 200;
   private static final int REDIRECTED = 307;
   private static final int COME_AGAIN = 503;
+  private static final String EVENTS = "text/event-stream";
 
   /** Encoded in advance, since that takes memory. */
   private static final byte[] OUT_OF_MEMORY =
@@ -76,7 +81,7 @@ public final class FlagServer {
             LeaderOptions.of(options),
             registrar -> System.out.println("leads at " + address));
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
-    http.setExecutor(Executors.newFixedThreadPool(4));
+    http.setExecutor(Executors.newCachedThreadPool()); // each event stream keeps a thread
     http.createContext("/", new FlagServer(elector)::answer);
     http.start();
     LeaderEnd end = elector.ended().join();
@@ -95,6 +100,10 @@ public final class FlagServer {
   private void answer(HttpExchange request) throws IOException {
     try (request) {
       if (request.getRequestMethod().equals("GET")) {
+        if (EVENTS.equals(request.getRequestHeaders().getFirst("Accept"))) {
+          push(request);
+          return;
+        }
         Stream<Flag> flags = elector.copy().registry().all(Flag.TYPE);
         send(
             request,
@@ -111,6 +120,31 @@ public final class FlagServer {
     } catch (UnavailableException e) {
       send(request, COME_AGAIN, String.valueOf(e.getMessage()));
     }
+  }
+
+  private void push(HttpExchange request) throws IOException {
+    request.getResponseHeaders().set("Content-Type", EVENTS);
+    request.sendResponseHeaders(OK, 0);
+    PrintWriter client = new PrintWriter(request.getResponseBody(), true, UTF_8);
+    Watch watch = elector.watch(Flag.TYPE, update -> client.println(event(update)));
+    try (watch) {
+      while (!client.checkError()) {
+        Thread.sleep(1_000);
+        client.println(":"); // only a write shows that the client has gone
+      }
+      throw new IOException("the client has gone"); // makes the server release the connection
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static String event(Watch.Update<Flag> update) {
+    StringBuilder event = new StringBuilder("id: " + update.version() + "\n");
+    for (Watch.Change<Flag> change : update.changes()) {
+      String value = change.after().map(flag -> "=" + encode(flag.value(), UTF_8)).orElse("");
+      event.append("data: " + encode(change.id(), UTF_8) + value + "\n");
+    }
+    return event.toString();
   }
 
   private static void set(HttpExchange request, Registrar registrar) throws IOException {

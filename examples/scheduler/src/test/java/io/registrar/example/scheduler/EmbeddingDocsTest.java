@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class EmbeddingDocsTest {
   private static final Path PAGE = Path.of("../../docs/embedding.md");
   private static final Path SOURCE = Path.of("src/main/java");
-  private static final Path FLAGS = Path.of("../feature-flags/src/main/java");
+  private static final Path FLAGS = Path.of("../feature-flags/src");
   private static final Path GUICE = Path.of("../../registrar-api/src/test/java/io/registrar/guice");
   private static final Path TESTING =
       Path.of("../../registrar-api/src/test/java/io/registrar/testing");
