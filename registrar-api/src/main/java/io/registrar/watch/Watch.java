@@ -23,7 +23,8 @@ import java.util.Optional;
  *
  * <p>The listener runs on a thread of its own, and may block: commits go on, nothing queues up, and
  * its next update has the changes merged. A value that came and went meanwhile is not seen. If it
- * throws, that is logged and the same changes are offered again after a second, with any newer.
+ * throws, that is logged, and after a second it gets the same records again with their latest
+ * values, and any newer changes. A record that has changed back then has equal values.
  */
 public interface Watch extends AutoCloseable {
   /** Stops the updates, except one that is under way. Does not block. Idempotent. */

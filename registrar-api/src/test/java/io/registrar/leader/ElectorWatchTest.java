@@ -152,6 +152,45 @@ class ElectorWatchTest {
   }
 
   @Test
+  void whatAListenerAppliedBeforeItThrewIsCorrectedLater() throws Exception {
+    LeaderElector elector = start(memory::open, NEVER);
+    transfer(leader(), "a", "b", 1);
+    Map<String, Cell> cells = new ConcurrentHashMap<>();
+    Semaphore proceed = new Semaphore(0);
+    elector.watch(
+        CELL,
+        update -> {
+          for (Watch.Change<Cell> change : update.changes()) {
+            cells.compute(change.id(), (id, old) -> change.after().orElse(null));
+            if (change.after().isPresent()) {
+              proceed.acquireUninterruptibly();
+              throw new IllegalStateException("the listener's own fault");
+            }
+          }
+        });
+    soon().until(() -> cells.containsKey("a"));
+    transfer(leader(), "b", "a", 1); // removes both
+    proceed.release();
+    soon().until(cells::isEmpty);
+  }
+
+  @Test
+  void aMasterThatHasHandedOverFollowsWhileItYields() throws Exception {
+    LeaderElector elector = start(memory::open, NEVER);
+    Registrar first = leader();
+    Mirror mirror = new Mirror();
+    elector.watch(CELL, mirror);
+    elector.handOver();
+    first.terminated().get();
+    // Not elected, so the first master keeps waiting for a successor.
+    try (Registrar second = Registrar.recover(memory.open(), options("unelected"))) {
+      transfer(second, "a", "b", 1);
+      mirror.awaitEqualTo(model);
+      assertThat(second.registry().version()).isEqualTo(elector.copy().registry().version());
+    }
+  }
+
+  @Test
   void aWatchGoesOnThroughAMove() throws Exception {
     LeaderElector elector = start(memory::open, NEVER);
     Mirror mirror = new Mirror();

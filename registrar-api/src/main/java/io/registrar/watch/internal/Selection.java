@@ -5,9 +5,9 @@ import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch.Change;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -23,15 +23,14 @@ public record Selection<V>(
   public static final Selection<byte[]> ALL = new Selection<>(Records::differences, Records::bytes);
 
   public static <V> Selection<V> of(RecordType<V> type) {
+    String kind = Objects.requireNonNull(type, "type").kind();
     return new Selection<>(
-        (after, before) -> after.differences(before, type.kind()),
+        (after, before) -> after.differences(before, kind),
         (records, key) -> records.get(type, key.id()));
   }
 
   /** Decodes lazily, so that a first update does not hold a second copy of the registry. */
-  List<Change<V>> changes(Records before, Records after) {
-    List<RecordKey> keys = new ArrayList<>();
-    differences.apply(after, before).forEachRemaining(keys::add);
+  List<Change<V>> changes(List<RecordKey> keys, Records before, Records after) {
     return new AbstractList<>() {
       @Override
       public Change<V> get(int index) {

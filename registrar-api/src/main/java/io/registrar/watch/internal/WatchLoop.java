@@ -2,11 +2,14 @@ package io.registrar.watch.internal;
 
 import io.registrar.internal.Daemons;
 import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,9 @@ public final class WatchLoop<V> implements Watch {
   // Confined to the thread.
   private @Nullable State seen;
   private boolean failing;
+
+  // A listener that failed may have applied some of these, even if they have changed back since.
+  private final Set<RecordKey> undelivered = new TreeSet<>();
 
   private WatchLoop(
       LatestRegistry latest,
@@ -103,11 +109,14 @@ public final class WatchLoop<V> implements Watch {
   private void deliver(State now) {
     State before = seen;
     Records from = before == null ? Records.EMPTY : before.registry().records();
-    List<Change<V>> changes = selection.changes(from, now.registry().records());
+    Records to = now.registry().records();
+    selection.differences().apply(to, from).forEachRemaining(undelivered::add);
+    List<Change<V>> changes = selection.changes(List.copyOf(undelivered), from, to);
     boolean wentBack = before != null && before.rollbacks() != now.rollbacks();
     if (!closed && (before == null || wentBack || !changes.isEmpty())) {
       listener.accept(new Update<>(now.registry(), changes, wentBack));
     }
+    undelivered.clear();
     seen = now;
   }
 }
