@@ -28,7 +28,8 @@ final class CommitJournal {
   /**
    * The nodes touched by the commits after one version, up to that of a position.
    *
-   * @return empty if the journal does not reach back so far, or a commit was too large for it
+   * @return empty if the journal does not reach back so far, skips that version, or a commit was
+   *     too large for it
    */
   Optional<Set<NodeName>> touched(long after, FenceAndHead until, Deadline deadline)
       throws StorageException, NoAnswerException {
@@ -40,7 +41,7 @@ final class CommitJournal {
     Set<NodeName> touched = new LinkedHashSet<>();
     for (long version = last; version > after; ) {
       JournalEntry entry = entries.get(version);
-      if (entry == null || entry.names().isEmpty()) {
+      if (entry == null || entry.names().isEmpty() || entry.previous() < after) {
         return Optional.empty();
       }
       touched.addAll(entry.names().get());

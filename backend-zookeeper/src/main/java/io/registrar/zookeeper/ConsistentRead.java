@@ -3,7 +3,8 @@ package io.registrar.zookeeper;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.support.Deadline;
-import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,8 +13,12 @@ import java.util.Optional;
  * thread.
  */
 final class ConsistentRead {
-  /** What was read: a position, and exactly the records of its version. */
-  record Image(FenceAndHead at, Collection<StoredRecord> records) {}
+  /** What was read: a position, and what each node that was read holds at its version. */
+  record Image(FenceAndHead at, Map<NodeName, Optional<StoredRecord>> nodes) {
+    List<StoredRecord> records() {
+      return nodes.values().stream().flatMap(Optional::stream).toList();
+    }
+  }
 
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -29,10 +34,11 @@ final class ConsistentRead {
   Image take(Deadline deadline) throws StorageException, NoAnswerException {
     while (true) {
       FenceAndHead from = nodes.latest(deadline);
-      NodeListing listing = NodeListing.of(ensemble, layout, from, deadline);
+      NodeListing listing = NodeListing.of(ensemble, layout, layout.buckets(), from, deadline);
       ReadRound everything =
           ReadRound.of(ensemble, layout, listing.records(), listing.position(), deadline);
-      Optional<Image> image = new ReadCatchUp(ensemble, layout, everything).image(from, deadline);
+      Optional<Image> image =
+          new ReadCatchUp(ensemble, layout, everything).image(from.version(), deadline);
       if (image.isPresent()) {
         return image.get();
       }

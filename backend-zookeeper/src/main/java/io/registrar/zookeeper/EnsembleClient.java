@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -151,6 +153,17 @@ final class EnsembleClient implements AutoCloseable {
       } catch (NoAnswerException e) {
         backOff(deadline, e);
       }
+    }
+  }
+
+  /** Watches a node for its next change; false if that failed. */
+  boolean watch(String path, Watcher watcher) {
+    try {
+      CuratorZookeeperClient client = curator.getZookeeperClient();
+      return client.isConnected() && client.getZooKeeper().exists(path, watcher) != null;
+    } catch (Exception e) { // Curator declares plain Exception
+      LOG.debug("cannot watch {}", path, e);
+      return false;
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state at a takeover, read lazily. Only the session can change that state, and it does not
@@ -23,10 +24,12 @@ final class FencedSnapshot extends AbstractSnapshot {
   private final Layout layout;
   private final ZooKeeperFailures failures;
   private final FenceAndHead fence;
-  private final Optional<FenceAndHead> overtakenBy;
-  private final RecordFetch fetch;
+  private final EnsembleClient ensemble;
+  private final KnownNodes known;
   private final Duration timeout;
   private final Queue<StoredRecord> ready = new ArrayDeque<>();
+  private FenceAndHead listedAt;
+  private @Nullable RecordFetch fetch;
   private volatile boolean ended;
   private volatile boolean exhausted;
 
@@ -35,18 +38,26 @@ final class FencedSnapshot extends AbstractSnapshot {
       EnsembleClient ensemble,
       Layout layout,
       FenceAndHead fence,
-      Optional<FenceAndHead> overtakenBy,
-      RecordFetch fetch,
+      KnownNodes known,
       Duration timeout) {
     super(fence.version(), fence.epoch(), fence.head().header());
     this.calls = calls;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
     this.fence = fence;
-    this.overtakenBy = overtakenBy;
-    this.fetch = fetch;
+    this.ensemble = ensemble;
+    this.known = known;
     this.timeout = timeout;
-    this.exhausted = overtakenBy.isEmpty() && !fetch.hasNext();
+    this.listedAt = fence;
+  }
+
+  /** Lists all nodes. If the session is fenced already, the first use reports that. */
+  RecordFetch list(Deadline deadline) throws StorageException, NoAnswerException {
+    NodeListing listing = known.list(ensemble, layout.buckets(), fence, deadline);
+    listedAt = listing.position();
+    exhausted = listedAt.zxid() == fence.zxid() && listing.records().isEmpty();
+    fetch = new RecordFetch(ensemble, layout, fence, listing.records());
+    return fetch;
   }
 
   @Override
@@ -55,35 +66,27 @@ final class FencedSnapshot extends AbstractSnapshot {
       if (ended) {
         throw new ClosedException("the snapshot of version " + version() + " was closed");
       }
-      if (overtakenBy.isPresent()) {
-        requireFence(overtakenBy.get());
-      }
-      while (ready.isEmpty() && fetch.hasNext()) {
-        read(Deadline.after(timeout));
+      RecordFetch records = fetch == null ? list(Deadline.after(timeout)) : fetch;
+      requireFence(listedAt);
+      while (ready.isEmpty() && records.hasNext()) {
+        add(records.next(Deadline.after(timeout)));
       }
       Optional<StoredRecord> next = Optional.ofNullable(ready.poll());
-      exhausted = ready.isEmpty() && !fetch.hasNext();
+      exhausted = ready.isEmpty() && !records.hasNext();
       return next;
+    } catch (NoAnswerException e) {
+      throw failures.unanswered("reading version " + version(), Deadline.after(timeout), e);
     }
   }
 
-  private void read(Deadline deadline) throws StorageException {
-    try {
-      RecordFetch.Chunk chunk = fetch.next(deadline);
-      requireFence(chunk.position());
-      for (RecordFetch.Found found : chunk.found()) {
-        ready.add(
-            found
-                .record()
-                .orElseThrow(
-                    () ->
-                        new DamagedException(
-                            "the ZooKeeper node "
-                                + layout.record(found.name())
-                                + " vanished without a commit")));
+  private void add(RecordFetch.Chunk chunk) throws StorageException {
+    requireFence(chunk.position());
+    for (RecordFetch.Found found : chunk.found()) {
+      if (found.record().isEmpty()) {
+        throw new DamagedException(
+            "the ZooKeeper node " + layout.record(found.name()) + " vanished without a commit");
       }
-    } catch (NoAnswerException e) {
-      throw failures.unanswered("reading version " + version(), deadline, e);
+      ready.add(found.record().get());
     }
   }
 

@@ -21,8 +21,15 @@ import java.util.regex.Pattern;
 record JournalEntry(long version, long previous, long epoch, Optional<List<NodeName>> names) {
   static final int SLOTS = 1024;
 
-  /** The longest entry, in bytes. */
-  static final int MAX_BYTES = 16 << 10;
+  /** What every request reserves for its entry, in bytes. */
+  static final int RESERVED_BYTES = 16 << 10;
+
+  /**
+   * The longest entry, in bytes: over 1,200 names of any length. It may exceed the reservation,
+   * because {@link MessageBudget} also reserves a longest name for each of 4,000 keys or more, and
+   * a commit whose names fit here leaves more than twice this much of that unused.
+   */
+  private static final int MAX_BYTES = 64 << 10;
 
   private static final int MAX_LINE_BYTES = 120;
   private static final Pattern LINE =

@@ -3,13 +3,16 @@ package io.registrar.zookeeper;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.Deadline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.ACL;
@@ -18,19 +21,46 @@ import org.apache.zookeeper.data.ACL;
  * Tracks which nodes exist. ZooKeeper has separate create, update and delete operations, and using
  * the wrong one fails the whole request.
  *
- * <p>Driven by one thread.
+ * <p>A bucket is listed when it is first needed. Only this session changes the nodes, so a listing
+ * stays true; after another takeover, the fence fails its commits anyway.
  */
 final class KnownNodes {
   private final Layout layout;
   private final List<ACL> access;
   private final Map<String, SizeClass> records = new HashMap<>();
   private final Set<Integer> slots = new HashSet<>();
+  private final Set<String> listed = new HashSet<>();
 
-  KnownNodes(Layout layout, Access access, NodeListing listing) throws DamagedException {
+  KnownNodes(Layout layout, Access access) {
     this.layout = layout;
     this.access = access.list();
+  }
+
+  /** Lists the buckets that {@link #plan} must know for a batch. */
+  synchronized void prepare(
+      EnsembleClient ensemble, Batch batch, FenceAndHead at, Deadline deadline)
+      throws StorageException, NoAnswerException {
+    if (listed.size() == Layout.BUCKETS) {
+      return;
+    }
+    List<String> buckets =
+        Stream.concat(batch.puts().stream().map(StoredRecord::key), batch.deletes().stream())
+            .map(key -> layout.bucketOf(NodeName.of(key, SizeClass.UP_TO_4K)))
+            .filter(bucket -> !listed.contains(bucket))
+            .distinct()
+            .toList();
+    if (!buckets.isEmpty()) {
+      list(ensemble, buckets, at, deadline);
+    }
+  }
+
+  synchronized NodeListing list(
+      EnsembleClient ensemble, List<String> buckets, FenceAndHead at, Deadline deadline)
+      throws StorageException, NoAnswerException {
+    NodeListing listing = NodeListing.of(ensemble, layout, buckets, at, deadline);
+    Map<String, SizeClass> found = new HashMap<>();
     for (NodeName name : listing.records()) {
-      SizeClass other = records.put(name.base(), name.capacity());
+      SizeClass other = found.put(name.base(), name.capacity());
       if (other != null) {
         throw new DamagedException(
             "two ZooKeeper nodes hold one record: "
@@ -39,11 +69,14 @@ final class KnownNodes {
                 + layout.record(new NodeName(name.base(), other)));
       }
     }
+    records.putAll(found);
     slots.addAll(listing.slots());
+    listed.addAll(buckets);
+    return listing;
   }
 
   /** The request that commits a batch: the head update first, then the journal, then records. */
-  PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
+  synchronized PlannedCommit plan(Batch batch, FenceAndHead from, long version) {
     HeadNode next = new HeadNode(version, from.epoch(), batch.header());
     List<Op> moves = from.replaceHead(layout, next);
     List<Op> changes = new ArrayList<>();
@@ -70,13 +103,13 @@ final class KnownNodes {
             JournalEntry.of(version, from.version(), next.epoch(), touched).encode(),
             slots.contains(slot)));
     request.addAll(changes);
-    Runnable effect =
-        () -> {
-          slots.add(slot);
-          records.putAll(written);
-          records.keySet().removeAll(deleted);
-        };
-    return new PlannedCommit(request, moves.size() - 1, next, effect);
+    return new PlannedCommit(request, moves.size() - 1, next, () -> apply(slot, written, deleted));
+  }
+
+  private synchronized void apply(int slot, Map<String, SizeClass> written, Set<String> deleted) {
+    slots.add(slot);
+    records.putAll(written);
+    records.keySet().removeAll(deleted);
   }
 
   private NodeName put(StoredRecord put, List<Op> changes, List<NodeName> touched) {

@@ -73,7 +73,11 @@ record Layout(String root) {
   }
 
   String record(NodeName name) {
-    return records() + "/" + name.bucket() + "/" + name;
+    return bucketOf(name) + "/" + name;
+  }
+
+  String bucketOf(NodeName name) {
+    return records() + "/" + name.bucket();
   }
 
   String election() {

@@ -106,7 +106,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
     int head =
         OPERATION_BYTES + path + NodeChecksum.LENGTH + HeadNode.MAX_LINE_BYTES + Header.MAX_BYTES;
     int check = OPERATION_BYTES + path;
-    int journal = OPERATION_BYTES + path + access.wireBytes() + JournalEntry.MAX_BYTES;
+    int journal = OPERATION_BYTES + path + access.wireBytes() + JournalEntry.RESERVED_BYTES;
     long fixed = check + 2L * head + journal + 64;
     long perKey =
         OPERATION_BYTES + path + access.wireBytes() + RecordNode.OVERHEAD_BYTES - COUNTED_OVERHEAD;

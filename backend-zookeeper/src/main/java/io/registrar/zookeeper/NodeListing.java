@@ -27,14 +27,15 @@ record NodeListing(List<NodeName> records, Set<Integer> slots, FenceAndHead posi
   /** The wire overhead per name. */
   private static final int NAME_BYTES = 4;
 
-  /**
-   * Lists all nodes. The result is exact for the given position if it reports that same position.
-   */
+  /** Lists the journal and some buckets, exactly as of the given position if it reports that. */
   static NodeListing of(
-      EnsembleClient ensemble, Layout layout, FenceAndHead noOlderThan, Deadline deadline)
+      EnsembleClient ensemble,
+      Layout layout,
+      List<String> buckets,
+      FenceAndHead noOlderThan,
+      Deadline deadline)
       throws StorageException, NoAnswerException {
     Reading reading = new Reading(ensemble, layout, noOlderThan, deadline);
-    List<String> buckets = layout.buckets();
     // Names are hashed over the buckets, so one bucket predicts the size of the others.
     int bytes = reading.list(List.of(layout.journal(), buckets.get(0)), 2);
     int perRequest = Math.max(1, ANSWER_BYTES / Math.max(1, 2 * bytes));

@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.RecordKey;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -44,6 +45,18 @@ record NodeName(String base, SizeClass capacity) {
     return escaped.substring(0, MAX_BASE - HASH_CHARS - 1)
         + "#"
         + TextHash.of(key.kind() + ":" + key.id(), HASH_CHARS);
+  }
+
+  /** Whether the name is shortened, so that only the node's data has the key. */
+  boolean isHashed() {
+    return base.indexOf('#') >= 0;
+  }
+
+  /** The key of a name that is not hashed. */
+  RecordKey key() {
+    int colon = base.indexOf(':');
+    String id = base.substring(colon + 1).replace("+", "%2B");
+    return new RecordKey(base.substring(0, colon), URLDecoder.decode(id, StandardCharsets.UTF_8));
   }
 
   /** The node's bucket, two hexadecimal digits: the same for all size classes. */

@@ -5,7 +5,6 @@ import io.registrar.spi.StoredRecord;
 import io.registrar.spi.support.Deadline;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +46,8 @@ final class ReadCatchUp {
   private Set<NodeName> changing = Set.of();
 
   /**
-   * @param everything the first read of all listed nodes; this object takes ownership of it
+   * @param everything the first read of all listed nodes, or of none to get only the changes; this
+   *     object takes ownership of it
    */
   ReadCatchUp(EnsembleClient ensemble, Layout layout, ReadRound everything) {
     this.ensemble = ensemble;
@@ -58,12 +58,12 @@ final class ReadCatchUp {
   }
 
   /**
-   * @param from a position that was read before the listing
+   * @param from a version that was read before the listing, or whose state the caller has
    * @return empty if the journal does not reach back
    */
-  Optional<ConsistentRead.Image> image(FenceAndHead from, Deadline deadline)
+  Optional<ConsistentRead.Image> image(long from, Deadline deadline)
       throws StorageException, NoAnswerException {
-    Optional<Set<NodeName>> touched = journal.touched(from.version(), position, deadline);
+    Optional<Set<NodeName>> touched = journal.touched(from, position, deadline);
     if (touched.isPresent()) {
       dirty = touched.get();
       changing = dirty;
@@ -75,7 +75,7 @@ final class ReadCatchUp {
         apply(round, touched.get());
       }
     }
-    return touched.map(known -> new ConsistentRead.Image(position, records()));
+    return touched.map(known -> new ConsistentRead.Image(position, state));
   }
 
   private void apply(ReadRound round, Set<NodeName> touched) {
@@ -94,9 +94,5 @@ final class ReadCatchUp {
     Set<NodeName> wider = new HashSet<>(changing);
     wider.addAll(touched);
     changing = RecordFetch.fitsOneRequest(wider) ? wider : touched;
-  }
-
-  private List<StoredRecord> records() {
-    return state.values().stream().flatMap(Optional::stream).toList();
   }
 }

@@ -98,6 +98,11 @@ final class ZooKeeperSession implements StorageSession {
       throw new UnavailableException(
           "nothing of the commit was sent within " + deadline + ": no connection to " + ensemble);
     }
+    try {
+      known.prepare(ensemble, batch, position, deadline.share(REQUEST_PERCENT));
+    } catch (NoAnswerException e) {
+      throw failures.unanswered("preparing the commit, of which nothing was sent,", deadline, e);
+    }
     while (true) {
       long version = Math.max(position.version(), floorVersion) + 1;
       PlannedCommit plan = known.plan(batch, position, version);

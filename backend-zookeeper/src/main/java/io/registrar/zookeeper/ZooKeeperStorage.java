@@ -8,6 +8,7 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Limits;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -17,15 +18,19 @@ import io.registrar.spi.support.CopiedSnapshot;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One registry in an ensemble. */
-final class ZooKeeperStorage implements Storage, HeadLookup {
+final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperStorage.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+  /** With fewer names in a bucket, listing all buckets takes only milliseconds. */
+  private static final int FEW_NAMES = 32;
 
   private final EnsembleClient ensemble;
   private final Layout layout;
@@ -36,6 +41,8 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   private final CallGate calls;
   private final LatchElection election;
   private final EnsembleClock clock;
+  private final HeadWatch watch = new HeadWatch();
+  private volatile HashedKeys lastRead = new HashedKeys();
 
   ZooKeeperStorage(
       EnsembleClient ensemble, Layout layout, RegistryTree tree, MessageBudget budget) {
@@ -72,14 +79,12 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
     try (CallGate.Call call = calls.enter()) {
       FenceAndHead fence =
           new ZooKeeperFencing(ensemble, layout, nodes).takeOver(owner, beyond, deadline);
-      NodeListing listing = NodeListing.of(ensemble, layout, fence, deadline);
-      // If already fenced, the session is still returned, and reports that on first use.
-      Optional<FenceAndHead> overtaken =
-          Optional.of(listing.position()).filter(now -> now.zxid() != fence.zxid());
-      KnownNodes known = new KnownNodes(layout, ensemble.connection().access(), listing);
-      RecordFetch fetch = new RecordFetch(ensemble, layout, fence, listing.records());
-      FencedSnapshot snapshot =
-          new FencedSnapshot(calls, ensemble, layout, fence, overtaken, fetch, timeout);
+      KnownNodes known = new KnownNodes(layout, ensemble.connection().access());
+      FencedSnapshot snapshot = new FencedSnapshot(calls, ensemble, layout, fence, known, timeout);
+      List<String> sample = layout.buckets().subList(0, 1);
+      if (known.list(ensemble, sample, fence, deadline).records().size() < FEW_NAMES) {
+        snapshot.list(deadline);
+      }
       return new ZooKeeperSession(
           calls, ensemble, layout, budget, fence, beyond.version(), known, snapshot);
     } catch (NoAnswerException e) {
@@ -93,6 +98,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
     try (CallGate.Call call = calls.enter()) {
       ConsistentRead.Image image = new ConsistentRead(ensemble, layout, nodes).take(deadline);
       FenceAndHead at = image.at();
+      lastRead = new HashedKeys(image);
       return new CopiedSnapshot(
           at.version(),
           at.epoch(),
@@ -127,6 +133,15 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   }
 
   @Override
+  public ChangeFeed mergedChanges(long afterVersion) throws StorageException {
+    if (afterVersion < 0) {
+      throw new IllegalArgumentException("a version must be 0 or more; got " + afterVersion);
+    }
+    calls.requireOpen();
+    return new JournalFeed(calls, ensemble, layout, watch, lastRead, afterVersion);
+  }
+
+  @Override
   public void upgrade(int level, Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (CallGate.Call call = calls.enter()) {
@@ -153,6 +168,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup {
   @Override
   public void close() {
     calls.close();
+    watch.forceTermination();
     if (!calls.awaitEmpty(CLOSE_TIMEOUT)) {
       LOG.warn(
           "a call to {} did not end within {}; its connection is closed now",

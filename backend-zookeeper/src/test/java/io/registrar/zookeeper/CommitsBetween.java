@@ -3,6 +3,8 @@ package io.registrar.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -86,7 +88,7 @@ final class CommitsBetween implements AutoCloseable {
     return Objects.requireNonNull(states.get(some), () -> "no commit made version " + some);
   }
 
-  /** Reads beside commits: the read ends, and is exactly one version, of the time of the read. */
+  /** A read, and then a feed, ends beside commits and gives exactly one version of that time. */
   void readBeside(IntFunction<Batch> commits) throws Exception {
     long before = version();
     AtomicInteger made = new AtomicInteger();
@@ -110,6 +112,16 @@ final class CommitsBetween implements AutoCloseable {
       assertThat(Registries.drain(snapshot))
           .as("version %d", snapshot.version())
           .isEqualTo(stateOf(snapshot.version()));
+      Map<String, String> copy = new TreeMap<>(stateOf(snapshot.version()));
+      try (ChangeFeed feed = ((MergedChanges) reading).mergedChanges(snapshot.version())) {
+        for (int step = 0; step < 3; step++) {
+          made.set(made.get() % (MOST / 2));
+          long reached = Registries.apply(feed.next(Registries.TIMEOUT), copy);
+          assertThat(made).as("commits beside the feed").hasValueLessThan(MOST);
+          assertThat(copy).as("followed to version %d", reached).isEqualTo(stateOf(reached));
+        }
+      }
+      assertThat(failure.get()).as("a commit beside the feed failed").isNull();
     }
   }
 

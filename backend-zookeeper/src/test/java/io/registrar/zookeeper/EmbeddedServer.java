@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
@@ -54,6 +55,19 @@ final class EmbeddedServer implements AutoCloseable {
   /** Ends every client's session, as if none had been heard of for too long. */
   void expireSessions() {
     server.getSessionTracker().globalSessions().forEach(server::closeSession);
+  }
+
+  /** Drops a node, so that listing its children fails. */
+  void forget(String path) throws NoNodeException {
+    server.getZKDatabase().getDataTree().deleteNode(path, server.getZxid());
+  }
+
+  int watches() {
+    return server.getZKDatabase().getDataTree().getWatchCount();
+  }
+
+  long requests() {
+    return server.serverStats().getPacketsReceived();
   }
 
   /** The ZooKeeper sessions of all clients. */

@@ -14,7 +14,6 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import java.util.List;
-import java.util.Set;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,11 +117,20 @@ class LimitsTest {
     }
   }
 
+  @Test
+  void theLongestJournalEntryIsWithinTheBuffer() throws Exception {
+    Layout layout = Layout.of("/p", RegistryName.DEFAULT);
+    MessageBudget budget =
+        MessageBudget.of(MessageBudget.DEFAULT_BYTES, layout.root(), Access.OPEN);
+    Batch batch = manyKeys(new BatchSize(budget.limits().maxBatchBytes(), 1_280), "d");
+
+    assertThat(requestBytes(layout, Access.OPEN, batch)).isLessThan(MessageBudget.DEFAULT_BYTES);
+  }
+
   private static int requestBytes(Layout layout, Access access, Batch batch) throws Exception {
     FenceAndHead fenceAndHead =
         new FenceAndHead(FenceNode.OF_NEW_REGISTRY, -2, HeadNode.OF_NEW_REGISTRY, -2, 0);
-    KnownNodes known =
-        new KnownNodes(layout, access, new NodeListing(List.of(), Set.of(), fenceAndHead));
+    KnownNodes known = new KnownNodes(layout, access);
     return WireSize.of(known.plan(batch, fenceAndHead, 1).request());
   }
 

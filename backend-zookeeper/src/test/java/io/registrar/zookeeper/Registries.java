@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
@@ -64,6 +65,16 @@ final class Registries {
       records.put(next.get().key().id(), new String(next.get().value(), StandardCharsets.UTF_8));
     }
     return records;
+  }
+
+  /** Applies an event, which must be a commit, to records as text, and returns its version. */
+  static long apply(ChangeEvent event, Map<String, String> records) {
+    ChangeEvent.Committed commit = (ChangeEvent.Committed) event;
+    commit.batch().deletes().forEach(key -> records.remove(key.id()));
+    for (StoredRecord put : commit.batch().puts()) {
+      records.put(put.key().id(), new String(put.value(), StandardCharsets.UTF_8));
+    }
+    return commit.version();
   }
 
   static Map<String, String> read(Storage storage) throws StorageException {

@@ -14,9 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.curator.test.InstanceSpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,8 +59,7 @@ class ServerBuffersTest {
     Layout layout = Layout.of("/buffers", RegistryName.DEFAULT);
     FenceAndHead fenceAndHead =
         new FenceAndHead(FenceNode.OF_NEW_REGISTRY, 1, HeadNode.OF_NEW_REGISTRY, 1, 0);
-    KnownNodes known =
-        new KnownNodes(layout, Access.OPEN, new NodeListing(List.of(), Set.of(), fenceAndHead));
+    KnownNodes known = new KnownNodes(layout, Access.OPEN);
     ConnectionSettings connection =
         new ConnectionSettings(
             ZooKeeperUrl.parse("zk://" + servers + "/buffers"),

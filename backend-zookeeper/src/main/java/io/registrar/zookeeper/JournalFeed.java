@@ -1,0 +1,151 @@
+package io.registrar.zookeeper;
+
+import io.registrar.internal.CallGate;
+import io.registrar.internal.Daemons;
+import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what the journal names whenever the head changes. A thread fetches each event, so that a
+ * read outlasts a short timeout of {@link #next}, and closing does not wait for the ensemble.
+ */
+final class JournalFeed implements ChangeFeed {
+  private static final Duration CLOSE_CHECK = Duration.ofMillis(100);
+  private static final long POLL_MILLIS = 2_000;
+
+  /** Merges frequent commits, so that standbys do not take the ensemble's time from the leader. */
+  private static final Duration READ_PERIOD = Duration.ofMillis(10);
+
+  private final CallGate calls;
+  private final EnsembleClient ensemble;
+  private final Layout layout;
+  private final HeadWatch watch;
+  private final HashedKeys keys;
+  private volatile boolean closed;
+  private @Nullable FutureTask<ChangeEvent> pending;
+  private long version;
+
+  /** The journal slot of the version was written no later than this, unless history changed. */
+  private long zxid = Long.MAX_VALUE;
+
+  JournalFeed(
+      CallGate calls,
+      EnsembleClient ensemble,
+      Layout layout,
+      HeadWatch watch,
+      HashedKeys read,
+      long after) {
+    this.calls = calls;
+    this.ensemble = ensemble;
+    this.layout = layout;
+    this.watch = watch;
+    this.keys = read.copyFor(after);
+    this.version = after;
+  }
+
+  @Override
+  public ChangeEvent next(Duration timeout) throws StorageException {
+    Deadline deadline = Deadline.after(timeout);
+    do {
+      requireOpen();
+      if (pending == null) {
+        pending = new FutureTask<>(this::awaitEvent);
+        Daemons.start("registrar-zookeeper-feed", pending);
+      }
+      try {
+        ChangeEvent event = Uninterruptibly.get(deadline.atMost(CLOSE_CHECK), pending);
+        pending = event instanceof ChangeEvent.StartFromSnapshot ? pending : null;
+        return event;
+      } catch (ExecutionException e) {
+        pending = null;
+        requireOpen();
+        throw e.getCause() instanceof StorageException failure ? failure : unavailable(e);
+      } catch (TimeoutException e) {
+        if (deadline.hasPassed() && !ensemble.curator().getZookeeperClient().isConnected()) {
+          throw unavailable(new NoAnswerException("there is no connection", e));
+        }
+      }
+    } while (!deadline.hasPassed());
+    return new ChangeEvent.Quiet();
+  }
+
+  private UnavailableException unavailable(Exception why) {
+    return new UnavailableException("cannot follow " + ensemble + ": " + why.getMessage(), why);
+  }
+
+  private ChangeEvent awaitEvent() throws Exception {
+    while (true) {
+      Uninterruptibly.sleep(READ_PERIOD);
+      requireOpen();
+      int phase = watch.getPhase();
+      Deadline deadline = Deadline.after(ensemble.recovery());
+      boolean watching = ensemble.watch(layout.head(), watch);
+      ChangeEvent event = read(deadline);
+      if (!(event instanceof ChangeEvent.Quiet)) {
+        return event;
+      }
+      try {
+        watch.awaitAdvanceInterruptibly(phase, watching ? POLL_MILLIS : 200, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException e) {
+        continue; // looks anyway, in case the watch was lost
+      }
+    }
+  }
+
+  private ChangeEvent read(Deadline deadline) throws StorageException, NoAnswerException {
+    HeadReader nodes = new HeadReader(ensemble, layout);
+    List<Op> request = new ArrayList<>(nodes.reads());
+    request.add(Op.getData(layout.journalSlot(JournalEntry.slot(version))));
+    MultiResponse answer = ensemble.callWithRetries(request, deadline);
+    long written = answer.data(HeadReader.READS).map(it -> it.getStat().getMzxid()).orElse(0L);
+    FenceAndHead now = nodes.in(answer, 0);
+    if (now.version() < version) { // perhaps only this server lags
+      now = nodes.latest(deadline);
+    }
+    ChangeEvent tooOld = new ChangeEvent.StartFromSnapshot(now.version());
+    if (now.version() < version || (version > 0 && written > zxid)) {
+      return tooOld;
+    } else if (now.version() == version) {
+      zxid = now.zxid();
+      return new ChangeEvent.Quiet();
+    }
+    ReadRound nothing = new ReadRound(new HashMap<>(), now, now);
+    Optional<ConsistentRead.Image> changed =
+        new ReadCatchUp(ensemble, layout, nothing).image(version, deadline);
+    FenceAndHead at = changed.map(ConsistentRead.Image::at).orElse(now);
+    Optional<Batch> batch = changed.flatMap(keys::batch);
+    version = at.version();
+    zxid = at.zxid();
+    return batch.isEmpty() ? tooOld : new ChangeEvent.Committed(version, at.epoch(), batch.get());
+  }
+
+  private void requireOpen() throws ClosedException {
+    calls.requireOpen();
+    if (closed) {
+      throw new ClosedException("the change feed of " + ensemble + " was closed");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    watch.wake();
+  }
+}
