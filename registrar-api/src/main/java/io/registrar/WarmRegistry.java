@@ -45,6 +45,7 @@ public final class WarmRegistry implements AutoCloseable {
   private long brokenAt = -1;
   private long readAt = System.nanoTime() - REREAD_PERIOD.toNanos();
   private boolean sparing;
+  private boolean feedWorked;
 
   private WarmRegistry(Storage storage, RegistrarOptions options, Optional<Registry> known) {
     this.options = options;
@@ -190,16 +191,19 @@ public final class WarmRegistry implements AutoCloseable {
       }
       copy.beginLoad();
       readAt = System.nanoTime();
+      feedWorked = false;
       from = Optional.of(reader.read(reader.backgroundTimeout()));
       moved = Optional.empty();
     }
     ChangeFollower.Break why = follower.follow(from.get());
+    feedWorked |= !copy.latest().equals(from);
     abandon(why.explanation, follower.merges() || why == ChangeFollower.Break.MISMATCH);
   }
 
+  /** It is not while the feed would break again at the next commit. */
   private boolean isRereadWorthwhile() throws StorageException, InterruptedException {
     return System.nanoTime() - readAt >= REREAD_PERIOD.toNanos()
-        && (!follower.merges() || follower.isFeedKept());
+        && (!follower.merges() || feedWorked || follower.isFeedKept());
   }
 
   private void abandon(String why, boolean spareTheStorage) {

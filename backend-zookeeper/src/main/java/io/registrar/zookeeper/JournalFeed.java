@@ -36,7 +36,7 @@ final class JournalFeed implements ChangeFeed {
   private final CallGate calls;
   private final EnsembleClient ensemble;
   private final Layout layout;
-  private final HeadWatch watch;
+  private final HeadWatcher watch;
   private final HashedKeys keys;
   private volatile boolean closed;
   private @Nullable FutureTask<ChangeEvent> pending;
@@ -49,7 +49,7 @@ final class JournalFeed implements ChangeFeed {
       CallGate calls,
       EnsembleClient ensemble,
       Layout layout,
-      HeadWatch watch,
+      HeadWatcher watch,
       HashedKeys read,
       long after) {
     this.calls = calls;

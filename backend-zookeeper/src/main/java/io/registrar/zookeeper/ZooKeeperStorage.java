@@ -41,7 +41,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   private final CallGate calls;
   private final LatchElection election;
   private final EnsembleClock clock;
-  private final HeadWatch watch = new HeadWatch();
+  private final HeadWatcher watch = new HeadWatcher();
   private volatile HashedKeys lastRead = new HashedKeys();
 
   ZooKeeperStorage(
