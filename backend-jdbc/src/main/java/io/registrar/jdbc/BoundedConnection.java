@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -35,11 +36,17 @@ final class BoundedConnection implements AutoCloseable {
 
   private final Connection connection;
   private final Watchdog watchdog;
-  private long statementMillis;
+  private final AtomicLong statementMillis;
   private int backend;
   private volatile long lastResponseNanos = System.nanoTime();
 
   BoundedConnection(Connection connection, Watchdog watchdog) {
+    this(connection, watchdog, new AtomicLong());
+  }
+
+  /** For a pooled session, whose {@code statement_timeout} outlasts a loan. */
+  BoundedConnection(Connection connection, Watchdog watchdog, AtomicLong statementMillis) {
+    this.statementMillis = statementMillis;
     this.connection = connection;
     this.watchdog = watchdog;
   }
@@ -88,8 +95,21 @@ final class BoundedConnection implements AutoCloseable {
   /** Runs a call through Jdbi. */
   <T, X extends Exception> T query(Deadline deadline, Call<Handle, T, X> call)
       throws SQLException, X {
+    return query(deadline, true, call);
+  }
+
+  /** As {@link #query}, but saves a request by keeping any server timeout of 250 ms or more. */
+  <T, X extends Exception> T glance(Deadline deadline, Call<Handle, T, X> call)
+      throws SQLException, X {
+    return query(deadline, statementMillis.get() < 250, call);
+  }
+
+  private <T, X extends Exception> T query(
+      Deadline deadline, boolean limit, Call<Handle, T, X> call) throws SQLException, X {
     try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
-      limitStatements(deadline);
+      if (limit) {
+        limitStatements(deadline);
+      }
       try (Handle handle = handle()) {
         T result = call.on(handle);
         lastResponseNanos = System.nanoTime();
@@ -112,11 +132,11 @@ final class BoundedConnection implements AutoCloseable {
   private void limitStatements(Deadline deadline) throws SQLException {
     long millis = Math.max(1, deadline.length().toMillis() * SERVER_PERCENT / 100);
     // This costs a round trip, so ignore small differences between calls with the same timeout.
-    if (Math.abs(millis - statementMillis) * 10 > statementMillis) {
+    if (Math.abs(millis - statementMillis.get()) * 10 > statementMillis.get()) {
       try (Statement statement = connection.createStatement()) {
         statement.execute("set statement_timeout = " + millis);
       }
-      statementMillis = millis;
+      statementMillis.set(millis);
     }
   }
 

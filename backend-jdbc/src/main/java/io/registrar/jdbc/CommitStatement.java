@@ -4,12 +4,18 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.support.Deadline;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Commits a batch of any size in one statement: the head is updated if it matches the session's,
@@ -26,12 +32,12 @@ final class CommitStatement implements AutoCloseable {
    * Rule 3.2, the fence, is {@code epoch = ?}. The column named {@code fence} serves rule 5.2:
    * raising it invalidates a late commit of the same epoch. One statement is atomic (rule 2.1).
    */
-  static final String SQL =
+  private static final String CHANGE =
       """
       with head as (
         update registrar_head set version = ?, header = ?, timeline = ?
         where name = ? and epoch = ? and version = ? and fence = ?
-        returning name),
+        returning name, epoch, version, header),
       deleted as (
         delete from registrar_record
         where ctid = any (array(
@@ -46,19 +52,25 @@ final class CommitStatement implements AutoCloseable {
         select head.name, fresh.kind, fresh.id, fresh.value
         from head, unnest(?::text[], ?::text[], ?::bytea[]) as fresh (kind, id, value)
         on conflict (name, kind, id) do update set value = excluded.value)
-      select count(*) from head
       """;
 
+  private static final String RESULT = "select count(*) from head";
+  static final String SQL = CHANGE + JournalRing.WRITE + RESULT;
+  private static final Logger LOG = LoggerFactory.getLogger(CommitStatement.class);
+
   private final Connection connection;
-  private final PreparedStatement statement;
+  private final PreparedStatement plain;
+  private final PreparedStatement journaled;
   private final RegistryName registry;
   private final int timeline;
+  private Deadline journalPause = Deadline.after(Duration.ZERO);
 
   CommitStatement(Connection connection, RegistryName registry, int timeline) throws SQLException {
     this.connection = connection;
     this.registry = registry;
     this.timeline = timeline;
-    statement = connection.prepareStatement(SQL);
+    plain = connection.prepareStatement(CHANGE + RESULT);
+    journaled = connection.prepareStatement(SQL);
   }
 
   /**
@@ -70,6 +82,39 @@ final class CommitStatement implements AutoCloseable {
    * @return whether it took effect
    */
   boolean run(Batch batch, HeadRow known, long next) throws SQLException {
+    List<RecordKey> keys = new ArrayList<>(batch.deletes());
+    batch.puts().forEach(put -> keys.add(put.key()));
+    long bytes = keys.stream().mapToLong(key -> key.kind().length() + key.idBytes() + 8).sum();
+    OptionalInt slot = JournalRing.slot(next, bytes);
+    if (slot.isEmpty() || !journalPause.hasPassed()) {
+      return run(plain, batch, known, next);
+    }
+    journaled.setInt(13, slot.getAsInt());
+    journaled.setLong(14, known.version());
+    journaled.setBytes(15, known.header().bytes());
+    journaled.setObject(
+        16, keys.stream().map(it -> it.kind() + "/" + it.id()).toArray(String[]::new));
+    try {
+      return run(journaled, batch, known, next);
+    } catch (SQLException e) {
+      if (!SqlFailures.isRolledBack(e) || !SqlFailures.isWithheld(e)) {
+        throw e;
+      }
+      boolean moved = run(plain, batch, known, next); // fails too, unless the journal is at fault
+      if (journalPause.length().isZero()) {
+        LOG.warn(
+            "Standbys must reread all records until registrar_journal is set up as in docs/jdbc.md: {}",
+            SqlFailures.reason(e));
+      }
+      // Growing, since each attempt leaves an error in the server's log.
+      long seconds = Math.min(60, 2 * journalPause.length().toSeconds() + 1);
+      journalPause = Deadline.after(Duration.ofSeconds(seconds));
+      return moved;
+    }
+  }
+
+  private boolean run(PreparedStatement statement, Batch batch, HeadRow known, long next)
+      throws SQLException {
     statement.setLong(1, next);
     statement.setBytes(2, batch.header().bytes());
     statement.setInt(3, timeline);
@@ -97,6 +142,7 @@ final class CommitStatement implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    statement.close();
+    plain.close();
+    journaled.close();
   }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.statement.StatementContext;
 
 /**
  * One registry's head, and the history of its epochs: at which version each began. Every write is
@@ -74,7 +73,7 @@ final class HeadTable {
   }
 
   Optional<HeadRow> read(Handle handle) {
-    return handle.createQuery(READ).bind("name", name).map(HeadTable::head).findOne();
+    return handle.createQuery(READ).bind("name", name).map((row, context) -> head(row)).findOne();
   }
 
   /** Creates an empty registry's head, unless a head or orphaned records exist. */
@@ -99,7 +98,7 @@ final class HeadTable {
         .bind("system", server.systemId())
         .bind("timeline", server.timeline())
         .bind("forgotten", epoch - KEPT_EPOCHS)
-        .map(HeadTable::head)
+        .map((row, context) -> head(row))
         .findOne();
   }
 
@@ -111,7 +110,7 @@ final class HeadTable {
         .bind("epoch", epoch)
         .bind("fence", commitGuard)
         .bind("timeline", server.timeline())
-        .map(HeadTable::head)
+        .map((row, context) -> head(row))
         .findOne();
   }
 
@@ -127,7 +126,7 @@ final class HeadTable {
         .orElse(OptionalLong.empty());
   }
 
-  private static HeadRow head(ResultSet row, StatementContext context) throws SQLException {
+  static HeadRow head(ResultSet row) throws SQLException {
     return new HeadRow(
         row.getLong("epoch"),
         row.getLong("version"),

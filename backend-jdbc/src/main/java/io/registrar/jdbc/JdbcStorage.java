@@ -6,8 +6,10 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Floor;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
@@ -26,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** One registry in a PostgreSQL database. */
-final class JdbcStorage implements Storage {
+final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
   static final Limits LIMITS = new Limits(4 << 20, 32 << 20, 100_000);
 
   private static final Set<Capability> CAPABILITIES =
@@ -117,6 +119,22 @@ final class JdbcStorage implements Storage {
     }
   }
 
+  @Override
+  public Head readHead(Duration timeout) throws StorageException {
+    requireOpen();
+    Deadline deadline = Deadline.after(timeout);
+    HighWaterMark.Mark least = highWater.mark();
+    try (BoundedConnection connection = database.borrow(deadline)) {
+      HeadRow head = least.require(connection.query(deadline, database::head));
+      return new Head(head.version(), head.epoch(), head.header());
+    } catch (SQLException e) {
+      throw failed("read", deadline, e);
+    } catch (DamagedException e) {
+      recordFailure(e);
+      throw e;
+    }
+  }
+
   private JdbcSnapshot snapshot(Deadline deadline) throws SQLException, StorageException {
     HighWaterMark.Mark least = highWater.mark();
     BoundedConnection connection = database.borrow(deadline);
@@ -145,6 +163,12 @@ final class JdbcStorage implements Storage {
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     throw new NotSupportedException("the registry in PostgreSQL has no change feed");
+  }
+
+  @Override
+  public ChangeFeed mergedChanges(long afterVersion) throws StorageException {
+    requireOpen();
+    return track(new JournalFeed(this, afterVersion));
   }
 
   @Override

@@ -7,8 +7,13 @@ import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.postgresql.jdbc.PgConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +40,8 @@ final class ReadPool implements AutoCloseable {
   private final Primary primary;
   private final Watchdog watchdog;
   private final AtomicInteger borrowing = new AtomicInteger();
+  private final Map<Connection, AtomicLong> limits =
+      Collections.synchronizedMap(new WeakHashMap<>());
   private volatile boolean closed;
 
   ReadPool(RegistryName registry, Primary primary, Watchdog watchdog, JdbcSettings settings) {
@@ -75,7 +82,9 @@ final class ReadPool implements AutoCloseable {
         long millis = Math.min(SLICE_MILLIS, deadline.timeoutMillis());
         Connection connection = pool.getConnection(millis);
         if (!primary.isReplaced(connection)) {
-          return new BoundedConnection(connection, watchdog);
+          Connection session = connection.unwrap(PgConnection.class);
+          AtomicLong limit = limits.computeIfAbsent(session, it -> new AtomicLong());
+          return new BoundedConnection(connection, watchdog, limit);
         }
         pool.evictConnection(connection);
       } catch (SQLTransientConnectionException e) {

@@ -79,16 +79,25 @@ final class Schema {
     }
     checkShape(handle);
     if (version(handle, "views") < VIEWS.size()) {
-      addViews(handle);
+      addOptional(handle, "the views", () -> createViews(handle));
+    }
+    if (handle
+        .select("select to_regclass('registrar_journal') is null")
+        .mapTo(Boolean.class)
+        .one()) {
+      addOptional(handle, "the journal", () -> run(handle, "journal.sql"));
     }
   }
 
-  /** Views are only for operators: a master without permission to create them still works. */
-  private void addViews(Handle handle) throws SQLException {
+  /** A master that may not create the views or the journal still works. */
+  private void addOptional(Handle handle, String what, Change change) throws SQLException {
     try {
-      change(handle, () -> createViews(handle));
-    } catch (IncompatibleException e) {
-      LOG.info("the views at {} could not be upgraded: {}", address, e.getMessage());
+      change(handle, change);
+    } catch (IncompatibleException | SQLException e) {
+      if (e instanceof SQLException failure && !SqlFailures.isWithheld(failure)) {
+        throw failure;
+      }
+      LOG.info("{} at {} could not be upgraded: {}", what, address, e.getMessage());
     }
   }
 

@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What it costs, as ratios within one run: beside the same driver and server doing the least. */
 @Tag("full")
@@ -104,6 +106,40 @@ class CostTest {
           rounds * 64e9 / ours, rounds * 64e9 / bare, (double) bare / ours);
       assertThat((double) bare / ours).isGreaterThan(0.5);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 64})
+  void theJournalCostsLittle(int callers) throws Exception {
+    TestDatabase kept = TestDatabase.fresh();
+    TestDatabase dropped = TestDatabase.fresh();
+    MasterInfo master = new MasterInfo("m1", "m1", "", "");
+    try (Storage first = kept.open();
+        Storage second = dropped.open();
+        Registrar with = Registrar.recover(first, RegistrarOptions.leading(master).build());
+        Registrar without = Registrar.recover(second, RegistrarOptions.leading(master).build())) {
+      dropped.sql("drop table registrar_journal");
+      for (int i = 0; i < callers; i++) {
+        with.apply(new AdmitAgent("a" + i, info(0)), OPERATOR).get(20, TimeUnit.SECONDS);
+        without.apply(new AdmitAgent("a" + i, info(0)), OPERATOR).get(20, TimeUnit.SECONDS);
+      }
+      long[] permille = new long[callers == 1 ? 600 : 200];
+      for (int n = -permille.length; n < permille.length; n++) {
+        long ours = slice(with, callers, n);
+        permille[Math.max(0, n)] = 1000 * ours / slice(without, callers, n);
+      }
+      System.out.printf("%d callers: the journal's ratio %.3f%n", callers, median(permille) / 1e3);
+      assertThat(median(permille)).isLessThanOrEqualTo(1150);
+    }
+  }
+
+  /** The nanoseconds in which each caller makes five changes. */
+  private static long slice(Registrar registrar, int callers, int n) throws Exception {
+    long begin = System.nanoTime();
+    CompletableFuture<?>[] all = new CompletableFuture<?>[callers];
+    Arrays.setAll(all, i -> caller(registrar, "a" + i, n * 5, 5));
+    CompletableFuture.allOf(all).get(60, TimeUnit.SECONDS);
+    return System.nanoTime() - begin;
   }
 
   /** One that sends its next operation when it has the answer to the last. */

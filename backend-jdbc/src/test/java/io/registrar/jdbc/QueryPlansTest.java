@@ -47,6 +47,11 @@ class QueryPlansTest {
       assertThat(explain(connection, RecordPages.PAGE))
           .contains("registrar_record_pkey")
           .doesNotContain("Seq Scan", "Sort");
+      assertThat(explain(connection, JournalRing.READ.replaceAll("(?<!:):[a-z]+", "?")))
+          .contains("registrar_journal_pkey", "registrar_epoch_pkey")
+          .containsPattern("Index Cond: .*slot = ANY")
+          .containsPattern("Index Cond: .*name = .*kind = .*id = ")
+          .doesNotContain("Seq Scan");
       List<String> others = new ArrayList<>(HeadTable.statements());
       others.addAll(LeaseTable.statements());
       for (String sql : others) {
