@@ -168,7 +168,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
   @Override
   public ChangeFeed mergedChanges(long afterVersion) throws StorageException {
     requireOpen();
-    return track(new JournalFeed(this, afterVersion));
+    return track(new JournalPoller(this, afterVersion));
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /** Polls the head, because {@code NOTIFY} would serialise the commits of the whole server. */
-final class JournalFeed implements ChangeFeed, JdbcStorage.Resource {
+final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   /** With the election's and the header's polls, under 20 requests a second. */
   private static final Duration IDLE_PERIOD = Duration.ofMillis(85);
 
@@ -40,7 +40,7 @@ final class JournalFeed implements ChangeFeed, JdbcStorage.Resource {
   private Deadline due = Deadline.after(Duration.ZERO);
   private Deadline busy = due;
 
-  JournalFeed(JdbcStorage storage, long afterVersion) {
+  JournalPoller(JdbcStorage storage, long afterVersion) {
     this.storage = storage;
     this.version = afterVersion;
   }

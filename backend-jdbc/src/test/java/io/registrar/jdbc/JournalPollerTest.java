@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal is optional and may be stale: then commits go on, and feeds say so. */
-class JournalFeedTest {
+class JournalPollerTest {
   private static final String OTHERS =
       " from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()"
           + " and application_name like 'registrar%'";
