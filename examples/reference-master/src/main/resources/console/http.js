@@ -39,6 +39,11 @@ export function tryGet(resource) {
   });
 }
 
+/** Opens a stream of server-sent events. */
+export function events(resource) {
+  return new EventSource(new URL(resource, BASE_URL));
+}
+
 /** Sends a change as the logged-in user; throws a RequestError. */
 export function change(method, resource, body) {
   return send(method, resource, body);

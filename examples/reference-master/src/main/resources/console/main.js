@@ -2,7 +2,7 @@
 import {element} from "./element.js";
 import {patch} from "./patch.js";
 import {currentRoute} from "./router.js";
-import {get, RequestError, tryGet} from "./http.js";
+import {events, get, RequestError, tryGet} from "./http.js";
 import {showResult} from "./actions.js";
 import {sentence} from "./format.js";
 import {showCopy, showMaster, showPages, showUnreachable} from "./header.js";
@@ -15,12 +15,16 @@ import {frameworks} from "./frameworks.js";
 import {history} from "./history.js";
 
 const REFRESH_MILLIS = 3_000;
+const LEAST_PAUSE_MILLIS = 1_000;
 const PAGES = {overview, agents, maintenance, roles, frameworks, history};
 
 const main = document.getElementById("main");
 let latestRefresh = 0;
 let timer;
 let updatedAt;
+let stream;
+let refreshedAt; // undefined during a refresh
+let isOutdated = false;
 
 /** Each page maps the location and the shared context to a title and content. */
 function page(route) {
@@ -41,10 +45,35 @@ async function load(route, shared) {
   }
 }
 
+/** Sets the time of the next refresh, which is early if records have changed. */
+function schedule() {
+  clearTimeout(timer);
+  if (document.hidden || refreshedAt === undefined) return;
+  timer = setTimeout(refresh, refreshedAt + (isOutdated ? LEAST_PAUSE_MILLIS : REFRESH_MILLIS) - performance.now());
+}
+
+/** Asks to be told of changes. If the master refuses, polling goes on, and the next refresh asks again. */
+function listen() {
+  if (document.hidden || stream && stream.readyState !== EventSource.CLOSED) return;
+  stream = events("watch?records=false");
+  stream.addEventListener("commit", () => {
+    isOutdated = true;
+    schedule();
+  });
+}
+
+/** A browser has few connections to each host, so a hidden page gives up its own. */
+function pause() {
+  clearTimeout(timer);
+  stream?.close();
+}
+
 /** Fetches and renders; only the latest refresh may render. */
 async function refresh() {
   clearTimeout(timer);
   const thisRefresh = ++latestRefresh;
+  refreshedAt = undefined;
+  isOutdated = false;
   const route = currentRoute();
   try {
     const pendingSummary = tryGet("state-summary"); // may be slow on a standby
@@ -58,12 +87,16 @@ async function refresh() {
     showCopy(master, summary);
     patch(main, [element("h1", null, shown.title), shown.content]);
     main.dataset.shows = location.hash; // signals that the page has rendered
+    listen();
   } catch (error) {
     if (thisRefresh !== latestRefresh) return;
     showUnreachable(error, updatedAt);
     if (!(error instanceof RequestError)) throw error;
   } finally {
-    if (thisRefresh === latestRefresh && !document.hidden) timer = setTimeout(refresh, REFRESH_MILLIS);
+    if (thisRefresh === latestRefresh) {
+      refreshedAt = performance.now();
+      schedule();
+    }
   }
 }
 
@@ -82,7 +115,7 @@ addEventListener("hashchange", async () => {
     main.focus({preventScroll: true});
   }
 });
-document.addEventListener("visibilitychange", () => document.hidden ? clearTimeout(timer) : refresh());
+document.addEventListener("visibilitychange", () => document.hidden ? pause() : refresh());
 document.getElementById("skip").onclick = event => {
   event.preventDefault();
   main.focus();

@@ -54,7 +54,8 @@ public final class RegistrySource {
     return client().download(path);
   }
 
-  private MasterClient client() throws CannotRunException {
+  /** The client of the masters that were named. */
+  public MasterClient client() throws CannotRunException {
     return master.client(verb.commandLine(), "registrar snapshot save");
   }
 

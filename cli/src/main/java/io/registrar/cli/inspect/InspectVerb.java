@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 /** A verb that reads records from a running master or a storage, and prints them. */
 abstract class InspectVerb implements Callable<Integer> {
   private final CommandSpec spec;
-  private final RegistrySource source;
+  final RegistrySource source;
 
   @Option(
       names = "--output",
@@ -50,16 +50,19 @@ abstract class InspectVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws CannotRunException, InterruptedException {
-    Selection only;
-    try {
-      only = selection();
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-    }
+    Selection only = checkedSelection();
     try (Snapshot snapshot = source.open(only)) {
       return print(new Found(snapshot, only)).status();
     } catch (StorageException e) {
       throw new CannotRunException("the registry cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  final Selection checkedSelection() {
+    try {
+      return selection();
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 

@@ -2,18 +2,15 @@ package io.registrar.cli.inspect;
 
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
-import io.registrar.cli.OutputForm;
-import io.registrar.record.Digest;
 import io.registrar.snapshot.Selection;
-import io.registrar.snapshot.SnapshotFile;
-import io.registrar.spi.RecordKey;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
-import java.util.HashMap;
-import java.util.Map;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,18 +18,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** [Internal] {@code registrar watch}: polls the registry and prints its changes. */
+/** [Internal] {@code registrar watch}: prints changes, from a stream or else by polling. */
 @Command(
     name = "watch",
     customSynopsis = "registrar watch [KIND] [--master=URL | --registry=NAME OPTION...]",
     sortOptions = false,
     description = {
       "Shows records as they are added (+), changed (*) and deleted (-), until interrupted.",
-      "Polls every few seconds, so a change that is undone between two polls is missed."
+      "Polls a storage or an older master. A change that is soon undone may be missed."
     })
 public final class WatchVerb extends InspectVerb {
-  private final Map<RecordKey, Digest> known = new HashMap<>();
-  private long version = -1;
+  private static final long RECONNECT_MILLIS = 200;
+
+  private final ChangePrinter printer = new ChangePrinter(this);
+  private String position = "";
+  private int streams;
+  private long millisLeft;
 
   @Parameters(arity = "0..1", paramLabel = "KIND", description = "Watches only this record kind.")
   private @Nullable String kind;
@@ -41,10 +42,10 @@ public final class WatchVerb extends InspectVerb {
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "2",
-      description = "The polling interval. Default: ${DEFAULT-VALUE}")
+      description = "The interval, if it has to poll. Default: ${DEFAULT-VALUE}")
   private int seconds = 2;
 
-  @Option(names = "--times", paramLabel = "N", description = "Exits after this many polls.")
+  @Option(names = "--times", paramLabel = "N", description = "Exits after the time of N polls.")
   private int times = Integer.MAX_VALUE;
 
   public WatchVerb(StorageCatalog catalog) {
@@ -63,45 +64,65 @@ public final class WatchVerb extends InspectVerb {
           spec().commandLine(),
           "--seconds and --times must be 1 or more; got " + seconds + ", " + times);
     }
-    int status = super.call();
-    for (int polls = 1; polls < times && !out().checkError(); polls++) {
-      TimeUnit.SECONDS.sleep(seconds);
-      status = super.call();
+    millisLeft = TimeUnit.SECONDS.toMillis(Math.min((times - 1L) * seconds, Integer.MAX_VALUE));
+    while (true) {
+      boolean streamed = source.isMaster() && stream();
+      if (!streamed) {
+        position = "";
+        super.call();
+      }
+      if (millisLeft <= 0 || out().checkError()) {
+        return ExitStatus.OK.status();
+      }
+      long pause = Math.min(millisLeft, streamed ? RECONNECT_MILLIS : seconds * 1000L);
+      TimeUnit.MILLISECONDS.sleep(pause);
+      millisLeft -= pause;
     }
-    return status;
+  }
+
+  /** Follows one stream until it breaks or time is up; false if there was none to follow. */
+  private boolean stream() throws CannotRunException, InterruptedException {
+    String path = "/watch" + checkedSelection().kind().map(only -> "?kind=" + only).orElse("");
+    Optional<InputStream> opened = source.client().events(path, position, streams++);
+    if (opened.isEmpty()) {
+      return false;
+    }
+    CompletableFuture<Boolean> timeUp = new CompletableFuture<>();
+    Long since = null; // the time counts from the first update
+    try (InputStream in = opened.get()) {
+      EventReader events = new EventReader(in, printer);
+      position = events.advance();
+      since = System.nanoTime();
+      timeUp.completeOnTimeout(true, millisLeft, TimeUnit.MILLISECONDS).thenRun(() -> close(in));
+      while (!out().checkError()) {
+        position = events.advance();
+      }
+    } catch (IOException e) {
+      if (!timeUp.isDone()) {
+        spec().commandLine().getErr().println("registrar watch: reconnecting: " + e.getMessage());
+      }
+    }
+    millisLeft -= since == null ? 0 : (System.nanoTime() - since) / 1_000_000;
+    return since != null;
+  }
+
+  private static void close(InputStream in) {
+    try {
+      in.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot close the connection", e);
+    }
   }
 
   @Override
   ExitStatus print(Found found) throws StorageException {
-    long now = found.snapshot().version();
-    if (now == version) {
-      return ExitStatus.OK;
-    }
-    TreeSet<RecordKey> gone = new TreeSet<>(known.keySet());
-    for (Optional<StoredRecord> next = found.next(); next.isPresent(); next = found.next()) {
-      StoredRecord record = next.get();
-      gone.remove(record.key());
-      Digest digest = Digest.of(record.key(), record.value());
-      Digest before = known.put(record.key(), digest);
-      if (version >= 0 && !digest.equals(before)) {
-        printChange(now, before == null ? "+" : "*", record.key(), SnapshotFile.line(record));
+    if (found.snapshot().version() != printer.version) {
+      printer.reset();
+      for (Optional<StoredRecord> next = found.next(); next.isPresent(); next = found.next()) {
+        printer.put(next.get());
       }
+      printer.commit(found.snapshot().version());
     }
-    for (RecordKey key : gone) {
-      known.remove(key);
-      printChange(now, "-", key, SnapshotFile.line(new StoredRecord(key, new byte[0])));
-    }
-    version = now;
     return ExitStatus.OK;
-  }
-
-  private void printChange(long now, String change, RecordKey key, String line) {
-    if (form() == OutputForm.JSON) {
-      out()
-          .println(
-              "{\"version\":" + now + ",\"change\":\"" + change + "\",\"record\":" + line + "}");
-    } else {
-      out().println(now + " " + change + " " + key);
-    }
   }
 }

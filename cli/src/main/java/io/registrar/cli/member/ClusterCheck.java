@@ -46,7 +46,7 @@ final class ClusterCheck {
     }
     String trouble = master.status().path("trouble").asText();
     if (!trouble.isEmpty()) {
-      found.add("the master at " + master.address() + " cannot become a standby: " + trouble);
+      found.add("the master at " + master.address() + " is not ready to take over: " + trouble);
     }
     Duration clock = cluster.clockOffset(master);
     if (clock.abs().compareTo(MAX_CLOCK_SKEW.plus(cluster.clockErrorBound(master))) > 0) {

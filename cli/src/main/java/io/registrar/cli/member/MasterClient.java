@@ -33,11 +33,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** [Internal] An HTTP client for a master. Follows a standby's redirect to the leader. */
 public final class MasterClient {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration MISSED_HEARTBEATS = Duration.ofSeconds(15);
   private static final int TEMPORARY_REDIRECT = 307;
   private static final int UNAUTHORIZED = 401;
   private static final int MAX_REDIRECTS = 5;
@@ -176,6 +178,34 @@ public final class MasterClient {
               + "); is it running, and is --master=URL its address?",
           e);
     }
+  }
+
+  /**
+   * Opens a stream of server-sent events at the first master that offers one.
+   *
+   * @param position the id of the last event seen, or empty
+   * @param turn which master to begin with, so that one that hangs is left behind
+   * @return empty if none does; an ordinary request then tells whether something is wrong
+   */
+  public Optional<InputStream> events(String path, String position, int turn)
+      throws InterruptedException {
+    Map<String, String> headers = position.isEmpty() ? Map.of() : Map.of("Last-Event-ID", position);
+    Call call = new Call("GET", path, BodyPublishers.noBody(), CONNECT_TIMEOUT, headers);
+    for (int n = 0; n < masters.size(); n++) {
+      URI at = masters.get((turn + n) % masters.size());
+      try {
+        HttpResponse<InputStream> response =
+            follow(at, call, BodyHandlers.ofInputStream(), InputStream::close);
+        String type = response.headers().firstValue("Content-Type").orElse("");
+        if (response.statusCode() == 200 && type.startsWith("text/event-stream")) {
+          return Optional.of(new IdleTimeoutStream(response.body(), MISSED_HEARTBEATS));
+        }
+        response.body().close();
+      } catch (IOException e) {
+        LoggerFactory.getLogger(MasterClient.class).debug("no stream from {}", at, e);
+      }
+    }
+    return Optional.empty();
   }
 
   private CannotRunException truncated(@Nullable UncheckedIOException cause) {

@@ -3,6 +3,7 @@ package io.registrar.example.master;
 import io.registrar.Registrar;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.HttpServer;
+import io.registrar.example.master.http.WatchFeed;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
@@ -32,6 +33,7 @@ final class Master implements AutoCloseable {
 
   private final MasterFlags flags;
   private final HttpServer http;
+  private final WatchFeed feed;
   private final LastHour lastHour;
   private final Leader leader;
   private final AgentReregistration agentReregistration;
@@ -49,6 +51,7 @@ final class Master implements AutoCloseable {
   Master(
       MasterFlags flags,
       HttpServer http,
+      WatchFeed feed,
       LastHour lastHour,
       Leader leader,
       AgentReregistration agentReregistration,
@@ -58,6 +61,7 @@ final class Master implements AutoCloseable {
       MasterRole masterRole) {
     this.flags = flags;
     this.http = http;
+    this.feed = feed;
     this.lastHour = lastHour;
     this.leader = leader;
     this.agentReregistration = agentReregistration;
@@ -80,6 +84,7 @@ final class Master implements AutoCloseable {
     open.push(() -> elector.thenAccept(LeaderElector::close));
     URI address = listen();
     open.push(http);
+    open.push(feed);
     open.push(lastHour.begin(leads));
     URI advertised = flags.election().advertised(flags.ip(), address.getPort());
     masterRole.setAddress(advertised);
@@ -164,6 +169,7 @@ final class Master implements AutoCloseable {
     @Override
     public void standBy() {
       leader.standsBy(new Standby(elector.join()));
+      feed.serve(elector.join(), storage.canBeFollowed());
       masterRole.roleChanged();
       roleListener.standsBy(address);
       begun.complete(null);
@@ -173,6 +179,7 @@ final class Master implements AutoCloseable {
     public void startLeading(Registrar registrar) {
       agentReregistration.begin(registrar, flags.failover());
       leader.leads(registrar);
+      feed.serve(elector.join(), true);
       storageSwitch.startedLeading();
       masterRole.roleChanged();
       leads.complete(registrar.registry());

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +128,9 @@ class AccessMatrixTest {
         HttpRequest.newBuilder(URI.create(master.address() + target))
             .method(method, BodyPublishers.noBody());
     keys.header(caller).ifPresent(header -> request.header("Authorization", header));
-    return HTTP.send(request.build(), BodyHandlers.discarding()).statusCode();
+    HttpResponse<InputStream> response = HTTP.send(request.build(), BodyHandlers.ofInputStream());
+    response.body().close(); // one of them never ends
+    return response.statusCode();
   }
 
   private static JsonNode document() throws Exception {

@@ -124,6 +124,11 @@ final class Browser implements AutoCloseable {
     tell("Network.setExtraHTTPHeaders", Map.of("headers", headers));
   }
 
+  /** From now on requests for these URLs fail. */
+  void block(String... patterns) {
+    tell("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
+  }
+
   /** How large the page is from now on. */
   void resize(int width, int height) {
     tell(

@@ -49,10 +49,14 @@ class ConsoleTest {
   }
 
   private static void register(String id, String hostname, String rack) {
+    register(id, hostname, rack, 201);
+  }
+
+  private static void register(String id, String hostname, String rack, int status) {
     String body =
         "{\"hostname\":\"%s\",\"port\":5051,\"attributes\":{\"rack\":\"%s\"}}"
             .formatted(hostname, rack);
-    assertThat(leader.put("/agent?id=" + query(id), body).status()).isEqualTo(201);
+    assertThat(leader.put("/agent?id=" + query(id), body).status()).isEqualTo(status);
   }
 
   private static String query(String text) {
@@ -104,6 +108,27 @@ class ConsoleTest {
     assertThat(browser.run("document.activeElement.name").asText()).isEqualTo("search");
     browser.open(leader.address() + "/#/agents?attribute=rack%3Dr1&machine=HOST-1");
     browser.awaitText("1–3 of 3");
+  }
+
+  @Test
+  void aChangeShowsWithoutPollingAndAlsoWithoutAStream() {
+    browser.open(leader.address() + "/?#/agents/agent-60");
+    browser.awaitText("Agent history");
+    browser.run(
+        """
+        window.later = setTimeout;
+        window.setTimeout = (task, millis) => millis > 1000 ? 0 : later(task, millis);
+        """);
+    for (String rack : List.of("first", "second")) { // one poll may have been scheduled already
+      register("agent-60", "host-4", rack, 200);
+      browser.awaitText("rack=" + rack);
+    }
+    browser.block("*/watch*");
+    browser.open(leader.address() + "/#/agents/agent-60");
+    browser.awaitText("Agent history");
+    register("agent-60", "host-4", "r0", 200);
+    browser.awaitText("rack=r0");
+    browser.block();
   }
 
   @Test

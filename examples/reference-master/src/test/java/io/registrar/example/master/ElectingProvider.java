@@ -1,6 +1,7 @@
 package io.registrar.example.master;
 
 import io.registrar.memory.InMemoryStorageProvider;
+import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
@@ -34,7 +35,8 @@ final class ElectingProvider implements StorageProvider {
   private final FakeElection election = new FakeElection();
   private final AtomicReference<CountDownLatch> gate = new AtomicReference<>(new CountDownLatch(0));
   private final AtomicBoolean away = new AtomicBoolean();
-  private final Storage shared;
+  private volatile Storage shared;
+  private volatile boolean followable;
 
   ElectingProvider() throws StorageException {
     StorageProvider memory = new InMemoryStorageProvider();
@@ -42,6 +44,13 @@ final class ElectingProvider implements StorageProvider {
         memory.open(
             StorageSettings.read(memory, RegistryName.DEFAULT, Path.of("."), Map.of()),
             Duration.ofSeconds(1));
+  }
+
+  /** Lets standbys follow its commits. */
+  ElectingProvider followable() throws StorageException {
+    shared = new SharedMemory().open();
+    followable = true;
+    return this;
   }
 
   /** Who leads. */
@@ -98,7 +107,9 @@ final class ElectingProvider implements StorageProvider {
 
     @Override
     public Set<Capability> capabilities() {
-      return Set.of(Capability.SHARED, Capability.ELECTION);
+      return followable
+          ? Set.of(Capability.SHARED, Capability.ELECTION, Capability.CHANGES)
+          : Set.of(Capability.SHARED, Capability.ELECTION);
     }
 
     @Override

@@ -47,7 +47,9 @@ public record ElectionFlags(
           65_535);
   static final StorageOption<Duration> COPY_AGE =
       StorageOption.duration(
-              "standby_copy_age", "Age at which a read refreshes a standby's copy of the records.")
+              "standby_copy_age",
+              "Age at which a read or a watch refreshes a standby's copy, if following the storage"
+                  + " has not.")
           .orElse("5secs");
 
   static final StorageOption<AfterLostLead> AFTER_LOST_LEAD =

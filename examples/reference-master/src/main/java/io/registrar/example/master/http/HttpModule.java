@@ -33,6 +33,7 @@ public final class HttpModule extends AbstractModule {
           ClockResource.class,
           RegistryResource.class,
           SnapshotResource.class,
+          WatchResource.class,
           MigrateResource.class,
           HistoryResource.class,
           HealthResource.class,

@@ -66,7 +66,7 @@ final class SnapshotResource implements Resource {
         : leader.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
   }
 
-  private static Selection selection(Query query) {
+  static Selection selection(Query query) {
     try {
       return new Selection(query.find("kind"), query.find("id"));
     } catch (IllegalArgumentException e) {

@@ -148,7 +148,7 @@ final class StatusResource implements Resource {
   }
 
   /** Empty while the storage is empty or out of reach. */
-  private Optional<String> registryId() {
+  Optional<String> registryId() {
     Optional<Registrar> leads = leader.registrar();
     Optional<Storage> storage = storageInfo.storage();
     if (leads.isEmpty() && storage.isEmpty()) {
