@@ -53,6 +53,11 @@ final class ElectingProvider implements StorageProvider {
     return this;
   }
 
+  /** From now on masters read what the other has, as after a restore. */
+  void replaceWith(ElectingProvider other) {
+    shared = other.shared;
+  }
+
   /** Who leads. */
   FakeElection election() {
     return election;

@@ -108,8 +108,9 @@ class WatchEndpointTest {
   }
 
   @Test
-  void aStandbyServesAStreamFromAStorageThatCannotBeFollowed() throws Exception {
-    StorageCatalog storages = StorageCatalog.of(List.of(new ElectingProvider()));
+  void aStandbyThatMustReadAnewStreamsTooAndSaysWhenTheRegistryWentBack() throws Exception {
+    ElectingProvider storage = new ElectingProvider();
+    StorageCatalog storages = StorageCatalog.of(List.of(storage));
     String[] flags = {"--registry=electing", "--standby_copy_age=50ms"};
     RunningMaster leader = keep(RunningMaster.start(storages, flags)).awaitLeads();
     WatchClient client =
@@ -117,6 +118,13 @@ class WatchEndpointTest {
     client.update();
     leader.put("/agents/a", AGENT);
     assertThat(heads(client.update())).containsExactly("put agent a", "commit");
+
+    ElectingProvider earlier = new ElectingProvider();
+    keep(RunningMaster.start(StorageCatalog.of(List.of(earlier)), flags)).awaitLeads();
+    storage.replaceWith(earlier);
+    List<String> back = client.update();
+    assertThat(heads(back)).containsExactly("reset", "commit");
+    assertThat(back.get(0)).contains("'wentBack':true");
   }
 
   @Test
