@@ -11,8 +11,8 @@ import io.registrar.spi.Patience;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.Selection;
 import io.registrar.watch.internal.WatchLoop;
+import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -204,7 +204,7 @@ public final class Registrar implements AutoCloseable {
    * closed or this registrar has ended. To go on after that, use {@code LeaderElector.watch}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(status.latest, () -> {}, Selection.of(type), listener);
+    return WatchLoop.start(status.latest, () -> {}, WatchedRecords.of(type), listener);
   }
 
   /**

@@ -9,7 +9,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.Selection;
+import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,12 +109,12 @@ public final class LeaderElector implements AutoCloseable {
    * when they have changed, at most once per {@link LeaderOptions#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return standby.watch(Selection.of(type), listener);
+    return standby.watch(WatchedRecords.of(type), listener);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return standby.watch(Selection.ALL, listener);
+    return standby.watch(WatchedRecords.ALL, listener);
   }
 
   /**

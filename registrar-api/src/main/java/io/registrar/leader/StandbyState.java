@@ -8,8 +8,8 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry;
-import io.registrar.watch.internal.Selection;
 import io.registrar.watch.internal.WatchLoop;
+import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -144,7 +144,7 @@ final class StandbyState {
     return missing ? "it has no copy of the records yet" : "";
   }
 
-  <V> Watch watch(Selection<V> selection, Consumer<Watch.Update<V>> listener) {
+  <V> Watch watch(WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
     return WatchLoop.start(latest, this::refreshForListener, selection, listener);
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -108,8 +109,11 @@ class RollingUpgradeTest {
       versions.add(earlier);
       masters.add(start(place, storage));
     }
-    ExecutorService agents = Executors.newSingleThreadExecutor();
+    ExecutorService agents = Executors.newFixedThreadPool(2);
+    AtomicBoolean listening = new AtomicBoolean(true);
     try {
+      AgentMirror mirror = new AgentMirror(ports);
+      Future<Void> listener = agents.submit(() -> mirror.followWhile(listening::get));
       AtomicBoolean enough = new AtomicBoolean();
       Future<Integer> worst = agents.submit(() -> comeAndGoUntil(enough));
       awaitLeader(storage);
@@ -124,12 +128,29 @@ class RollingUpgradeTest {
       enough.set(true);
       assertThat(worst.get()).isZero();
       assertThat(fleet("--check")).isZero();
+      Deadline.after(Duration.ofMinutes(1))
+          .await("the listener has every agent", () -> mirror.agents().equals(agentsNow()));
+      assertThat(mirror.agents()).isNotEmpty();
+      assertThat(listener).isNotDone();
     } finally {
+      listening.set(false);
       agents.shutdownNow();
       for (RunningProgram master : masters) {
         master.close();
       }
     }
+  }
+
+  /** What a listener gets that starts afresh. */
+  private Map<String, String> agentsNow() {
+    AgentMirror fresh = new AgentMirror(ports);
+    Deadline deadline = Deadline.after(Duration.ofMinutes(1));
+    try {
+      fresh.followWhile(() -> fresh.updates() == 0 && !deadline.hasPassed());
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+    return fresh.agents();
   }
 
   private RunningProgram start(int place, StorageFlags storage) throws IOException {

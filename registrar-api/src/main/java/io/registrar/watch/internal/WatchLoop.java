@@ -26,7 +26,7 @@ public final class WatchLoop<V> implements Watch {
 
   private final LatestRegistry latest;
   private final Runnable refresh;
-  private final Selection<V> selection;
+  private final WatchedRecords<V> selection;
   private final Consumer<Update<V>> listener;
   private volatile boolean closed;
 
@@ -40,7 +40,7 @@ public final class WatchLoop<V> implements Watch {
   private WatchLoop(
       LatestRegistry latest,
       Runnable refresh,
-      Selection<V> selection,
+      WatchedRecords<V> selection,
       Consumer<Update<V>> listener) {
     this.latest = latest;
     this.refresh = refresh;
@@ -54,7 +54,7 @@ public final class WatchLoop<V> implements Watch {
   public static <V> Watch start(
       LatestRegistry latest,
       Runnable refresh,
-      Selection<V> selection,
+      WatchedRecords<V> selection,
       Consumer<Update<V>> listener) {
     WatchLoop<V> loop = new WatchLoop<>(latest, refresh, selection, listener);
     Daemons.start("registrar-watch", loop::run);
@@ -82,10 +82,10 @@ public final class WatchLoop<V> implements Watch {
   private void step() throws InterruptedException {
     try {
       State now = unseen();
-      if (now == null) {
-        refresh.run();
-      } else {
+      if (now != null) {
         deliver(now);
+      } else if (!(listener instanceof OnDemand demand) || demand.isInDemand()) {
+        refresh.run();
       }
       failing = false;
     } catch (Throwable e) {

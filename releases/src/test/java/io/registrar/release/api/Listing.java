@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 
 /** The promised signatures of all releases, sorted, one a line. It only grows. */
 final class Listing {
-  private static final Pattern INTERNAL = Pattern.compile("io\\.registrar\\.(disk\\.|watch\\.)?internal\\.");
+  private static final Pattern INTERNAL =
+      Pattern.compile("io\\.registrar\\.(disk\\.|watch\\.)?internal\\.");
 
   private final Set<String> lines;
 

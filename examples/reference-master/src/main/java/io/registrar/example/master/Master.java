@@ -169,7 +169,7 @@ final class Master implements AutoCloseable {
     @Override
     public void standBy() {
       leader.standsBy(new Standby(elector.join()));
-      feed.serve(elector.join(), storage.canBeFollowed());
+      feed.serve(elector.join());
       masterRole.roleChanged();
       roleListener.standsBy(address);
       begun.complete(null);
@@ -179,7 +179,7 @@ final class Master implements AutoCloseable {
     public void startLeading(Registrar registrar) {
       agentReregistration.begin(registrar, flags.failover());
       leader.leads(registrar);
-      feed.serve(elector.join(), true);
+      feed.serve(elector.join());
       storageSwitch.startedLeading();
       masterRole.roleChanged();
       leads.complete(registrar.registry());

@@ -5,7 +5,6 @@ import io.registrar.example.master.flag.WorkDirectory;
 import io.registrar.example.master.metric.MasterGauges;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Capability;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import jakarta.inject.Inject;
@@ -87,11 +86,5 @@ final class MasterStorage implements StorageSource {
               + name
               + " elect a leader, whose address must be reachable");
     }
-  }
-
-  /** Whether a standby learns of changes without reading all records again. */
-  boolean canBeFollowed() {
-    Storage open = storageInfo.storage().orElseThrow();
-    return open instanceof MergedChanges || open.capabilities().contains(Capability.CHANGES);
   }
 }

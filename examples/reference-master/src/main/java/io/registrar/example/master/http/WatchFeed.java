@@ -5,6 +5,7 @@ import io.registrar.record.Digest;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;
+import io.registrar.watch.internal.OnDemand;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -13,12 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The master's one {@link Watch}, which all streams of {@code /watch} share. Thread-safe. */
 @Singleton
-public final class WatchFeed implements AutoCloseable {
+public final class WatchFeed implements Consumer<Watch.Update<byte[]>>, OnDemand, AutoCloseable {
   private static final int MAX_STREAMS = 128;
   private static final String NO_ID = "unknown";
 
@@ -31,8 +33,6 @@ public final class WatchFeed implements AutoCloseable {
   private @Nullable LeaderElector elector;
   private @Nullable Watch watch;
   private volatile @Nullable Latest latest;
-  private int watches;
-  private boolean always;
   private boolean closed;
 
   /**
@@ -57,15 +57,17 @@ public final class WatchFeed implements AutoCloseable {
     this.status = status;
   }
 
-  /**
-   * Called when the master takes a role.
-   *
-   * @param unasked whether to watch without a stream, so that another master's clients can resume
-   */
-  public synchronized void serve(LeaderElector source, boolean unasked) {
-    elector = source;
-    always = unasked;
-    adjust();
+  /** Watches even without a stream, so that another master's clients can resume. Idempotent. */
+  public synchronized void serve(LeaderElector source) {
+    if (watch == null && !closed) {
+      elector = source;
+      watch = source.watchAll(this);
+    }
+  }
+
+  @Override
+  public synchronized boolean isInDemand() {
+    return !streams.isEmpty();
   }
 
   /** Admits a stream, given as the action that ends it at once. */
@@ -75,12 +77,10 @@ public final class WatchFeed implements AutoCloseable {
       throw new RequestException(503, "this master " + why + "; ask another, or poll");
     }
     streams.add(stream);
-    adjust();
   }
 
   synchronized void leave(Runnable stream) {
     streams.remove(stream);
-    adjust();
   }
 
   /** The latest state, once it is wanted or time is up; null if there is none, or at shutdown. */
@@ -106,32 +106,23 @@ public final class WatchFeed implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    adjust();
+    latest = null;
+    if (watch != null) {
+      watch.close();
+    }
     notifyAll();
     streams.forEach(Runnable::run);
   }
 
-  private void adjust() {
-    boolean wanted = !closed && (always || !streams.isEmpty());
-    if (wanted && watch == null && elector != null) {
-      int number = watches;
-      watch = elector.watchAll(update -> take(number, update));
-    } else if (!wanted && watch != null) {
-      watch.close();
-      watch = null;
-      watches++; // disowns an update that is under way
-      latest = null;
-    }
-  }
-
-  private void take(int number, Watch.Update<byte[]> update) {
+  @Override
+  public void accept(Watch.Update<byte[]> update) {
     Latest last = latest;
     Registry now = update.registry();
     boolean goesOn = last != null && !update.wentBack();
     String known = last != null && last.registry().epoch() == now.epoch() ? last.id() : NO_ID;
     String id = goesOn && !known.equals(NO_ID) ? known : status.registryId().orElse(NO_ID);
     synchronized (this) {
-      if (number != watches) {
+      if (closed) {
         return;
       } else if (last != null && goesOn && update.changes().size() <= RecentKeys.MAX_KEYS) {
         recent.add(last.position(), update.changes().stream().map(Watch.Change::key).toList());

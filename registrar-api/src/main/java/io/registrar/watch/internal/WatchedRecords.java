@@ -16,15 +16,16 @@ import java.util.function.BiFunction;
  *
  * @param differences the selected keys on which two sets of records differ
  */
-public record Selection<V>(
+public record WatchedRecords<V>(
     BiFunction<Records, Records, Iterator<RecordKey>> differences,
     BiFunction<Records, RecordKey, Optional<V>> value) {
   /** The records of every kind, as they are stored. */
-  public static final Selection<byte[]> ALL = new Selection<>(Records::differences, Records::bytes);
+  public static final WatchedRecords<byte[]> ALL =
+      new WatchedRecords<>(Records::differences, Records::bytes);
 
-  public static <V> Selection<V> of(RecordType<V> type) {
+  public static <V> WatchedRecords<V> of(RecordType<V> type) {
     String kind = Objects.requireNonNull(type, "type").kind();
-    return new Selection<>(
+    return new WatchedRecords<>(
         (after, before) -> after.differences(before, kind),
         (records, key) -> records.get(type, key.id()));
   }
