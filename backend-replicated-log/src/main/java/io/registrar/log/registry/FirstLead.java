@@ -45,6 +45,11 @@ final class FirstLead {
 
   /** Whether this member is the only voter of a log that was filled and never led. */
   boolean isPending(Deadline deadline) throws UnavailableException {
+    return isAloneAndUnled(deadline) && stateMachine.version() > 0;
+  }
+
+  /** As {@link #isPending}, but the log may be empty. If true, all of it has been applied. */
+  boolean isAloneAndUnled(Deadline deadline) throws UnavailableException {
     boolean alone =
         log.status().base().filter(base -> base.membership().voters().size() == 1).isPresent();
     if (!alone || stateMachine.wasLed()) {
@@ -60,7 +65,7 @@ final class FirstLead {
     } catch (ReplicaEndedException e) {
       throw new UnavailableException("the log cannot be read: " + e.getMessage(), e);
     }
-    return stateMachine.version() > 0 && !stateMachine.wasLed();
+    return !stateMachine.wasLed();
   }
 
   /**

@@ -111,7 +111,8 @@ final class LogStorage implements Storage, MembershipAdmin {
     Bytes name = Bytes.of(owner.getBytes(StandardCharsets.UTF_8));
     while (true) {
       firstLead.await(gate::isClosed, deadline);
-      CallResult result = await("acquire", log.beginEpoch(name, epochFloor(floor)), deadline);
+      CallResult result =
+          await("acquire", log.beginEpoch(name, epochFloor(floor, deadline)), deadline);
       stateMachine.requireReadable();
       if (result.isDone()) {
         AppliedState fence = stateMachine.takeFence(result.epoch());
@@ -132,8 +133,8 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   /** A resumed import skips an epoch too, as {@link RegistryStateMachine#wasLed} expects. */
-  private long epochFloor(Floor floor) {
-    boolean fills = floor.epoch() > 0 && !stateMachine.wasLed();
+  private long epochFloor(Floor floor, Deadline deadline) throws UnavailableException {
+    boolean fills = floor.epoch() > 0 && firstLead.isAloneAndUnled(deadline);
     return fills ? Math.max(floor.epoch(), stateMachine.epoch() + 1) : floor.epoch();
   }
 

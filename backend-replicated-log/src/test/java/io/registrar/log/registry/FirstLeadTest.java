@@ -115,8 +115,9 @@ class FirstLeadTest {
 
   @Test
   void neitherAResumedImportNorAChangeOfTheHeaderIsALead() throws Exception {
-    restore(1);
-    restore(1);
+    for (int run = 0; run < 100; run++) { // each races with the replay of the log
+      restore(1);
+    }
     try (LogStorage storage = alone(1)) {
       Batch headerOnly = Batch.of(Header.EMPTY).delete(new RecordKey("thing", "none")).build();
       EnsembleTest.lead(storage).commit(headerOnly, CALL);
