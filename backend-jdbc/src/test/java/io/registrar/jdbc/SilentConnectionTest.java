@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections from which nothing comes any more, while the server answers new ones. */
+@Tag("slow")
 class SilentConnectionTest {
   private static final String WAITING =
       "select pid from pg_stat_activity where application_name = 'waiting'";
@@ -33,7 +34,6 @@ class SilentConnectionTest {
         and state = 'idle' and state_change < clock_timestamp() - interval '1 s'
       """;
 
-  @Tag("slow")
   @Test
   void candidateDetectsALostQueryBeforeItsCampaignEnds() throws Exception {
     TestDatabase database = TestDatabase.fresh();
@@ -107,7 +107,6 @@ class SilentConnectionTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aTakeoverThatFindsTheHeadLockedFreesItByAnotherConnection() throws Exception {
     TestDatabase database = TestDatabase.fresh();

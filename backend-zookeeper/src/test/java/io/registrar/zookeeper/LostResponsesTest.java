@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The connection is cut or held back around the request that commits. */
+@Tag("slow")
 class LostResponsesTest {
   /** Enough to settle a doubt, too little to send a commit again, with this session timeout. */
   private static final Duration ONE_REQUEST = Duration.ofSeconds(5);
@@ -156,7 +157,6 @@ class LostResponsesTest {
     assertThat(Registries.commit(session, "a", "2")).isEqualTo(1);
   }
 
-  @Tag("slow")
   @Test
   void manyCutsAtRandom() throws Exception {
     cutAtRandom(6, 42);

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS by ZooKeeper's own client settings, against a server that speaks nothing else. */
+@Tag("slow")
 class TlsTest {
   private static final String PASSWORD = "changeit";
   private static @TempDir Path directory;

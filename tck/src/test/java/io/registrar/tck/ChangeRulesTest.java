@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.tck.plain.FollowedPlainStorageProvider;
 import io.registrar.tck.plain.MergingPlainStorage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules about changes accept a storage that keeps them; the kill matrix has the broken. */
+@Tag("slow")
 class ChangeRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"9.1", "9.2", "5.4", "6.1"})

@@ -14,12 +14,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One member becomes three, then two, while it is written to. */
 @Timeout(240)
+@Tag("slow")
 class GrowthTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final Pace PACE = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));

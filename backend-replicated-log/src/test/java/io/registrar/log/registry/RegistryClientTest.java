@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of a running ensemble of three that was opened by its flags, over mutual TLS. */
 @Timeout(240)
+@Tag("slow")
 class RegistryClientTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final ReplicatedLogStorageProvider PROVIDER = new ReplicatedLogStorageProvider();
@@ -124,7 +125,6 @@ class RegistryClientTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void caAndCertificatesAreRotatedOnline() throws Exception {
     StorageSession session = EnsembleTest.lead(members.get(0));

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verb as an operator starts it: a program of its own, with the storages on its class path. */
+@Tag("slow")
 class TckVerbTest {
   private static final String A_RULE = "rule_2_2_acknowledgedCommitsSurviveSigkillAtOnce";
   private static final long LONGEST_MINUTES = 5;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Members that prove who they are, and those that cannot. */
+@Tag("slow")
 class MutualTlsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
@@ -241,7 +242,6 @@ class MutualTlsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aConnectedMemberIsLockedOutWithItsAuthority() throws IOException {
     for (boolean dials : new boolean[] {true, false}) {

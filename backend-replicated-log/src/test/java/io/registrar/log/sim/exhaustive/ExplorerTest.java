@@ -2,6 +2,7 @@ package io.registrar.log.sim.exhaustive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The true protocol under every order of a few things, as deep as an ordinary build has time for.
  * It goes deeper, and over mutants, in {@code ExhaustiveCampaignTest}.
  */
+@Tag("slow")
 class ExplorerTest {
   @ParameterizedTest
   @CsvSource({"FOUNDED, 5", "LED, 4"})

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its file names, or by the replay, or else by the seed that it names or one soon after. How many
  * seeds it takes from the first one on is the campaign's business ({@link MutantCampaignTest}).
  */
+@Tag("slow")
 class MutantTest {
   private static final Path MUTANTS = Path.of("src/test/resources/mutants");
   private static final Path REPLAYS = Path.of("src/test/resources/replays");

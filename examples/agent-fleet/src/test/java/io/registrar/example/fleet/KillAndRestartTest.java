@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The main promise, from outside: a master that is killed has every acknowledged record after. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class KillAndRestartTest {
   private static final int AGENTS = 600;
   private static final long SEED = 3;
@@ -57,7 +58,6 @@ class KillAndRestartTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aMasterThatIsToldToStopAnswersWhatIsInFlightAndEndsWithZero() throws Exception {
     Path work = directory.resolve("work");
