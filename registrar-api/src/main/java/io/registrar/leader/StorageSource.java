@@ -1,5 +1,6 @@
 package io.registrar.leader;
 
+import io.registrar.internal.StorageLocation;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -8,7 +9,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -58,21 +58,6 @@ public interface StorageSource {
     StorageProvider provider = StorageCatalog.discover().named(name);
     StorageSettings settings =
         StorageSettings.read(provider, RegistryName.DEFAULT, workDirectory, options);
-    return new StorageSource() {
-      @Override
-      public Storage open() throws StorageException {
-        return provider.open(settings, Duration.ofMinutes(1));
-      }
-
-      @Override
-      public void checkTarget() throws IncompatibleException {
-        provider.checkTarget(settings);
-      }
-
-      @Override
-      public boolean mayHoldRegistry() {
-        return provider.mayHoldRegistry(settings);
-      }
-    };
+    return new NamedStorage(new StorageLocation(provider, settings));
   }
 }
