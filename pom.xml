@@ -27,6 +27,7 @@
     <module>backend-zookeeper</module>
     <module>backend-jdbc</module>
     <module>backend-leveldb</module>
+    <module>admin</module>
     <module>cli</module>
     <module>examples</module>
     <module>benchmarks</module>
@@ -149,6 +150,11 @@
       <dependency>
         <groupId>io.registrar</groupId>
         <artifactId>tck-fault</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
+        <artifactId>registrar-admin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -396,6 +402,9 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
               <manifestEntries>
                 <!-- So that a program with modules can name it for good. -->
                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>

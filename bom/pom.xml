@@ -37,6 +37,11 @@
       </dependency>
       <dependency>
         <groupId>io.registrar</groupId>
+        <artifactId>registrar-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
         <artifactId>backend-leveldb</artifactId>
         <version>${project.version}</version>
       </dependency>

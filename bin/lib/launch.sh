@@ -64,7 +64,7 @@ build_if_missing() {
 
 # Whether a source is newer than the last build, which has put the jars into lib anew.
 changed() {
-  [ -n "$(find "$root/$folder/src/main" "$root/registrar-api/src/main" "$root"/tck*/src/main "$root"/backend-*/src/main \
+  [ -n "$(find "$root/$folder/src/main" "$root/registrar-api/src/main" "$root/admin/src/main" "$root"/tck*/src/main "$root"/backend-*/src/main \
     -type f -newer "$target/lib")" ]
 }
 

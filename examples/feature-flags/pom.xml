@@ -24,6 +24,10 @@
       <groupId>io.registrar</groupId>
       <artifactId>registrar-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.registrar</groupId>
+      <artifactId>registrar-admin</artifactId>
+    </dependency>
     <!-- Storages are found on the class path: nothing here is compiled against one. -->
     <dependency>
       <groupId>io.registrar</groupId>
@@ -49,7 +53,7 @@
     <dependency>
       <groupId>io.registrar</groupId>
       <artifactId>backend-jdbc</artifactId>
-      <scope>test</scope>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.registrar</groupId>

@@ -23,6 +23,10 @@
       <groupId>io.registrar</groupId>
       <artifactId>registrar-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.registrar</groupId>
+      <artifactId>registrar-admin</artifactId>
+    </dependency>
     <!-- Storages are found on the class path: nothing here is compiled against one. -->
     <dependency>
       <groupId>io.registrar</groupId>
@@ -58,20 +62,8 @@
       <artifactId>javalin</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.springframework.security</groupId>
-      <artifactId>spring-security-crypto</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

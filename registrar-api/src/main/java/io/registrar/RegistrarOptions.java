@@ -111,9 +111,10 @@ public final class RegistrarOptions {
   }
 
   /** Internal, and not promised: how an elector learns of each state that this process sees. */
-  public RegistrarOptions publishingTo(LatestRegistry latest) {
+  public RegistrarOptions publishingTo(LatestRegistry latest, RegistrarObserver observer) {
     Builder publishing = settings.copy();
     publishing.latest = latest;
+    publishing.observer(observer);
     return publishing.build();
   }
 

@@ -2,6 +2,7 @@ package io.registrar.internal;
 
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import java.util.Optional;
 
 /**
  * Where a registry is stored.
@@ -10,6 +11,11 @@ import io.registrar.spi.StorageSettings;
  * @param settings what to open in it
  */
 public record StorageLocation(StorageProvider provider, StorageSettings settings) {
+  /** Where a source says that its storage is, if it says so. */
+  public static Optional<StorageLocation> of(Object source) {
+    return source instanceof Source known ? Optional.of(known.location()) : Optional.empty();
+  }
+
   /** A source of a storage that can tell operators where it is. */
   public interface Source {
     StorageLocation location();

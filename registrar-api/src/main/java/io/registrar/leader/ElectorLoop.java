@@ -7,6 +7,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.StorageLocation;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
 import io.registrar.spi.Election;
@@ -59,6 +60,7 @@ final class ElectorLoop {
     this.registrarOptions = standby.options();
     this.listener = listener;
     this.standby = standby;
+    standby.tap().locate(StorageLocation.of(source), registrarOptions);
     this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
   }
 
@@ -217,6 +219,7 @@ final class ElectorLoop {
     OpenStorage opened =
         stepDownSignal.interruptibly(() -> OpenStorage.open(source, registrarOptions));
     standby.opened(opened);
+    standby.tap().opened(opened.storage());
     return opened;
   }
 
@@ -227,7 +230,7 @@ final class ElectorLoop {
       return Optional.empty();
     }
     Election election = storage.election().get();
-    election.announce(standby.self());
+    standby.tap().announceTo(election);
     warning.retrying();
     Leadership won = win(storage, election);
     ElectionLease lease =
@@ -266,7 +269,10 @@ final class ElectorLoop {
     standsBy = false;
     long begun = System.nanoTime();
     try {
+      standby.tap().terms().begin();
+      standby.tap().changed();
       TermEnd why = now.serve();
+      standby.tap().terms().end(why.reason());
       backoff.led(System.nanoTime() - begun);
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
         follow(now.move().orElseThrow(), registrar.registry().records());
@@ -301,6 +307,7 @@ final class ElectorLoop {
   private void standBy() {
     if (!standsBy) {
       standsBy = true;
+      standby.tap().terms().standBy();
       listener.standBy();
     }
   }

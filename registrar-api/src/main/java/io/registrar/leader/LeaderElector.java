@@ -4,13 +4,17 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistryMove;
+import io.registrar.leader.internal.ElectorTap;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -115,6 +119,26 @@ public final class LeaderElector implements AutoCloseable {
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
     return standby.watch(WatchedRecords.ALL, listener);
+  }
+
+  /**
+   * The members of the storage, to list or change them; empty if it has none, or is not open. Ask
+   * again for each use, because the elector may reopen the storage. Does not block.
+   */
+  public Optional<MembershipAdmin> membership() {
+    return standby
+        .storage()
+        .map(open -> open.storage() instanceof MembershipAdmin members ? members : null);
+  }
+
+  /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
+  public Map<String, Long> storageGauges() {
+    return standby.storage().map(open -> open.storage().gauges()).orElse(Map.of());
+  }
+
+  /** Internal, and not promised: what the metrics and the admin port attach to. */
+  public ElectorTap tap() {
+    return standby.tap();
   }
 
   /**

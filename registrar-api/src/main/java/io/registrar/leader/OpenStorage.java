@@ -90,6 +90,10 @@ final class OpenStorage implements AutoCloseable {
     }
   }
 
+  Storage storage() {
+    return storage;
+  }
+
   RegistrarOptions options() {
     return options;
   }

@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RecoveryException;
 import io.registrar.RegistrarOptions;
+import io.registrar.leader.internal.ElectorTap;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.StorageException;
@@ -33,6 +34,7 @@ final class StandbyState {
   private final CachedValue<Optional<Candidate>> leader;
   private final LatestRegistry latest = new LatestRegistry();
   private final RegistrarOptions options;
+  private final ElectorTap tap;
   private final Duration copyAge;
 
   // Lets one caller read at a time. What it reads arrives in the latest registry.
@@ -44,7 +46,8 @@ final class StandbyState {
     RegistrarOptions registrar = options.registrar();
     this.self = new Candidate(registrar.master().id(), registrar.master().address());
     this.leader = new CachedValue<>(this::queryLeader, LEADER_AGE);
-    this.options = registrar.publishingTo(latest);
+    this.tap = new ElectorTap(registrar, options.copyAge());
+    this.options = registrar.publishingTo(latest, tap.observers());
     this.copyAge = options.copyAge();
     this.versionRead = new CachedValue<>(this::read, copyAge);
   }
@@ -52,6 +55,10 @@ final class StandbyState {
   /** The options with which everything that is read or committed becomes this master's copy. */
   RegistrarOptions options() {
     return options;
+  }
+
+  ElectorTap tap() {
+    return tap;
   }
 
   /** This master, as it stands for election. */
@@ -99,6 +106,7 @@ final class StandbyState {
 
   /** Closes the storage permanently. */
   void close() {
+    tap.closing().complete(null);
     synchronized (this) {
       closed = true;
     }

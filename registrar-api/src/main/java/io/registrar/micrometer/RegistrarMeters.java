@@ -2,26 +2,26 @@ package io.registrar.micrometer;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.failover.FailoverStatus;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
+import io.registrar.micrometer.internal.ElectorMeters;
+import io.registrar.micrometer.internal.Gauges;
+import io.registrar.snapshot.BackupOptions;
 import io.registrar.spi.Storage;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
- * [For embedders] Meters of a registrar, its storage and its failover, under the names that the
- * reference master has. Register it as the registrar's observer, and have it watch the rest:
+ * [For embedders] The meters that the shipped alerts and dashboard use, in a Micrometer registry of
+ * your own. Register it as the registrar's observer, and have it watch the rest:
  *
  * <pre>{@code
  * RegistrarMeters meters = new RegistrarMeters(meterRegistry);
@@ -33,14 +33,27 @@ import java.util.function.ToDoubleFunction;
  * served a read. Thread-safe.
  */
 public final class RegistrarMeters implements RegistrarObserver {
+  private static final Duration[] COMMIT_BUCKETS =
+      IntStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
+
   private final MeterRegistry meters;
+  private final Gauges gauges;
   private final Timer fetches;
   private final Timer stores;
+  private final Timer commits;
   private final DistributionSummary batches;
+  private final Counter operations;
+  private final Counter unchanged;
+  private final Counter refused;
+  private final Counter records;
+  private final Counter bytes;
 
   /** Registers the meters in the given registry. */
   public RegistrarMeters(MeterRegistry meters) {
     this.meters = meters;
+    this.gauges = new Gauges(meters);
     this.fetches =
         Timer.builder("registrar.state.fetch")
             .description("How long recoveries took to read the registry.")
@@ -49,6 +62,18 @@ public final class RegistrarMeters implements RegistrarObserver {
         Timer.builder("registrar.state.store")
             .description("How long commits took.")
             .register(meters);
+    this.commits =
+        Timer.builder("registrar.commit")
+            .description("How long commits took; a histogram, for percentiles over any time.")
+            .serviceLevelObjectives(COMMIT_BUCKETS)
+            .register(meters);
+    this.operations = counter("registrar.operations", "Operations that were answered.");
+    this.unchanged = counter("registrar.operations.unchanged", "Operations that changed nothing.");
+    this.refused = counter("registrar.operations.refused", "Operations that were refused.");
+    this.records = counter("registrar.records.written", "Records put or deleted.");
+    this.bytes = counter("registrar.written.bytes", "Bytes of the batches that were written.");
+    // A counter that appears with its first failure shows no rate.
+    Arrays.stream(Failure.values()).forEach(this::failures);
     this.batches =
         DistributionSummary.builder("registrar.batch.size")
             .description("Operations that shared a commit.")
@@ -62,69 +87,55 @@ public final class RegistrarMeters implements RegistrarObserver {
 
   @Override
   public void answered(BatchReport report) {
-    count("registrar.operations", "Operations that were answered.", report.operations());
-    count("registrar.operations.unchanged", "Operations that changed nothing.", report.unchanged());
-    count("registrar.operations.refused", "Operations that were refused.", report.refused());
-    count("registrar.records.written", "Records put or deleted.", report.records());
-    count("registrar.written.bytes", "Bytes of the batches that were written.", report.bytes());
+    operations.increment(report.operations());
+    unchanged.increment(report.unchanged());
+    refused.increment(report.refused());
+    records.increment(report.records());
+    bytes.increment(report.bytes());
     if (report.store().isPresent()) {
       stores.record(report.store().get());
+      commits.record(report.store().get());
       batches.record(report.operations());
     }
   }
 
   @Override
   public void failed(Failure failure, int operations) {
-    Counter.builder("registrar.failures")
+    failures(failure).increment(operations);
+  }
+
+  private Counter failures(Failure failure) {
+    return Counter.builder("registrar.failures")
         .description("Operations that failed, or were not accepted.")
         .tag("kind", failure.name().toLowerCase(Locale.ROOT))
-        .register(meters)
-        .increment(operations);
+        .register(meters);
   }
 
-  private void count(String name, String help, double more) {
-    Counter.builder(name).description(help).register(meters).increment(more);
+  private Counter counter(String name, String help) {
+    return Counter.builder(name).description(help).register(meters);
   }
 
-  /** Registers gauges for this master's leadership, queue and copy of the registry. */
+  /**
+   * Registers meters for this master's terms, queue and copy of the registry, its storage and the
+   * storage's certificate, the disk of its work directory, and the last backup.
+   */
   public void watch(LeaderElector elector) {
-    gauge(
-        "master.elected",
-        "1 while this master leads.",
-        () -> Optional.of(elector.registrar().isPresent() ? 1 : 0));
-    Function<ToDoubleFunction<RegistryCopy>, Supplier<Optional<Double>>> copy =
-        value -> () -> elector.lastCopy().map(value::applyAsDouble);
-    gauge(
-        "registrar.copy_age_ms",
-        "The age of the copy that a standby serves; 0 on a leader.",
-        copy.apply(last -> last.age().toMillis()));
-    gauge("registrar.records", "Records.", copy.apply(last -> last.registry().size()));
-    gauge("registrar.version", "The last commit.", copy.apply(last -> last.registry().version()));
-    gauge("registrar.epoch", "Its leader's epoch.", copy.apply(last -> last.registry().epoch()));
-    gauge(
-        "registrar.queued_operations",
-        "Operations that wait for a commit.",
-        () -> elector.registrar().map(Registrar::queued));
+    new ElectorMeters(elector, meters)
+        .register(() -> elector.lastCopy().map(RegistryCopy::registry));
+  }
+
+  /** Also reports the schedule of backups that you start yourself, so that a missing one shows. */
+  public void watch(LeaderElector elector, BackupOptions backups) {
+    elector.tap().backsUpEvery(backups.interval());
+    watch(elector);
   }
 
   /**
    * Registers the storage's gauges as {@code registrar.storage.NAME}, and when the first of its
-   * certificates expires.
+   * certificates expires. Needed only without an elector.
    */
   public void watch(Storage storage) {
-    for (String name : storage.gauges().keySet()) {
-      gauge(
-          "registrar.storage." + name,
-          "A metric of the storage engine; see the storage's documentation.",
-          () -> Optional.ofNullable(storage.gauges().get(name)));
-    }
-    gauge(
-        "registrar.storage.certificate.expiry.timestamp.seconds",
-        "Expiry time of the storage's certificate.",
-        () ->
-            storage.certificates().values().stream()
-                .map(Instant::getEpochSecond)
-                .min(Long::compare));
+    gauges.addStorage(() -> Optional.of(storage));
   }
 
   /**
@@ -133,28 +144,25 @@ public final class RegistrarMeters implements RegistrarObserver {
    * @param status of the {@code AgentFailover} of the present term, if this master leads
    */
   public void watchFailover(Supplier<Optional<FailoverStatus>> status) {
-    gauge(
+    gauges.add(
         "failover.recovered",
         "Agents that the recovery found registered.",
         () -> status.get().map(FailoverStatus::recovered));
-    gauge(
+    gauges.add(
         "failover.reregistered",
         "Recovered agents that have re-registered.",
         () -> status.get().map(FailoverStatus::returned));
-    gauge(
+    gauges.add(
         "failover.missing",
         "Recovered agents that have neither re-registered nor been marked unreachable.",
         () -> status.get().map(FailoverStatus::missing));
-    gauge(
+    gauges.add(
+        "failover.limited",
+        "Missing agents waiting for the removal rate limit.",
+        () -> status.get().map(FailoverStatus::limited));
+    gauges.add(
         "failover.unreachable",
         "Recovered agents that were marked unreachable.",
         () -> status.get().map(FailoverStatus::unreachable));
-  }
-
-  private void gauge(
-      String name, String help, Supplier<? extends Optional<? extends Number>> value) {
-    Gauge.builder(name, () -> value.get().map(Number::doubleValue).orElse(Double.NaN))
-        .description(help)
-        .register(meters);
   }
 }

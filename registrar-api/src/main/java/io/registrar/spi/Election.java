@@ -20,7 +20,8 @@ public interface Election {
 
   /**
    * Announces this process's candidate before it campaigns, for elections that show standbys to
-   * operators. Does not block, and has no effect on who is elected.
+   * operators. Its address is the one for operators, which may differ from that of its campaigns.
+   * Does not block, and has no effect on who is elected.
    */
   default void announce(Candidate candidate) {}
 

@@ -119,7 +119,8 @@ class ArchitectureTest {
   static final ArchRule theLibraryWorksWithoutMicrometer =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.registrar.micrometer", "io.registrar.example..")
+          .resideOutsideOfPackages(
+              "io.registrar.micrometer..", "io.registrar.admin..", "io.registrar.example..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.micrometer..", "io.registrar.micrometer..");
@@ -182,12 +183,17 @@ class ArchitectureTest {
       slices().matching("io.registrar.log.(**)").should().beFreeOfCycles();
 
   @ArchTest
+  static final ArchRule noCyclesInTheAdminPort =
+      slices().matching("io.registrar.admin.(**)").should().beFreeOfCycles();
+
+  @ArchTest
   static void everyModuleIsSeen(JavaClasses classes) {
     assertThat(
             List.of(
                 "spi",
                 "tck",
                 "tck.fault",
+                "admin",
                 "cli",
                 "jdbc",
                 "leveldb",

@@ -1,10 +1,10 @@
 package io.registrar.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.admin.internal.route.OpenApiResource;
 import io.registrar.example.master.Main;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -19,9 +19,7 @@ class PromisedFieldsTest {
 
   @Test
   void fieldsOfEverySchema() throws IOException {
-    try (InputStream file = Main.class.getResourceAsStream("/openapi.json")) {
-      document = new ObjectMapper().readTree(file);
-    }
+    document = OpenApiResource.read(Optional.of(Main.class.getResource("/openapi.json")));
     document
         .at("/components/schemas")
         .properties()

@@ -41,6 +41,7 @@ final class LogElection implements Election, AutoCloseable {
   private final MemberReports memberReports;
   private final Deadline discoveryDeadline = Deadline.after(DISCOVERY_WINDOW);
   private final Semaphore turn = new Semaphore(1, true);
+  private boolean announced;
   private volatile boolean closed;
   private volatile @Nullable LogLeadership leadership;
   private volatile OptionalLong ended = OptionalLong.empty();
@@ -67,7 +68,18 @@ final class LogElection implements Election, AutoCloseable {
   }
 
   @Override
-  public void announce(Candidate candidate) {
+  public synchronized void announce(Candidate candidate) {
+    announced = true;
+    show(candidate);
+  }
+
+  private synchronized void showUnlessAnnounced(Candidate candidate) {
+    if (!announced) {
+      show(candidate);
+    }
+  }
+
+  private void show(Candidate candidate) {
     gossip.setMaster(log.status().member().id(), candidate.address());
   }
 
@@ -75,7 +87,7 @@ final class LogElection implements Election, AutoCloseable {
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    announce(candidate);
+    showUnlessAnnounced(candidate);
     boolean won = false;
     boolean hasTurn = false;
     try {

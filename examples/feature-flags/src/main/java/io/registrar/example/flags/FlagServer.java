@@ -3,7 +3,6 @@ package io.registrar.example.flags;
 import static java.net.URLEncoder.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toMap;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -13,6 +12,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderOptions;
@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
  * The program: {@code FlagServer PORT STORAGE WORK_DIR [OPTION=VALUE...]}. {@code PUT /NAME} with a
  * value sets a flag, {@code GET /} shows all, and pushes changes to a client that accepts
  * server-sent events. Start several on one storage, and one of them leads: the others show what
- * they know, and send changes on to it.
+ * they know, and send changes on to it. Options that begin with {@code admin.} are for the admin
+ * port.
  */
 public final class FlagServer {
   private static final int OK = 200;
@@ -66,8 +68,13 @@ public final class FlagServer {
     HttpServer http = HttpServer.create(here, 0);
     String storage = given[1];
     Path work = Files.createDirectories(Path.of(given[2]));
-    Map<String, String> settings =
-        Stream.of(given).skip(3).map(s -> s.split("=", 2)).collect(toMap(s -> s[0], s -> s[1]));
+    Map<String, String> settings = new HashMap<>();
+    Map<String, String> admin = new HashMap<>(Map.of("port", "0"));
+    for (String option : List.of(given).subList(3, given.length)) {
+      String[] parts = option.replaceFirst("^admin[.]", "").split("=", 2);
+      (option.startsWith("admin.") ? admin : settings).put(parts[0], parts[1]);
+    }
+
     String address = "http://127.0.0.1:" + here.getPort();
     MasterInfo me = new MasterInfo(UUID.randomUUID().toString(), "", address, "");
     RegistrarOptions options =
@@ -81,6 +88,7 @@ public final class FlagServer {
             LeaderOptions.of(options),
             registrar -> System.out.println("leads at " + address));
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
+    System.out.println("admin port at " + AdminServer.start(elector, admin).address());
     http.setExecutor(Executors.newCachedThreadPool()); // each event stream keeps a thread
     http.createContext("/", new FlagServer(elector)::answer);
     http.start();

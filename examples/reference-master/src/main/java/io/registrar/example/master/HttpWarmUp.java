@@ -3,8 +3,9 @@ package io.registrar.example.master;
 import com.google.inject.Guice;
 import com.google.inject.Injector;
 import io.registrar.Registrar;
+import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.example.master.http.HttpServer;
 import io.registrar.failover.FailoverOptions;
 import java.io.IOException;
 import java.net.URI;
@@ -33,10 +34,10 @@ final class HttpWarmUp {
   static void run(MasterFlags flags, Registrar registrar) throws IOException, InterruptedException {
     Injector injector = Guice.createInjector(new MasterModule(flags.forWarmUp()));
     try (AgentReregistration agentReregistration = injector.getInstance(AgentReregistration.class);
-        HttpServer http = injector.getInstance(HttpServer.class)) {
+        AdminPort port = injector.getInstance(AdminPort.class)) {
       agentReregistration.begin(registrar, FailoverOptions.DEFAULT);
-      injector.getInstance(Leader.class).leads(registrar);
-      register(http.start());
+      port.leader().leads(registrar);
+      register(port.server(injector.getInstance(Extension.class)).start());
     }
   }
 

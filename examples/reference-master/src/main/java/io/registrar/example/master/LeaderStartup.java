@@ -1,8 +1,8 @@
 package io.registrar.example.master;
 
-import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.leader.LeaderOptions;
 import io.registrar.record.MasterInfo;
@@ -14,12 +14,10 @@ import java.util.UUID;
 /** Builds the elector's options from the flags. */
 final class LeaderStartup {
   private final MasterFlags flags;
-  private final RegistrarObserver observer;
 
   @Inject
-  LeaderStartup(MasterFlags flags, RegistrarObserver observer) {
+  LeaderStartup(MasterFlags flags) {
     this.flags = flags;
-    this.observer = observer;
   }
 
   /**
@@ -32,7 +30,7 @@ final class LeaderStartup {
     MasterInfo self =
         new MasterInfo(
             UUID.randomUUID().toString(),
-            flags.election().hostname().orElseGet(ProgramInfo::hostname),
+            flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname),
             address.toString(),
             ProgramInfo.version());
     RegistrarOptions options =
@@ -41,9 +39,8 @@ final class LeaderStartup {
             .storeTimeout(flags.storeTimeout())
             .queueCapacity(flags.queueCapacity())
             .setAside(flags.setAside())
-            .decisionsKept(flags.retention().decisionsKept())
+            .decisionsKept(flags.decisionsKept())
             .witness(Witness.in(directory, flags.storage().name()))
-            .observer(observer)
             .build();
     return LeaderOptions.of(options)
         .afterLostLead(flags.election().afterLostLead())

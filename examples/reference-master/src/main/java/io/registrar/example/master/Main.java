@@ -2,8 +2,9 @@ package io.registrar.example.master;
 
 import ch.qos.logback.classic.Level;
 import com.google.inject.Guice;
+import io.registrar.admin.internal.config.LogLevel;
+import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.FlagReader;
-import io.registrar.example.master.flag.LogLevel;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.flag.UsageException;
 import io.registrar.record.Agent;
@@ -132,7 +133,7 @@ public final class Main {
     log.info(
         "SIGHUP: reloading --log_level, credentials and certificates; other flags need a"
             + " restart");
-    running.access().readAgain();
+    running.admin().access().readAgain();
   }
 
   private static void setLogLevel(LogLevel level) {

@@ -1,9 +1,12 @@
 package io.registrar.example.master;
 
 import io.registrar.Registrar;
+import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.config.ListenFlags;
+import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.example.master.http.HttpServer;
-import io.registrar.example.master.http.WatchFeed;
+import io.registrar.example.master.http.ExposureWarning;
+import io.registrar.example.master.metric.AgentMeters;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
@@ -32,15 +35,11 @@ final class Master implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Master.class);
 
   private final MasterFlags flags;
-  private final HttpServer http;
-  private final WatchFeed feed;
-  private final LastHour lastHour;
-  private final Leader leader;
+  private final AdminPort port;
+  private final Extension extension;
   private final AgentReregistration agentReregistration;
   private final LeaderStartup leaderStartup;
   private final MasterStorage storage;
-  private final StorageSwitch storageSwitch;
-  private final MasterRole masterRole;
   private final CompletableFuture<LeaderElector> elector = new CompletableFuture<>();
   private final CompletableFuture<Registry> leads = new CompletableFuture<>();
   private final CompletableFuture<ExitReason> ended = new CompletableFuture<>();
@@ -50,25 +49,19 @@ final class Master implements AutoCloseable {
   @Inject
   Master(
       MasterFlags flags,
-      HttpServer http,
-      WatchFeed feed,
-      LastHour lastHour,
-      Leader leader,
+      AdminPort port,
+      Extension extension,
+      AgentMeters agentMeters,
       AgentReregistration agentReregistration,
       LeaderStartup leaderStartup,
-      MasterStorage storage,
-      StorageSwitch storageSwitch,
-      MasterRole masterRole) {
+      MasterStorage storage) {
     this.flags = flags;
-    this.http = http;
-    this.feed = feed;
-    this.lastHour = lastHour;
-    this.leader = leader;
+    this.port = port;
+    this.extension = extension;
     this.agentReregistration = agentReregistration;
     this.leaderStartup = leaderStartup;
     this.storage = storage;
-    this.storageSwitch = storageSwitch;
-    this.masterRole = masterRole;
+    agentMeters.addTo(port.meters());
   }
 
   /**
@@ -82,17 +75,14 @@ final class Master implements AutoCloseable {
     OwnedDirectory directory = OwnedDirectory.take(flags.workDirectory());
     open.push(directory);
     open.push(() -> elector.thenAccept(LeaderElector::close));
+    open.push(port);
     URI address = listen();
-    open.push(http);
-    open.push(feed);
-    open.push(lastHour.begin(leads));
-    URI advertised = flags.election().advertised(flags.ip(), address.getPort());
-    masterRole.setAddress(advertised);
+    URI advertised = flags.admin().listen().advertised(address);
     Service service = new Service(address, roleListener);
     LeaderElector begun =
         LeaderElector.start(storage, leaderStartup.options(directory.path(), advertised), service);
+    port.attach(begun, advertised);
     elector.complete(begun);
-    masterRole.setElector(begun);
     open.push(begun::standDown);
     agentReregistration.tooManyMissing().thenAccept(ended::complete);
     CompletableFuture.anyOf(service.begun, begun.ended()).join();
@@ -136,18 +126,21 @@ final class Master implements AutoCloseable {
   }
 
   private ExitReason explain(LeaderEnd end) {
-    return ExitReason.of(end, storage.name());
+    return ExitReason.of(end, elector.join().tap().storageName());
   }
 
   private URI listen() throws CannotStartException {
+    ListenFlags listen = flags.admin().listen();
     try {
-      return http.start();
+      URI address = port.server(extension).start();
+      ExposureWarning.log(listen.ip(), flags.admin().access());
+      return address;
     } catch (IOException e) {
       throw new CannotStartException(
           "cannot listen on --ip="
-              + flags.ip().getHostAddress()
+              + listen.ip().getHostAddress()
               + " --port="
-              + flags.port()
+              + listen.port()
               + ": "
               + e.getMessage()
               + "; give a free port (0 for any)",
@@ -168,9 +161,7 @@ final class Master implements AutoCloseable {
 
     @Override
     public void standBy() {
-      leader.standsBy(new Standby(elector.join()));
-      feed.serve(elector.join());
-      masterRole.roleChanged();
+      elector.join(); // the port knows its elector before anybody hears of the role
       roleListener.standsBy(address);
       begun.complete(null);
     }
@@ -178,20 +169,15 @@ final class Master implements AutoCloseable {
     @Override
     public void startLeading(Registrar registrar) {
       agentReregistration.begin(registrar, flags.failover());
-      leader.leads(registrar);
-      feed.serve(elector.join());
-      storageSwitch.startedLeading();
-      masterRole.roleChanged();
+      elector.join();
+      port.leader().leads(registrar);
       leads.complete(registrar.registry());
       roleListener.leads(address, registrar.registry());
       begun.complete(null);
     }
 
-    /** Switches the role first, so that requests no longer see this master as leader. */
     @Override
     public void stopLeading(LeaderEnd why) {
-      leader.stepDown(why, new Standby(elector.join()));
-      storageSwitch.stoppedLeading(why);
       agentReregistration.close();
     }
 

@@ -1,10 +1,9 @@
 package io.registrar.example.master;
 
 import com.google.inject.AbstractModule;
-import io.registrar.RegistrarObserver;
+import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.HttpModule;
-import io.registrar.example.master.metric.RegistrarMetrics;
 
 /** The master's Guice bindings. Everything else is bound through its constructor. */
 final class MasterModule extends AbstractModule {
@@ -17,8 +16,8 @@ final class MasterModule extends AbstractModule {
   @Override
   protected void configure() {
     binder().requireAtInjectOnConstructors();
-    install(new HttpModule());
+    install(new HttpModule(flags.admin()));
     bind(MasterFlags.class).toInstance(flags);
-    bind(RegistrarObserver.class).to(RegistrarMetrics.class);
+    bind(Extension.class).to(MasterExtension.class);
   }
 }

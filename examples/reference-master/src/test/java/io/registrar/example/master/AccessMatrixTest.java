@@ -3,7 +3,6 @@ package io.registrar.example.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.spi.StorageCatalog;
 import java.io.InputStream;
 import java.net.URI;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -62,7 +60,7 @@ class AccessMatrixTest {
   void accessMatchesTheOpenApiDocument() throws Exception {
     List<String> wrong = new ArrayList<>();
     int asked = 0;
-    for (Map.Entry<String, JsonNode> path : document().get("paths").properties()) {
+    for (Map.Entry<String, JsonNode> path : ApiDescription.DOCUMENT.get("paths").properties()) {
       for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
         for (String caller :
             List.of("nobody", "agent", "stranger", "reader", "operator", "administrator")) {
@@ -113,7 +111,8 @@ class AccessMatrixTest {
     char before = '?';
     for (JsonNode given : operation.path("parameters")) {
       String reference = given.path("$ref").asText();
-      JsonNode parameter = reference.isEmpty() ? given : document().at(reference.substring(1));
+      JsonNode parameter =
+          reference.isEmpty() ? given : ApiDescription.DOCUMENT.at(reference.substring(1));
       if (parameter.path("in").asText().equals("query") && parameter.path("required").asBoolean()) {
         target.append(before).append(parameter.get("name").asText()).append("=agent");
         before = '&';
@@ -131,11 +130,5 @@ class AccessMatrixTest {
     HttpResponse<InputStream> response = HTTP.send(request.build(), BodyHandlers.ofInputStream());
     response.body().close(); // one of them never ends
     return response.statusCode();
-  }
-
-  private static JsonNode document() throws Exception {
-    try (InputStream file = AccessMatrixTest.class.getResourceAsStream("/openapi.json")) {
-      return new ObjectMapper().readTree(Objects.requireNonNull(file));
-    }
   }
 }

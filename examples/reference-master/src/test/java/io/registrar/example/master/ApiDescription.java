@@ -2,8 +2,8 @@ package io.registrar.example.master;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.admin.internal.route.OpenApiResource;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class ApiDescription {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final JsonNode DOCUMENT = read();
+  static final JsonNode DOCUMENT = read();
 
   private ApiDescription() {}
 
@@ -135,9 +135,8 @@ final class ApiDescription {
   }
 
   private static JsonNode read() {
-    try (InputStream file =
-        Objects.requireNonNull(ApiDescription.class.getResourceAsStream("/openapi.json"))) {
-      return JSON.readTree(file);
+    try {
+      return OpenApiResource.read(Optional.of(ApiDescription.class.getResource("/openapi.json")));
     } catch (IOException e) {
       throw new AssertionError(e);
     }

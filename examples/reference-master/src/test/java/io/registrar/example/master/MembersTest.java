@@ -2,6 +2,7 @@ package io.registrar.example.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.internal.Role;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.memory.InMemoryStorageProvider;
 import io.registrar.spi.MembershipAdmin;

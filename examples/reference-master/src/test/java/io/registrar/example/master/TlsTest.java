@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Guice;
+import com.google.inject.Injector;
+import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.http.HttpServer;
+import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.example.master.http.HttpServer;
 import io.registrar.login.Pem;
 import io.registrar.spi.StorageCatalog;
 import java.io.IOException;
@@ -170,9 +173,10 @@ class TlsTest {
     };
     MasterFlags read =
         new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
-    assertThat(read.election().canBeFound(read.ip())).isTrue();
-    assertThat(read.election().advertised(read.ip(), 5050)).hasToString("http://m1.example:5050");
-    assertThat(read.access().hosts()).containsOnly("proxy", "m1.example");
+    assertThat(read.admin().listen().canBeFound()).isTrue();
+    assertThat(read.admin().listen().advertised(URI.create("http://0.0.0.0:5050")))
+        .hasToString("http://m1.example:5050");
+    assertThat(read.admin().access().hosts()).containsOnly("proxy", "m1.example");
   }
 
   private static String both(String name) throws IOException {
@@ -190,8 +194,9 @@ class TlsTest {
     };
     MasterFlags read =
         new FlagReader(StorageCatalog.discover()).read(flags, Map.of()).orElseThrow();
+    Injector injector = Guice.createInjector(new MasterModule(read.forWarmUp()));
     try (HttpServer server =
-        Guice.createInjector(new MasterModule(read.forWarmUp())).getInstance(HttpServer.class)) {
+        injector.getInstance(AdminPort.class).server(injector.getInstance(Extension.class))) {
       URI address = server.start();
       assertThat(address.getScheme()).isEqualTo("http");
       assertThat(get(client(""), address + "/health/live").statusCode()).isEqualTo(200);

@@ -1,5 +1,6 @@
 package io.registrar.example.master.flag;
 
+import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.internal.LocationFlags;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageOption;
@@ -124,8 +125,6 @@ public final class FlagReader {
           storage,
           settings,
           directory,
-          texts.get(MasterFlags.IP),
-          texts.get(MasterFlags.PORT),
           texts.get(MasterFlags.FETCH_TIMEOUT),
           texts.get(MasterFlags.STORE_TIMEOUT),
           texts.get(MasterFlags.QUEUE_CAPACITY),
@@ -134,8 +133,8 @@ public final class FlagReader {
           ElectionFlags.read(texts),
           texts.get(MasterFlags.LOG_LEVEL),
           texts.find(MasterFlags.SET_ASIDE).orElse(Set.of()),
-          RetentionFlags.read(texts),
-          AccessFlags.read(texts));
+          texts.get(MasterFlags.AUDIT_RETENTION),
+          AdminSettings.read(texts, Set.of()));
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new UsageException(String.valueOf(e.getMessage()), e);
     }

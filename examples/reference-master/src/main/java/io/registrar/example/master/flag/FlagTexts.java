@@ -1,5 +1,6 @@
 package io.registrar.example.master.flag;
 
+import io.registrar.admin.internal.config.OptionTexts;
 import io.registrar.spi.StorageOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Unparsed flag values by name, each with its origin. The first value added wins. */
-final class FlagTexts {
+final class FlagTexts implements OptionTexts {
   private final Map<String, StorageOption<?>> known;
   private final Map<String, Given> given = new LinkedHashMap<>();
 
@@ -41,14 +42,8 @@ final class FlagTexts {
     return known.containsKey(name);
   }
 
-  /** The value of a flag that has a default. */
-  <T> T get(StorageOption<T> option) {
-    return find(option)
-        .orElseGet(() -> option.read(option.defaultText().orElseThrow(AssertionError::new)));
-  }
-
-  /** The value of a flag, if it was given. */
-  <T> Optional<T> find(StorageOption<T> option) {
+  @Override
+  public <T> Optional<T> find(StorageOption<T> option) {
     return Optional.ofNullable(given.get(option.name())).map(text -> option.read(text.text()));
   }
 

@@ -1,6 +1,10 @@
 package io.registrar.example.master.flag;
 
-import io.registrar.example.master.access.AccessRules;
+import io.registrar.admin.internal.config.AccessFlags;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.config.ListenFlags;
+import io.registrar.admin.internal.config.LogLevel;
+import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.spi.RecordKey;
@@ -8,8 +12,6 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +24,6 @@ import java.util.stream.Stream;
  * @param storage which kind of storage
  * @param settings what to open in it
  * @param workDirectory where the master keeps its files
- * @param ip the address to listen on
- * @param port the port to listen on; 0 for any that is free
  * @param fetchTimeout how long recovery may take without progress
  * @param storeTimeout how long one commit may take
  * @param queueCapacity the maximum number of queued operations
@@ -32,15 +32,13 @@ import java.util.stream.Stream;
  * @param election the leader election settings
  * @param logLevel how much to log
  * @param setAside records to set aside if they are unreadable
- * @param retention the backup and audit settings
- * @param access the HTTP access control settings
+ * @param decisionsKept the minimum retention of decisions in the history
+ * @param admin the HTTP port, its access control, and the backups
  */
 public record MasterFlags(
     StorageProvider storage,
     StorageSettings settings,
     WorkDirectory workDirectory,
-    InetAddress ip,
-    int port,
     Duration fetchTimeout,
     Duration storeTimeout,
     int queueCapacity,
@@ -49,8 +47,8 @@ public record MasterFlags(
     ElectionFlags election,
     LogLevel logLevel,
     Set<RecordKey> setAside,
-    RetentionFlags retention,
-    AccessRules access) {
+    Duration decisionsKept,
+    AdminSettings admin) {
 
   static final StorageOption<String> REGISTRY =
       StorageOption.text("registry", "NAME", "The storage that holds the registry.")
@@ -67,12 +65,6 @@ public record MasterFlags(
               "Name of the registry within the storage.",
               RegistryName::new)
           .orElse(RegistryName.DEFAULT.text());
-  static final StorageOption<InetAddress> IP =
-      StorageOption.of("ip", "ADDRESS", "Address to listen on.", MasterFlags::readAddress)
-          .orElse("127.0.0.1");
-  static final StorageOption<Integer> PORT =
-      StorageOption.integer("port", "Port to listen on; 0 picks a free one.", 0, 65_535)
-          .orElse("5050");
   static final StorageOption<Duration> FETCH_TIMEOUT =
       StorageOption.duration(
               "registry_fetch_timeout", "How long recovery may run without progress.")
@@ -93,6 +85,11 @@ public record MasterFlags(
           "KIND/ID,...",
           "Records to set aside, not delete, if this master cannot read them.",
           RecordNames::read);
+  static final StorageOption<Duration> AUDIT_RETENTION =
+      StorageOption.duration(
+              "audit_retention",
+              "Minimum time for which the history keeps operator and policy decisions.")
+          .orElse("90days");
   static final StorageOption<LogLevel> LOG_LEVEL =
       StorageOption.choice("log_level", "Level of the log on standard error.", LogLevel.class)
           .orElse("info");
@@ -101,13 +98,14 @@ public record MasterFlags(
 
   static final List<StorageOption<?>> OPTIONS =
       Stream.of(
-              List.of(REGISTRY, WORK_DIR, REGISTRY_NAME, IP, PORT),
+              List.of(REGISTRY, WORK_DIR, REGISTRY_NAME),
+              ListenFlags.OPTIONS,
               ElectionFlags.OPTIONS,
               AccessFlags.OPTIONS,
               List.of(FETCH_TIMEOUT, STORE_TIMEOUT, QUEUE_CAPACITY, SET_ASIDE),
               FailoverFlags.OPTIONS,
               RetentionFlags.OPTIONS,
-              List.of(LOG_LEVEL, FLAGS_FILE))
+              List.of(AUDIT_RETENTION, LOG_LEVEL, FLAGS_FILE))
           .<StorageOption<?>>flatMap(List::stream)
           .toList();
 
@@ -117,8 +115,6 @@ public record MasterFlags(
         storage,
         settings,
         workDirectory,
-        InetAddress.getLoopbackAddress(),
-        0,
         fetchTimeout,
         storeTimeout,
         queueCapacity,
@@ -127,23 +123,7 @@ public record MasterFlags(
         election,
         logLevel,
         Set.of(),
-        RetentionFlags.NOTHING,
-        AccessRules.OPEN);
-  }
-
-  static InetAddress readAddress(String text) {
-    try {
-      // Accept only IP literals, so that parsing a flag never queries DNS.
-      if (text.matches("[0-9.]+|[0-9a-fA-F:.%]*:[0-9a-zA-Z:.%]*")) {
-        return InetAddress.getByName(text);
-      }
-    } catch (UnknownHostException e) {
-      throw new IllegalArgumentException(notAnAddress(text), e);
-    }
-    throw new IllegalArgumentException(notAnAddress(text));
-  }
-
-  private static String notAnAddress(String text) {
-    return "an IP address such as 127.0.0.1 is needed; got '" + text + "'";
+        decisionsKept,
+        AdminSettings.FOR_WARM_UP);
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.example.master.http;
 
 import io.registrar.Operation;
+import io.registrar.admin.internal.http.JsonBody;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.Registry;

@@ -1,5 +1,7 @@
 package io.registrar.example.master.http;
 
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.RequestException;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;

@@ -2,7 +2,13 @@ package io.registrar.example.master.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Permission;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.RecordId;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;

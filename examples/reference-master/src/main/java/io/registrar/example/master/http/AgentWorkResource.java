@@ -2,7 +2,13 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.registrar.Operation;
-import io.registrar.example.master.access.Permission;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.ChangeResponse;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.RequestBody;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
 import io.registrar.operation.DeactivateAgent;
 import io.registrar.operation.DrainAgent;
 import io.registrar.operation.ReactivateAgent;

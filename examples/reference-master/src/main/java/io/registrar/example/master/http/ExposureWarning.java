@@ -1,25 +1,20 @@
 package io.registrar.example.master.http;
 
-import io.registrar.example.master.access.AccessRules;
-import io.registrar.example.master.access.Permission;
-import io.registrar.example.master.access.TlsFiles;
+import io.registrar.admin.internal.access.AccessRules;
+import io.registrar.admin.internal.access.Permission;
 import java.net.InetAddress;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns at startup about what unauthenticated remote clients can do. */
-final class ExposureWarning {
+public final class ExposureWarning {
   private static final Logger LOG = LoggerFactory.getLogger(ExposureWarning.class);
-
-  private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
   private ExposureWarning() {}
 
-  static void log(InetAddress ip, AccessRules rules) {
+  public static void log(InetAddress ip, AccessRules rules) {
     List<String> open = ip.isLoopbackAddress() ? List.of() : open(rules);
     if (!open.isEmpty()) {
       LOG.warn(
@@ -28,16 +23,6 @@ final class ExposureWarning {
               + " --authenticate_http_readwrite restrict this",
           ip.getHostAddress(),
           String.join(", ", open));
-    }
-  }
-
-  /** Warns if the certificate has expired or expires soon. */
-  static void log(TlsFiles files, Instant now) {
-    if (files.left(now).compareTo(EXPIRY_WARNING) < 0) {
-      LOG.warn(
-          "{} {}; replace the file, which is reloaded automatically",
-          files.describe(),
-          files.left(now).isNegative() ? "HAS EXPIRED" : "expires soon");
     }
   }
 

@@ -1,8 +1,13 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.NotLeadingException;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
 import io.registrar.example.master.AgentReregistration;
-import io.registrar.example.master.access.Permission;
 import io.registrar.failover.FailoverStatus;
 import jakarta.inject.Inject;
 import java.util.List;

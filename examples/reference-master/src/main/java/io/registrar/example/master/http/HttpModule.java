@@ -1,16 +1,20 @@
 package io.registrar.example.master.http;
 
 import com.google.inject.AbstractModule;
-import com.google.inject.Provides;
 import com.google.inject.multibindings.Multibinder;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import io.registrar.example.master.access.AccessRules;
-import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.example.master.metric.BaseUnitGauges;
-import io.registrar.example.master.metric.LeadMetrics;
+import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.access.AccessRules;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.http.AccessFilter;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.HttpThreads;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.state.Leader;
 import java.util.List;
+import org.eclipse.jetty.server.Handler;
 
-/** Binds the HTTP resources. Every resource must be listed here. */
+/** Binds the master's own resources, and the parts of the admin port that they use. */
 public final class HttpModule extends AbstractModule {
   private static final List<Class<? extends Resource>> RESOURCES =
       List.of(
@@ -25,37 +29,26 @@ public final class HttpModule extends AbstractModule {
           WeightsResource.class,
           ResourceProviderResource.class,
           ReservationResource.class,
-          MembersResource.class,
-          LeaderResource.class,
-          StatusResource.class,
-          LoggingResource.class,
-          UpgradeResource.class,
-          ClockResource.class,
-          RegistryResource.class,
-          SnapshotResource.class,
-          WatchResource.class,
-          MigrateResource.class,
-          HistoryResource.class,
-          HealthResource.class,
-          MetricsResource.class,
-          SummaryResource.class,
-          LastHourResource.class,
-          MasterResource.class,
-          LoginResource.class,
-          ConsoleResource.class,
-          OpenApiResource.class);
+          SummaryResource.class);
 
-  @Provides
-  static AccessRules rules(MasterFlags flags) {
-    return flags.access();
+  private final AdminSettings settings;
+
+  public HttpModule(AdminSettings settings) {
+    this.settings = settings;
   }
 
   @Override
   protected void configure() {
     Multibinder<Resource> resources = Multibinder.newSetBinder(binder(), Resource.class);
     RESOURCES.forEach(resource -> resources.addBinding().to(resource));
-    Multibinder<MeterBinder> meters = Multibinder.newSetBinder(binder(), MeterBinder.class);
-    meters.addBinding().to(BaseUnitGauges.class);
-    meters.addBinding().to(LeadMetrics.class);
+    AdminPort port = new AdminPort(settings);
+    bind(AdminPort.class).toInstance(port);
+    bind(AccessRules.class).toInstance(settings.access());
+    bind(Leader.class).toInstance(port.leader());
+    bind(AccessFilter.class).toInstance(port.access());
+    bind(Changes.class).toInstance(port.changes());
+    bind(HttpThreads.class).toInstance(port.threads());
+    bind(ReadSource.class).toInstance(new ReadSource(port.leader()));
+    bind(Handler.Wrapper.class).to(RegistrationShortcut.class);
   }
 }

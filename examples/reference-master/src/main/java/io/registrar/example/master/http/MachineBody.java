@@ -1,5 +1,6 @@
 package io.registrar.example.master.http;
 
+import io.registrar.admin.internal.http.JsonBody;
 import io.registrar.record.MachineId;
 import java.util.List;
 

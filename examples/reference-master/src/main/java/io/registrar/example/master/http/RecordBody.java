@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.Operation;
 import io.registrar.Refusal;
 import io.registrar.RegistryEdit;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.JsonDocument;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import java.util.LinkedHashMap;

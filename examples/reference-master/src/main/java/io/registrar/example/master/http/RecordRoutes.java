@@ -2,7 +2,9 @@ package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import io.registrar.example.master.access.Permission;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.RecordId;
+import io.registrar.admin.internal.http.Routes;
 import java.util.function.Function;
 
 /**

@@ -2,6 +2,8 @@ package io.registrar.example.master.http;
 
 import io.registrar.Operation;
 import io.registrar.Refusal;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.RequestException;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import java.util.ArrayList;

@@ -1,7 +1,12 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Permission;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
 import io.registrar.example.master.metric.AgentCensus;
 import io.registrar.example.master.metric.AgentCounts;
 import io.registrar.record.AgentState;

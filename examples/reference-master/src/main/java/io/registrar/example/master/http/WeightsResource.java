@@ -1,7 +1,17 @@
 package io.registrar.example.master.http;
 
 import io.javalin.http.Context;
-import io.registrar.example.master.access.Permission;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.ChangeResponse;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.RequestBody;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Registry;
 import io.registrar.record.Weight;

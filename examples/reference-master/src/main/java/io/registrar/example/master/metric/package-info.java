@@ -1,5 +1,5 @@
 /**
- * The registrar's metrics, under Apache Mesos's names where those exist.
+ * Counts of agents, and their meters.
  *
  * <p>Internal: any release may change it.
  */

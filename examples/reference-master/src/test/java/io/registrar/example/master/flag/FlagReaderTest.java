@@ -3,6 +3,7 @@ package io.registrar.example.master.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RateLimit;
 import io.registrar.failover.RemovalShare;
@@ -35,8 +36,8 @@ class FlagReaderTest {
   @Test
   void theDefaultsAreThoseOfApacheMesos() throws UsageException {
     MasterFlags flags = read("--registry=in_memory");
-    assertThat(flags.ip().getHostAddress()).isEqualTo("127.0.0.1");
-    assertThat(flags.port()).isEqualTo(5050);
+    assertThat(flags.admin().listen().ip().getHostAddress()).isEqualTo("127.0.0.1");
+    assertThat(flags.admin().listen().port()).isEqualTo(5050);
     assertThat(flags.fetchTimeout()).isEqualTo(Duration.ofMinutes(1));
     assertThat(flags.storeTimeout()).isEqualTo(Duration.ofSeconds(20));
     assertThat(flags.settings().registry().text()).isEqualTo("registry");
@@ -105,9 +106,9 @@ class FlagReaderTest {
             "REGISTRAR_PORT", "2",
             "REGISTRAR_LOG_LEVEL", "error");
     MasterFlags flags = reader.read(new String[] {"--port=3"}, environment).orElseThrow();
-    assertThat(flags.port()).isEqualTo(3);
+    assertThat(flags.admin().listen().port()).isEqualTo(3);
     assertThat(flags.logLevel()).isEqualTo(LogLevel.ERROR);
-    assertThat(flags.ip().getHostAddress()).isEqualTo("127.0.0.3");
+    assertThat(flags.admin().listen().ip().getHostAddress()).isEqualTo("127.0.0.3");
   }
 
   @ParameterizedTest
@@ -149,7 +150,13 @@ class FlagReaderTest {
     Path file = file("port=none\nregistry=in_memory\n");
     Map<String, String> environment =
         Map.of("REGISTRAR_PORT", "no", "REGISTRAR_FLAGS_FILE", file.toString());
-    assertThat(reader.read(new String[] {"--port=3"}, environment).orElseThrow().port())
+    assertThat(
+            reader
+                .read(new String[] {"--port=3"}, environment)
+                .orElseThrow()
+                .admin()
+                .listen()
+                .port())
         .isEqualTo(3);
   }
 
@@ -159,7 +166,8 @@ class FlagReaderTest {
     Path file = file("port=4\nregistry=in_memory\n");
     Map<String, String> environment =
         Map.of("REGISTRAR_PORT", port, "REGISTRAR_FLAGS_FILE", file.toString());
-    assertThat(reader.read(new String[0], environment).orElseThrow().port()).isEqualTo(4);
+    assertThat(reader.read(new String[0], environment).orElseThrow().admin().listen().port())
+        .isEqualTo(4);
   }
 
   @Test
@@ -178,6 +186,7 @@ class FlagReaderTest {
   void aNameOfThisMasterIsReadOffAUrl() throws Exception {
     assertThat(
             read("--registry=in_memory", "--http_hosts=https://A.example:5050/, b.example,c:80")
+                .admin()
                 .access()
                 .hosts())
         .containsExactlyInAnyOrder("a.example", "b.example", "c");

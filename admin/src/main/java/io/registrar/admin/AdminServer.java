@@ -1,0 +1,79 @@
+package io.registrar.admin;
+
+import io.registrar.admin.internal.AdminPort;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.config.EmbedderOptions;
+import io.registrar.admin.internal.config.ListenFlags;
+import io.registrar.admin.internal.route.Extension;
+import io.registrar.leader.LeaderElector;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Map;
+
+/**
+ * [For embedders] Gives a master what its operators need, on an HTTP port of its own: the {@code
+ * registrar} command, the console, metrics, probes and backups.
+ *
+ * <pre>{@code
+ * AdminServer.start(elector, Map.of("port", "5050", "backup_dir", "/backups"));
+ * }</pre>
+ *
+ * <p>Start one beside each master's elector. It runs until it or the elector is closed. Close the
+ * elector before the process exits, so that requests in flight, such as a move, can finish.
+ *
+ * <p>The options are those of the reference master's flags that concern its port, its logins and
+ * its backups, with {@code -} or {@code _} between words; {@code docs/admin.md} lists them. The
+ * port is 5050 on loopback by default. With {@code credentials}, every request but the probes needs
+ * a login. Thread-safe.
+ */
+public final class AdminServer implements AutoCloseable {
+  private final AdminPort port;
+  private final URI address;
+  private final Runnable unfollow;
+
+  private AdminServer(LeaderElector elector, AdminPort port, URI address) {
+    this.port = port;
+    this.address = address;
+    port.attach(elector, address);
+    this.unfollow = elector.tap().follow(() -> elector.registrar().ifPresent(port.leader()::leads));
+  }
+
+  /**
+   * Starts listening; the elector need not have opened its storage.
+   *
+   * @throws IllegalArgumentException if an option is unknown or malformed, or if the port would be
+   *     open to other machines without logins and the options do not say so
+   * @throws IOException if the port is in use
+   */
+  public static AdminServer start(LeaderElector elector, Map<String, String> options)
+      throws IOException {
+    AdminSettings settings = EmbedderOptions.read(options, elector.tap().options().types());
+    ListenFlags listen = settings.listen();
+    AdminPort port = new AdminPort(settings);
+    try {
+      URI listening = port.server(Extension.NONE).start();
+      AdminServer server = new AdminServer(elector, port, listen.advertised(listening));
+      elector.tap().closing().thenRun(server::close);
+      return server;
+    } catch (IOException e) {
+      port.close();
+      String at = ListenFlags.inUrl(listen.ip()) + ":" + listen.port();
+      throw new IOException("the admin port cannot listen on " + at + ": " + e.getMessage(), e);
+    } catch (RuntimeException e) {
+      port.close();
+      throw e;
+    }
+  }
+
+  /** Where operators reach this master: the {@code --master} of the {@code registrar} command. */
+  public URI address() {
+    return address;
+  }
+
+  /** Stops the backups, completes the requests in flight, and releases the port. Idempotent. */
+  @Override
+  public void close() {
+    unfollow.run();
+    port.close();
+  }
+}

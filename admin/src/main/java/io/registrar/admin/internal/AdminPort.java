@@ -1,0 +1,118 @@
+package io.registrar.admin.internal;
+
+import io.registrar.admin.internal.access.Authenticator;
+import io.registrar.admin.internal.access.Authorizer;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.http.AccessFilter;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.CrossOriginFilter;
+import io.registrar.admin.internal.http.HttpServer;
+import io.registrar.admin.internal.http.HttpThreads;
+import io.registrar.admin.internal.http.LeaderRedirect;
+import io.registrar.admin.internal.http.PrivateKinds;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.metric.AdminMeters;
+import io.registrar.admin.internal.metric.LastHour;
+import io.registrar.admin.internal.route.AdminRoutes;
+import io.registrar.admin.internal.route.Extension;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.admin.internal.watch.WatchFeed;
+import io.registrar.admin.internal.watch.WatchResource;
+import io.registrar.leader.LeaderElector;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/**
+ * The admin port and its parts. A program that has routes of its own builds them from the parts,
+ * and passes them to {@link #server}. The order is: listen, {@link #attach}, close.
+ */
+public final class AdminPort implements AutoCloseable {
+  private final AdminSettings settings;
+  private final Leader leader;
+  private final HttpThreads threads = new HttpThreads();
+  private final Authorizer authorizer;
+  private final AccessFilter access;
+  private final Changes changes;
+  private final AdminMeters meters;
+  private final WatchFeed feed;
+  private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
+
+  public AdminPort(AdminSettings settings) {
+    this.settings = settings;
+    this.leader = new Leader(settings);
+    this.authorizer = new Authorizer(settings.access());
+    this.access =
+        new AccessFilter(new Authenticator(settings.access()), authorizer, settings.access());
+    this.changes = new Changes(leader, threads);
+    this.meters = new AdminMeters(authorizer, settings.access());
+    this.feed = new WatchFeed(new StorageInfo(leader));
+  }
+
+  public Leader leader() {
+    return leader;
+  }
+
+  public HttpThreads threads() {
+    return threads;
+  }
+
+  public AccessFilter access() {
+    return access;
+  }
+
+  public Changes changes() {
+    return changes;
+  }
+
+  public AdminMeters meters() {
+    return meters;
+  }
+
+  /** Builds the server, which is closed with this port. Call it once. */
+  public HttpServer server(Extension extension) {
+    LastHour lastHour = new LastHour(leader, meters.statistics(), extension.census());
+    List<Resource> resources = new ArrayList<>(extension.resources());
+    resources.addAll(
+        AdminRoutes.all(settings, leader, authorizer, changes, meters, lastHour, extension));
+    PrivateKinds privateKinds = new PrivateKinds(settings.privateKinds(), authorizer);
+    resources.add(new WatchResource(feed, new ReadSource(leader), access, privateKinds));
+    HttpServer server =
+        new HttpServer(
+            settings,
+            threads,
+            access,
+            new CrossOriginFilter(settings.access(), authorizer),
+            extension.shortcut(),
+            new LeaderRedirect(leader, settings.listen()),
+            resources);
+    closers.push(server::close);
+    closers.push(feed::close); // before the server, which would wait for the streams
+    closers.push(lastHour.begin(leader.nextTerm()));
+    closers.push(leader::close);
+    return server;
+  }
+
+  /**
+   * Serves an elector. Its terms are served once they are passed to {@link Leader#leads}.
+   *
+   * @param advertised where operators reach this port
+   */
+  public void attach(LeaderElector elector, URI advertised) {
+    closers.push(meters.watch(elector));
+    leader.attach(elector, advertised);
+    feed.serve(elector);
+  }
+
+  /** Completes the requests in flight, and releases the port. Idempotent. */
+  @Override
+  public synchronized void close() {
+    for (Runnable next = closers.poll(); next != null; next = closers.poll()) {
+      next.run();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.registrar.admin.internal.config;
+
+import io.registrar.admin.internal.access.AccessRules;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The validated options of the admin port.
+ *
+ * @param privateKinds the kinds of records whose values only an administrator may read
+ */
+public record AdminSettings(
+    ListenFlags listen, AccessRules access, RetentionFlags retention, Set<String> privateKinds) {
+  /** A free loopback port, open to all, without backups. */
+  public static final AdminSettings FOR_WARM_UP =
+      new AdminSettings(
+          new ListenFlags(
+              InetAddress.getLoopbackAddress(),
+              0,
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()),
+          AccessRules.OPEN,
+          new RetentionFlags(Optional.empty(), Optional.empty()),
+          Set.of());
+
+  /**
+   * @throws IllegalArgumentException if a value is malformed, or the options conflict
+   */
+  public static AdminSettings read(OptionTexts texts, Set<String> privateKinds) {
+    return new AdminSettings(
+        ListenFlags.read(texts), AccessFlags.read(texts), RetentionFlags.read(texts), privateKinds);
+  }
+}

@@ -1,0 +1,102 @@
+package io.registrar.admin.internal.config;
+
+import io.registrar.record.RecordType;
+import io.registrar.spi.StorageOption;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the options of an embedder, whose defaults are stricter than the reference master's. */
+public final class EmbedderOptions implements OptionTexts {
+  private static final String PRIVATE_KINDS = "private_kinds";
+  private static final List<StorageOption<Boolean>> LOGINS =
+      List.of(AccessFlags.READONLY, AccessFlags.READWRITE);
+  private static final List<String> NAMES =
+      Stream.concat(
+              Stream.of(ListenFlags.OPTIONS, AccessFlags.OPTIONS, RetentionFlags.OPTIONS)
+                  .flatMap(List::stream)
+                  .filter(option -> option != AccessFlags.AGENTS)
+                  .map(StorageOption::name),
+              Stream.of(PRIVATE_KINDS))
+          .toList();
+
+  private final Map<String, String> texts = new HashMap<>();
+
+  private EmbedderOptions(Map<String, String> given) {
+    given.forEach(
+        (written, text) -> {
+          String name = written.replace('-', '_');
+          if (!NAMES.contains(name)) {
+            throw new IllegalArgumentException(
+                "there is no option '" + written + "'; there are " + String.join(", ", NAMES));
+          } else if (texts.put(name, text) != null) {
+            throw new IllegalArgumentException(name + " is given twice");
+          }
+        });
+    if (find(AccessFlags.CREDENTIALS).isPresent() || find(AccessFlags.TLS_CA).isPresent()) {
+      LOGINS.forEach(option -> texts.putIfAbsent(option.name(), "true"));
+    }
+  }
+
+  /**
+   * @param types the record types that the master knows
+   * @throws IllegalArgumentException naming the option that is unknown, malformed or missing
+   */
+  public static AdminSettings read(Map<String, String> given, List<RecordType<?>> types) {
+    try {
+      return new EmbedderOptions(given).settings(types);
+    } catch (IllegalArgumentException e) {
+      String flags = "--(?=authenticate_|" + String.join("|", NAMES) + ")";
+      throw new IllegalArgumentException(
+          "the admin port: " + String.valueOf(e.getMessage()).replaceAll(flags, ""), e.getCause());
+    }
+  }
+
+  @Override
+  public <T> Optional<T> find(StorageOption<T> option) {
+    return Optional.ofNullable(texts.get(option.name())).map(option::read);
+  }
+
+  private AdminSettings settings(List<RecordType<?>> types) {
+    AdminSettings settings = AdminSettings.read(this, privateKinds(types));
+    ListenFlags listen = settings.listen();
+    if (!listen.ip().isLoopbackAddress() && LOGINS.stream().anyMatch(it -> find(it).isEmpty())) {
+      throw new IllegalArgumentException(
+          "anybody who reaches ip="
+              + listen.ip().getHostAddress()
+              + " could read and move the registry; give credentials=FILE, or allow that with"
+              + " authenticate_http_readonly=false and authenticate_http_readwrite=false");
+    }
+    if (!listen.canBeFound()) {
+      throw new IllegalArgumentException(
+          "hostname=NAME or advertise_ip=ADDRESS is needed with ip="
+              + listen.ip().getHostAddress()
+              + ", so that standbys can redirect to this master");
+    }
+    if (!settings.privateKinds().isEmpty() && !get(AccessFlags.READWRITE)) {
+      throw new IllegalArgumentException(
+          "private_kinds needs credentials=FILE and authenticate_http_readwrite=true; otherwise"
+              + " every caller is an administrator");
+    }
+    return settings;
+  }
+
+  /** A misspelt kind would leave the real one readable. */
+  private Set<String> privateKinds(List<RecordType<?>> types) {
+    List<String> known = types.stream().map(RecordType::kind).toList();
+    Set<String> kinds = new HashSet<>();
+    for (String kind : texts.getOrDefault(PRIVATE_KINDS, "").split("[,\\s]+")) {
+      if (known.contains(kind)) {
+        kinds.add(kind);
+      } else if (!kind.isEmpty()) {
+        throw new IllegalArgumentException(
+            "private_kinds: '" + kind + "' is not among this master's types, " + known);
+      }
+    }
+    return Set.copyOf(kinds);
+  }
+}

@@ -1,0 +1,20 @@
+package io.registrar.admin.internal.http;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+
+/** Decodes UTF-8 header values, which the server delivers as one character per byte. */
+final class HeaderText {
+  private HeaderText() {}
+
+  /** Falls back to ISO 8859-1, which some clients still send, if the bytes are not valid UTF-8. */
+  static String read(String header) {
+    byte[] bytes = header.getBytes(StandardCharsets.ISO_8859_1);
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      return header;
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.registrar.admin.internal.http;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.config.ListenFlags;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.NotKnownException;
+import io.registrar.admin.internal.state.Standby;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Redirects writes and leader-only reads from a standby to the leader. Status 307 preserves the
+ * method and body. If there is no leader, clients are asked to retry. {@code /redirect} only
+ * locates the leader.
+ */
+public final class LeaderRedirect {
+  public static final String PATH = "/redirect";
+  private static final Set<HandlerType> SAFE_METHODS =
+      Set.of(HandlerType.GET, HandlerType.HEAD, HandlerType.OPTIONS);
+  private static final int TEMPORARY_REDIRECT = 307;
+
+  private final Leader leader;
+  private final ListenFlags listen;
+
+  public LeaderRedirect(Leader leader, ListenFlags listen) {
+    this.leader = leader;
+    this.listen = listen;
+  }
+
+  public void install(RoutesConfig config, Routes routes) {
+    routes.get(PATH, Permission.NONE, this::show);
+    config.exception(NotLeadingException.class, (e, ctx) -> redirect(ctx, target(ctx)));
+  }
+
+  /**
+   * Redirects a write if this master is a standby, and returns whether it did. Runs before the body
+   * is read, because validation is also left to the leader.
+   */
+  public boolean redirectIfWrite(Context ctx) {
+    boolean changes = leader.standby().isPresent() && !SAFE_METHODS.contains(ctx.method());
+    if (changes) {
+      redirect(ctx, target(ctx));
+    }
+    return changes;
+  }
+
+  private void show(Context ctx) {
+    Query.of(ctx, List.of());
+    if (leader.registrar().isPresent() && listen.canBeFound()) {
+      send(ctx, leader.address().orElseThrow().toString(), "/");
+    } else if (leader.registrar().isPresent()) {
+      sendHere(ctx);
+    } else {
+      redirect(ctx, "/");
+    }
+  }
+
+  private void redirect(Context ctx, String target) {
+    try {
+      Optional<Standby> standby = leader.standby();
+      Optional<URI> leaderAddress = standby.isPresent() ? standby.get().leader() : Optional.empty();
+      if (leaderAddress.isPresent()) {
+        send(ctx, leaderAddress.get().toString(), target);
+      } else {
+        ErrorMapper.answer(noLeader(standby.isPresent()), ctx);
+      }
+    } catch (NotKnownException e) {
+      ErrorMapper.answer(
+          new RequestException(
+              503, "cannot determine the leader (" + e.getMessage() + "); try again later"),
+          ctx);
+    }
+  }
+
+  private static RequestException noLeader(boolean elected) {
+    return new RequestException(
+        503,
+        elected
+            ? "no master leads at the moment; nothing was changed: try again later"
+            : "this master does not lead yet; try again later");
+  }
+
+  /** This master has no advertised address, so the redirect is relative. */
+  private static void sendHere(Context ctx) {
+    ctx.header("Location", "/");
+    JsonResponses.error(
+        ctx,
+        TEMPORARY_REDIRECT,
+        "this master is the leader; to advertise an address, start it with"
+            + " --advertise_ip=ADDRESS");
+  }
+
+  private static void send(Context ctx, String known, String target) {
+    String address = withRequestScheme(ctx, known);
+    String base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
+    ctx.header("Location", base + target);
+    JsonResponses.error(ctx, TEMPORARY_REDIRECT, "send this request to the leader at " + address);
+  }
+
+  /**
+   * The leader's address for this request. TLS requests stay on TLS, although the leader advertises
+   * an http address while the cluster is migrating to TLS.
+   */
+  public static String withRequestScheme(Context ctx, String known) {
+    return ctx.req().isSecure() ? known.replaceFirst("^http:", "https:") : known;
+  }
+
+  /** The request's path and query, undecoded. */
+  private static String target(Context ctx) {
+    String query = ctx.req().getQueryString();
+    return PercentText.ofHeader(ctx.req().getRequestURI() + (query == null ? "" : "?" + query));
+  }
+}

@@ -1,0 +1,68 @@
+package io.registrar.admin.internal.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.javalin.http.Context;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Streams progress as one JSON object per line ({@code application/x-ndjson}). Each but the last is
+ * {@code {"waiting": "..."}}; the last is {@code {"done": true}} or {@code {"error": "..."}}. The
+ * work continues if the client disconnects.
+ */
+public final class ProgressLines implements AutoCloseable {
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private final OutputStream out;
+  private final AtomicBoolean clientGone = new AtomicBoolean();
+
+  private ProgressLines(OutputStream out) {
+    this.out = out;
+  }
+
+  public static ProgressLines answer(Context ctx) {
+    ctx.status(200).contentType("application/x-ndjson");
+    return new ProgressLines(ctx.outputStream());
+  }
+
+  public void waitingFor(String message) {
+    line(json -> json.writeStringField("waiting", message));
+  }
+
+  public void done() {
+    line(json -> json.writeBooleanField("done", true));
+  }
+
+  public void failed(String message) {
+    line(json -> json.writeStringField("error", message));
+  }
+
+  private synchronized void line(JsonResponses.Content content) {
+    if (clientGone.get()) {
+      return;
+    }
+    try {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+      try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        json.writeStartObject();
+        content.writeTo(json);
+        json.writeEndObject();
+      }
+      bytes.write('\n');
+      bytes.writeTo(out);
+      out.flush();
+    } catch (IOException e) {
+      clientGone.set(true); // the client can query the state later
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (!clientGone.get()) {
+      out.close();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.registrar.admin.internal.http;
+
+import io.javalin.http.Context;
+import io.registrar.Registrar;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.NotKnownException;
+import io.registrar.leader.RegistryCopy;
+import io.registrar.record.Registry;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Serves reads from the leader's registry or a standby's copy. Responses from a copy report its age
+ * in the header {@code Age} (in seconds, as for any cache) and in the field {@code ageMillis}.
+ */
+public final class ReadSource {
+  private static final String AGE = ReadSource.class.getName();
+
+  private final Leader leader;
+
+  public ReadSource(Leader leader) {
+    this.leader = leader;
+  }
+
+  /** Returns the registry and, if it is a copy, adds its age to the response. */
+  public Registry registry(Context ctx) {
+    Optional<Registrar> registrar = leader.registrar();
+    if (registrar.isPresent()) {
+      return registrar.get().registry();
+    }
+    try {
+      RegistryCopy copy = leader.standby().orElseThrow(NotLeadingException::new).registry();
+      ctx.attribute(AGE, copy.age());
+      ctx.header("Age", Long.toString(copy.age().toSeconds()));
+      return copy.registry();
+    } catch (NotKnownException e) {
+      throw new RequestException(
+          503,
+          "this master does not lead, and has no copy of the records ("
+              + e.getMessage()
+              + "); try again later, or ask the leader: "
+              + LeaderRedirect.PATH
+              + " redirects to it");
+    }
+  }
+
+  /** The age of the copy that serves this request; empty on the leader. */
+  public static Optional<Duration> age(Context ctx) {
+    return Optional.ofNullable(ctx.attribute(AGE));
+  }
+}

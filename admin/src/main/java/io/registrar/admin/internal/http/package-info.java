@@ -1,0 +1,2 @@
+/** The HTTP server, and what routes are made of. */
+package io.registrar.admin.internal.http;

@@ -1,0 +1,2 @@
+/** The admin port's view of the library's meters. */
+package io.registrar.admin.internal.metric;

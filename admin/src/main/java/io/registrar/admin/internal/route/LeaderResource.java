@@ -1,0 +1,108 @@
+package io.registrar.admin.internal.route;
+
+import io.javalin.http.Context;
+import io.registrar.Registrar;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.Caller;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.leader.LeaderElector;
+import io.registrar.operation.NoteDecision;
+import io.registrar.spi.Election;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.MembershipAdmin.Role;
+import io.registrar.spi.MembershipAdmin.State;
+import io.registrar.spi.StorageException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Transfers leadership, for example before maintenance: {@code POST /leader/transfer}. Queued
+ * operations complete first, and this master then becomes a standby.
+ */
+final class LeaderResource implements Resource {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderResource.class);
+
+  private final Leader leader;
+  private final StorageInfo storageInfo;
+
+  LeaderResource(Leader leader, StorageInfo storageInfo) {
+    this.leader = leader;
+    this.storageInfo = storageInfo;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.post("/leader/transfer", Permission.ADMINISTER, this::transfer);
+  }
+
+  private void transfer(Context ctx) {
+    Optional<String> asked = Query.of(ctx, List.of("to")).find("to");
+    Registrar registrar = Changes.registrar(leader);
+    Optional<String> to = prepare(asked);
+    LOG.info("'{}' requested a leadership transfer {}", Caller.of(ctx), to.orElse(""));
+    String from = leader.address().orElseThrow().toString();
+    registrar
+        .apply(new NoteDecision("lead handed over", "master", from, to.orElse("")), Caller.of(ctx))
+        .exceptionally(
+            failure -> {
+              LOG.warn("cannot record the leadership transfer in the history", failure);
+              return null;
+            });
+    JsonResponses.send(
+        ctx,
+        200,
+        json -> {
+          json.writeStringField("from", from);
+          if (to.isPresent()) {
+            json.writeStringField("to", to.get());
+          }
+        });
+    leader.elector().ifPresent(LeaderElector::handOver);
+  }
+
+  /**
+   * Refuses a transfer that would leave the cluster without a leader.
+   *
+   * @return the successor's address, if a successor was requested
+   */
+  private Optional<String> prepare(Optional<String> to) {
+    try {
+      Election election =
+          storageInfo
+              .storage()
+              .orElseThrow(() -> new RequestException(503, "the storage is not open; try again"))
+              .election();
+      if (to.isPresent()) {
+        return Optional.of(election.nameSuccessor(to.get()));
+      }
+      if (storageInfo.members().filter(members -> !hasAnother(members)).isPresent()) {
+        throw new RequestException(
+            409,
+            "there is no other member that could lead now; 'registrar member list' shows them");
+      }
+      return Optional.empty();
+    } catch (StorageException e) {
+      throw new RequestException(409, "leadership was not transferred: " + e.getMessage());
+    }
+  }
+
+  /** A voter whose health is unknown counts as a possible leader. */
+  private static boolean hasAnother(MembershipAdmin members) {
+    return members.members().stream().anyMatch(LeaderResource::couldLead);
+  }
+
+  static boolean couldLead(MemberReport member) {
+    return member.role() == Role.VOTER
+        && member.health().filter(health -> health.state() != State.HEALTHY).isEmpty();
+  }
+}

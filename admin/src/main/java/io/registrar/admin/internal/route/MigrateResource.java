@@ -1,0 +1,172 @@
+package io.registrar.admin.internal.route;
+
+import io.javalin.http.Context;
+import io.registrar.Progress;
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.RegistryMove;
+import io.registrar.RegistryMove.Moved;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.JsonBody;
+import io.registrar.admin.internal.http.ProgressLines;
+import io.registrar.admin.internal.http.RequestBody;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Destination;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageSwitch;
+import io.registrar.internal.LocationFlags;
+import io.registrar.internal.StorageLocation;
+import io.registrar.leader.internal.ElectorTap;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageCatalog;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageProvider;
+import io.registrar.spi.StorageSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Moves the registry of the leading master to another storage: {@code /migrate}. Progress is
+ * streamed as lines of JSON. The master then exits, unless {@code keepLeading} is set.
+ */
+final class MigrateResource implements Resource {
+  private static final List<String> FIELDS =
+      List.of("registry", "registryName", "workDir", "options", "keepLeading");
+  private static final long EVERY_RECORDS = 50_000;
+
+  private final Leader leader;
+  private final StorageSwitch storageSwitch;
+  private final Extension extension;
+
+  MigrateResource(Leader leader, Extension extension) {
+    this.leader = leader;
+    this.storageSwitch = new StorageSwitch(leader);
+    this.extension = extension;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.post("/migrate", Permission.ADMINISTER, this::move);
+  }
+
+  private void move(Context ctx) throws IOException {
+    JsonBody body = JsonBody.parse(RequestBody.read(ctx), FIELDS);
+    boolean keepLeading = body.isTrue("keepLeading");
+    Registrar registrar = Changes.registrar(leader);
+    ElectorTap tap = leader.elector().orElseThrow().tap();
+    Destination target = target(body, tap, keepLeading);
+    StorageLocation location = target.location();
+    if (keepLeading && tap.workDirectory().isPresent()) {
+      requireOwnDirectory(location.settings().workDirectory(), tap.workDirectory().get());
+    }
+    try (ProgressLines lines = ProgressLines.answer(ctx)) {
+      try {
+        extension.checkTarget(target);
+        location.provider().checkTarget(location.settings());
+        if (keepLeading) {
+          moveAndLead(target, lines);
+        } else {
+          moveAndExit(registrar, target, tap.options().storeTimeout(), lines);
+        }
+      } catch (StorageException | RegistrarException | IllegalArgumentException e) {
+        lines.failed("the registry was not moved: " + e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        lines.failed("this master is stopping; retry the move once there is a new leader");
+      }
+    }
+  }
+
+  /** The lock and the witness of a running master cannot change directory. */
+  private static void requireOwnDirectory(Path given, Path own) throws IOException {
+    if (!Files.isDirectory(given) || !Files.isSameFile(given, own)) {
+      throw RequestException.malformed(
+          "a master that keeps leading also keeps its work directory, "
+              + own
+              + "; omit --work_dir="
+              + given);
+    }
+  }
+
+  private static void moveAndExit(
+      Registrar registrar, Destination target, Duration timeout, ProgressLines lines)
+      throws StorageException, RegistrarException, InterruptedException {
+    try (Storage storage = target.open()) {
+      Progress progress = (done, all) -> reportProgress(lines, done, all);
+      Moved moved = new RegistryMove(storage, target.place(), progress, timeout).run(registrar);
+      target.writeWitness(storage);
+      lines.waitingFor(summary(moved));
+      lines.waitingFor(target.sharing().advice());
+      lines.waitingFor(target.sharing().start(target.flags()));
+      lines.done();
+    }
+  }
+
+  private void moveAndLead(Destination target, ProgressLines lines)
+      throws StorageException, RegistrarException, InterruptedException {
+    StorageSwitch.Result result =
+        storageSwitch.move(target, (done, all) -> reportProgress(lines, done, all));
+    lines.waitingFor(summary(result.moved()));
+    lines.waitingFor(result.sharing().advice());
+    if (result.takeover().isEmpty()) {
+      lines.failed(
+          "the registry has moved, but this master does not lead it (see its log); "
+              + result.sharing().start(target.flags()));
+      return;
+    }
+    lines.waitingFor(
+        "this master leads there after another " + result.takeover().get().toMillis() + " ms");
+    lines.waitingFor("from now on, " + result.sharing().start(target.flags()));
+    lines.done();
+  }
+
+  private static String summary(Moved moved) {
+    return String.format(
+        Locale.ROOT,
+        "%,d records were moved to the new storage, as registry %s; changes were held for %d ms",
+        moved.records(),
+        moved.registry(),
+        moved.held().toMillis());
+  }
+
+  private static void reportProgress(ProgressLines lines, long done, long all) {
+    if (done >= EVERY_RECORDS) {
+      lines.waitingFor(String.format(Locale.ROOT, "sent %,d of %,d records", done, all));
+    }
+  }
+
+  private Destination target(JsonBody body, ElectorTap tap, boolean keepLeading) {
+    try {
+      StorageProvider provider = StorageCatalog.discover().named(body.text("registry"));
+      RegistryName name =
+          body.findText("registryName").map(RegistryName::new).orElse(RegistryName.DEFAULT);
+      Path directory =
+          body.findText("workDir")
+              .map(Path::of)
+              .or(tap::workDirectory)
+              .orElseThrow(
+                  () ->
+                      RequestException.malformed(
+                          "this master knows no work directory; give --work_dir=PATH"));
+      Map<String, String> options = LocationFlags.absolute(provider, body.texts("options"));
+      StorageSettings settings =
+          StorageSettings.read(provider, name, directory.toAbsolutePath(), options);
+      Consumer<Storage> check =
+          keepLeading ? open -> extension.requireFit(provider.name(), open) : open -> {};
+      return new Destination(
+          new StorageLocation(provider, settings), options, tap.options(), check);
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      throw RequestException.malformed(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.registrar.admin.internal.route;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.javalin.http.Context;
+import io.registrar.RegistrarOptions;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.PrivateKinds;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.record.RecordType;
+import io.registrar.record.Registry;
+import io.registrar.spi.StoredRecord;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The whole registry at one version, streamed: {@code /registry}. Records come by kind, each as it
+ * is stored; one of a kind that this program does not know comes as its id and its bytes in base
+ * 64.
+ */
+final class RegistryResource implements Resource {
+  private static final Set<String> KNOWN =
+      RegistrarOptions.BUILT_IN.stream().map(RecordType::kind).collect(Collectors.toSet());
+
+  private final ReadSource readSource;
+  private final PrivateKinds privateKinds;
+
+  RegistryResource(ReadSource readSource, PrivateKinds privateKinds) {
+    this.privateKinds = privateKinds;
+    this.readSource = readSource;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/registry", Permission.READ, this::show);
+  }
+
+  private void show(Context ctx) throws IOException {
+    Query.of(ctx, List.of());
+    privateKinds.require(ctx, Optional.empty());
+    Registry registry = readSource.registry(ctx);
+    JsonResponses.stream(ctx, json -> write(json, registry));
+  }
+
+  private static void write(JsonGenerator json, Registry registry) throws IOException {
+    json.writeNumberField("version", registry.version());
+    json.writeNumberField("epoch", registry.epoch());
+    json.writeStringField("digest", registry.digest().hex());
+    json.writeNumberField("count", registry.size());
+    json.writeObjectFieldStart("records");
+    String kind = "";
+    Iterator<StoredRecord> records = registry.stored().iterator();
+    while (records.hasNext()) {
+      StoredRecord record = records.next();
+      if (!record.key().kind().equals(kind)) {
+        if (!kind.isEmpty()) {
+          json.writeEndArray();
+        }
+        kind = record.key().kind();
+        json.writeArrayFieldStart(kind);
+      }
+      write(json, record);
+    }
+    if (!kind.isEmpty()) {
+      json.writeEndArray();
+    }
+    json.writeEndObject();
+  }
+
+  private static void write(JsonGenerator json, StoredRecord record) throws IOException {
+    if (KNOWN.contains(record.key().kind())) {
+      JsonResponses.writeRaw(json, record.value());
+    } else {
+      json.writeStartObject();
+      json.writeStringField("id", record.key().id());
+      json.writeBinaryField("bytes", record.value());
+      json.writeEndObject();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.registrar.admin.internal.route;
+
+import io.javalin.http.Context;
+import io.registrar.Progress;
+import io.registrar.Registrar;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.NotLeadingException;
+import io.registrar.admin.internal.http.PrivateKinds;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.snapshot.SavePacer;
+import io.registrar.snapshot.Selection;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Streams a snapshot file at {@code /snapshot}, optionally filtered by {@code kind} and {@code id}.
+ * The leader reads from memory, a standby from the storage. Clients detect truncation by the
+ * missing trailer.
+ */
+final class SnapshotResource implements Resource {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotResource.class);
+  private static final Duration READ_WITHIN = Duration.ofMinutes(1);
+
+  private final Leader leader;
+  private final StorageInfo storageInfo;
+  private final PrivateKinds privateKinds;
+
+  SnapshotResource(Leader leader, StorageInfo storageInfo, PrivateKinds privateKinds) {
+    this.privateKinds = privateKinds;
+    this.leader = leader;
+    this.storageInfo = storageInfo;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/snapshot", Permission.READ, this::send);
+  }
+
+  private void send(Context ctx) {
+    Selection only = Query.of(ctx, List.of("kind", "id")).selection();
+    privateKinds.require(ctx, only.kind());
+    try (Snapshot snapshot = snapshot()) {
+      ctx.status(200).contentType("application/gzip");
+      if (only.equals(Selection.ALL)) {
+        SnapshotFile.write(snapshot, ctx.outputStream(), pacing(ctx));
+      } else {
+        SnapshotFile.write(snapshot, only, ctx.outputStream(), Progress.NONE);
+      }
+    } catch (StorageException e) {
+      throw new RequestException(503, "cannot take a snapshot now: " + e.getMessage());
+    } catch (IOException e) {
+      LOG.debug("client disconnected during a snapshot", e); // clients detect the truncation
+    }
+  }
+
+  /** A full snapshot is treated as a backup, unless the client marks it as urgent. */
+  private Progress pacing(Context ctx) {
+    return "u=0".equals(ctx.header("Priority"))
+        ? Progress.NONE
+        : leader.registrar().map(SavePacer::yieldingTo).orElse(Progress.NONE);
+  }
+
+  private Snapshot snapshot() throws StorageException {
+    Optional<Registrar> registrar = leader.registrar();
+    if (registrar.isPresent()) {
+      return registrar.get().snapshot();
+    }
+    Storage storage = storageInfo.storage().orElseThrow(NotLeadingException::new);
+    return storage.read(READ_WITHIN);
+  }
+}

@@ -1,0 +1,183 @@
+package io.registrar.admin.internal.route;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.javalin.http.Context;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.admin.internal.state.NotKnownException;
+import io.registrar.admin.internal.state.ProgramInfo;
+import io.registrar.admin.internal.state.Standby;
+import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.leader.LeaderElector;
+import io.registrar.record.Registry;
+import io.registrar.snapshot.BackupOptions;
+import io.registrar.snapshot.LastBackup;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves {@code /status} for this master, whether or not it leads. {@code registrar status}
+ * discovers the other masters from the response and queries each.
+ */
+final class StatusResource implements Resource {
+  private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
+
+  private final AdminSettings settings;
+  private final Leader leader;
+  private final StorageInfo storageInfo;
+
+  StatusResource(AdminSettings settings, Leader leader, StorageInfo storageInfo) {
+    this.settings = settings;
+    this.leader = leader;
+    this.storageInfo = storageInfo;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/status", Permission.READ, this::show);
+  }
+
+  private void show(Context ctx) {
+    Query.of(ctx, List.of());
+    Optional<URI> leading = leading();
+    JsonResponses.send(
+        ctx,
+        200,
+        json -> {
+          master(json);
+          if (leading.isPresent()) {
+            json.writeStringField("leader", leading.get().toString());
+          }
+          storage(json);
+          if (storageInfo.members().isPresent()) {
+            MemberFields.write(json, storageInfo.members().map(MembershipAdmin::members).get());
+          }
+          certificates(json);
+          disks(json);
+          // Written last, so that the time spent above does not appear as clock skew.
+          json.writeStringField("time", Instant.now().toString());
+        });
+  }
+
+  private void master(JsonGenerator json) throws IOException {
+    if (leader.address().isPresent()) {
+      json.writeStringField("address", leader.address().get().toString());
+    }
+    if (!ProgramInfo.version().isEmpty()) {
+      json.writeStringField("release", ProgramInfo.version());
+    }
+    Optional<Standby> standby = leader.standby();
+    json.writeStringField(
+        "state",
+        leader.registrar().isPresent() ? "leading" : standby.isPresent() ? "standby" : "starting");
+    Optional<LeaderElector> elector = leader.elector();
+    Instant since = elector.map(it -> it.tap().terms().since()).orElseGet(Instant::now);
+    json.writeStringField("since", since.toString());
+    String trouble = elector.map(it -> it.health().explanation()).orElse("");
+    if (!trouble.isEmpty()) {
+      json.writeStringField("trouble", trouble);
+    }
+  }
+
+  /** The leader's address, if known. */
+  private Optional<URI> leading() {
+    if (leader.registrar().isPresent()) {
+      return leader.address();
+    }
+    try {
+      Optional<Standby> standby = leader.standby();
+      return standby.isPresent() ? standby.get().leader() : Optional.empty();
+    } catch (NotKnownException e) {
+      LOG.debug("cannot determine the leader", e);
+      return Optional.empty();
+    }
+  }
+
+  private void storage(JsonGenerator json) throws IOException {
+    json.writeObjectFieldStart("storage");
+    json.writeStringField("registry", storageInfo.name());
+    Optional<String> id = storageInfo.registryId();
+    if (id.isPresent()) {
+      json.writeStringField("id", id.get());
+    }
+    Optional<Registry> records = leader.records();
+    if (records.isPresent()) {
+      json.writeNumberField("version", records.get().version());
+      json.writeNumberField("epoch", records.get().epoch());
+      json.writeNumberField("records", records.get().size());
+      json.writeNumberField("bytes", records.get().sizeBytes());
+    }
+    json.writeEndObject();
+    Optional<LastBackup> last = records.flatMap(LastBackup::of);
+    Optional<Duration> interval = leader.elector().flatMap(it -> it.tap().backupInterval());
+    if (last.isPresent() || interval.isPresent()) {
+      json.writeObjectFieldStart("backup");
+      if (interval.isPresent()) {
+        json.writeNumberField("intervalSeconds", interval.get().toSeconds());
+      }
+      if (last.isPresent()) {
+        json.writeStringField("at", last.get().at().toString());
+        json.writeNumberField("version", last.get().version());
+      }
+      json.writeEndObject();
+    }
+  }
+
+  private void certificates(JsonGenerator json) throws IOException {
+    Map<String, Instant> certificates =
+        new TreeMap<>(storageInfo.storage().map(Storage::certificates).orElse(Map.of()));
+    settings.access().tls().ifPresent(tls -> certificates.put("tls_cert", tls.current().until()));
+    json.writeObjectFieldStart("certificates");
+    for (Map.Entry<String, Instant> certificate : certificates.entrySet()) {
+      json.writeStringField(certificate.getKey(), certificate.getValue().toString());
+    }
+    json.writeEndObject();
+  }
+
+  private void disks(JsonGenerator json) throws IOException {
+    json.writeObjectFieldStart("disks");
+    if (storageInfo.workDirectory().isPresent()) {
+      disk(json, "work_dir", storageInfo.workDirectory().get());
+    }
+    Optional<Path> backups = settings.retention().backups().map(BackupOptions::directory);
+    if (backups.isPresent()) {
+      disk(json, "backup_dir", backups.get());
+    }
+    json.writeEndObject();
+  }
+
+  private static void disk(JsonGenerator json, String flag, Path directory) throws IOException {
+    long free;
+    long total;
+    try {
+      FileStore store = Files.getFileStore(directory);
+      free = store.getUsableSpace();
+      total = store.getTotalSpace();
+    } catch (IOException e) {
+      LOG.debug("cannot read the disk space of --{}", flag, e); // it may not exist yet
+      return;
+    }
+    json.writeObjectFieldStart(flag);
+    json.writeNumberField("freeBytes", free);
+    json.writeNumberField("totalBytes", total);
+    json.writeEndObject();
+  }
+}

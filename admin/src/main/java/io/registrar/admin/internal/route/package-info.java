@@ -1,0 +1,2 @@
+/** The routes, with one class per resource. */
+package io.registrar.admin.internal.route;

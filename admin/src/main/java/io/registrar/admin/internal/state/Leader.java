@@ -1,0 +1,116 @@
+package io.registrar.admin.internal.state;
+
+import io.registrar.Registrar;
+import io.registrar.admin.internal.access.AccessHistory;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.config.RetentionFlags;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.RegistryCopy;
+import io.registrar.record.Registry;
+import io.registrar.snapshot.BackupOptions;
+import io.registrar.snapshot.ScheduledBackups;
+import java.net.URI;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Holds what serves this master's requests: nothing during startup, then the {@link Standby} or,
+ * while leading, the registrar. Requests may arrive at any time; those that need a leader are
+ * redirected or asked to retry. Thread-safe.
+ */
+public final class Leader implements AutoCloseable {
+  private final RetentionFlags retention;
+  private final Optional<AccessHistory> access;
+  private volatile Optional<LeaderElector> elector = Optional.empty();
+  private volatile Optional<URI> address = Optional.empty();
+  private volatile Optional<Registrar> latest = Optional.empty();
+  private volatile boolean ownPort;
+  private CompletableFuture<Void> termOver = new CompletableFuture<>();
+  private CompletableFuture<Void> nextTerm = new CompletableFuture<>();
+  private boolean closed;
+
+  public Leader(AdminSettings settings) {
+    this.retention = settings.retention();
+    this.access = settings.access().credentials().map(AccessHistory::new);
+  }
+
+  /** Sets the elector, and the address at which operators reach this master. */
+  public void attach(LeaderElector running, URI advertised) {
+    address = Optional.of(advertised);
+    ownPort = !advertised.toString().equals(running.tap().options().master().address());
+    running.tap().showAs(advertised.toString());
+    retention.backups().map(BackupOptions::interval).ifPresent(running.tap()::backsUpEvery);
+    elector = Optional.of(running);
+  }
+
+  /** Serves as leader, and runs backups and auditing until the registrar ends. Idempotent. */
+  public synchronized void leads(Registrar registrar) {
+    if (closed || latest.equals(Optional.of(registrar))) {
+      return;
+    }
+    latest = Optional.of(registrar);
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    termOver = over;
+    registrar.terminated().thenRun(() -> over.complete(null));
+    if (ownPort) {
+      AdminAddress.publish(registrar, address.orElseThrow(), over);
+    }
+    retention
+        .backups()
+        .map(options -> ScheduledBackups.start(registrar, options, Clock.systemUTC()))
+        .ifPresent(backups -> over.thenRun(() -> stop(backups, registrar)));
+    retention.auditFile().ifPresent(file -> AuditFile.follow(registrar, file, over));
+    access.ifPresent(history -> history.follow(registrar, over));
+    nextTerm.complete(null);
+    nextTerm = new CompletableFuture<>();
+  }
+
+  /** Closing waits for a running backup, which the thread that ends a registrar must not. */
+  private static void stop(ScheduledBackups backups, Registrar registrar) {
+    if (!registrar.terminated().isDone()) {
+      backups.close();
+    }
+  }
+
+  /** Completes when this master next begins to lead. */
+  public synchronized CompletableFuture<Void> nextTerm() {
+    return nextTerm.copy();
+  }
+
+  /** The registrar, if this master is in the leader role. It may already have terminated. */
+  public Optional<Registrar> registrar() {
+    Optional<Registrar> known = latest;
+    return elector.isEmpty() || elector.get().registrar().equals(known) ? known : Optional.empty();
+  }
+
+  /** The standby's view, if this master is a standby. */
+  public Optional<Standby> standby() {
+    boolean led = latest.isPresent();
+    return elector
+        .filter(running -> (led || !running.tap().terms().isStarting()) && registrar().isEmpty())
+        .map(running -> new Standby(running, ownPort));
+  }
+
+  /** The records that are in memory, however old. */
+  public Optional<Registry> records() {
+    return elector.flatMap(LeaderElector::lastCopy).map(RegistryCopy::registry);
+  }
+
+  /** The advertised address; empty before startup. */
+  public Optional<URI> address() {
+    return address;
+  }
+
+  /** The elector; empty before startup. */
+  public Optional<LeaderElector> elector() {
+    return elector;
+  }
+
+  /** Stops the work of the current term, which may go on without the admin port. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    termOver.complete(null);
+  }
+}

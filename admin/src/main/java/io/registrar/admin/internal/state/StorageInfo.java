@@ -1,0 +1,90 @@
+package io.registrar.admin.internal.state;
+
+import io.registrar.Registrar;
+import io.registrar.RegistryHead;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorTap;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Header;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StoredRecord;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The storage that keeps the registry now, which differs from the first after a move. */
+public record StorageInfo(Leader leader) {
+  private static final Logger LOG = LoggerFactory.getLogger(StorageInfo.class);
+  private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The storage's name; empty before startup. */
+  public String name() {
+    return tap().map(ElectorTap::storageName).orElse("");
+  }
+
+  public RegistryName registry() {
+    return tap()
+        .flatMap(ElectorTap::location)
+        .map(known -> known.settings().registry())
+        .orElse(RegistryName.DEFAULT);
+  }
+
+  public Optional<Path> workDirectory() {
+    return tap().flatMap(ElectorTap::workDirectory);
+  }
+
+  /** The membership API; empty if the storage has none, or is not open yet. */
+  public Optional<MembershipAdmin> members() {
+    return storage().map(open -> open instanceof MembershipAdmin members ? members : null);
+  }
+
+  /** The storage; empty if it is not open yet. */
+  public Optional<Storage> storage() {
+    return tap().flatMap(ElectorTap::storage);
+  }
+
+  /** Empty while the storage is empty or out of reach. */
+  public Optional<String> registryId() {
+    Optional<Registrar> leads = leader.registrar();
+    Optional<Storage> storage = storage();
+    if (leads.isEmpty() && storage.isEmpty()) {
+      return Optional.empty();
+    }
+    try (Snapshot head = leads.isPresent() ? leads.get().snapshot() : head(storage.get())) {
+      return Optional.of(RegistryHead.of(head).registry());
+    } catch (StorageException e) {
+      LOG.debug("cannot determine the registry's id", e);
+      return Optional.empty();
+    }
+  }
+
+  private static Snapshot head(Storage storage) throws StorageException {
+    return storage instanceof HeadLookup lookup
+        ? new WithoutRecords(lookup.readHead(HEAD_TIMEOUT))
+        : storage.read(HEAD_TIMEOUT);
+  }
+
+  private record WithoutRecords(long version, long epoch, Header header) implements Snapshot {
+    WithoutRecords(HeadLookup.Head head) {
+      this(head.version(), head.epoch(), head.header());
+    }
+
+    @Override
+    public Optional<StoredRecord> next() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private Optional<ElectorTap> tap() {
+    return leader.elector().map(LeaderElector::tap);
+  }
+}

@@ -1,0 +1,2 @@
+/** This master's role and storage, and the work that goes with leading. */
+package io.registrar.admin.internal.state;

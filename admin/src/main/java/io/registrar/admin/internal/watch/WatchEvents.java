@@ -1,0 +1,54 @@
+package io.registrar.admin.internal.watch;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.admin.internal.watch.WatchFeed.Latest;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** Writes the server-sent events of {@code /watch}. Each has one line of JSON. */
+record WatchEvents(OutputStream out) {
+  /** Its empty id makes a client that loses the connection before the commit start afresh again. */
+  void reset(String reason, boolean wentBack) throws IOException {
+    write("reset", object().put("reason", reason).put("wentBack", wentBack) + "\nid:");
+  }
+
+  /** A {@code put}, or a {@code delete} if there is no value. */
+  void change(RecordKey key, Optional<byte[]> value) throws IOException {
+    Optional<StoredRecord> record = value.map(bytes -> new StoredRecord(key, bytes));
+    String line = record.map(SnapshotFile::line).orElseGet(() -> key(key).toString());
+    if (line.indexOf('\r') >= 0) { // JSON allows it between tokens, but it would end the line here
+      line = key(key).put("base64", value.orElseThrow()).toString();
+    }
+    write(value.isPresent() ? "put" : "delete", line);
+  }
+
+  void commit(Latest at) throws IOException {
+    ObjectNode data = object().put("registry", at.id()).put("epoch", at.registry().epoch());
+    write("commit", data.put("version", at.registry().version()) + "\nid: " + at.position());
+    out.flush();
+  }
+
+  /** Its id keeps the position of a client fresh whose kind of record seldom changes. */
+  void heartbeat(Latest at, long ageMillis) throws IOException {
+    write("heartbeat", object().put("ageMillis", ageMillis) + "\nid: " + at.position());
+    out.flush();
+  }
+
+  private void write(String event, String data) throws IOException {
+    out.write(("event: " + event + "\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ObjectNode key(RecordKey key) {
+    return object().put("kind", key.kind()).put("id", key.id());
+  }
+
+  private static ObjectNode object() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+}

@@ -1,0 +1,98 @@
+package io.registrar.admin.internal.watch;
+
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.AccessFilter;
+import io.registrar.admin.internal.http.PrivateKinds;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.watch.WatchFeed.Latest;
+import io.registrar.internal.Daemons;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.server.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Streams the records and their changes as server-sent events: {@code /watch}. Each stream has a
+ * thread of its own, outside the pool; the connector's idle timeout ends a write that is stuck.
+ */
+public final class WatchResource implements Resource {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchResource.class);
+
+  private final WatchFeed feed;
+  private final ReadSource readSource;
+  private final AccessFilter access;
+  private final PrivateKinds privateKinds;
+
+  public WatchResource(
+      WatchFeed feed, ReadSource readSource, AccessFilter access, PrivateKinds privateKinds) {
+    this.privateKinds = privateKinds;
+    this.feed = feed;
+    this.readSource = readSource;
+    this.access = access;
+  }
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/watch", Permission.READ, this::open);
+  }
+
+  private void open(Context ctx) throws IOException {
+    Query query = Query.of(ctx, List.of("kind", "records", "after"));
+    Optional<String> kind = query.selection().kind();
+    String records = query.find("records").orElse("true");
+    // The header wins: a browser reconnects to the same URL, with a newer position.
+    String seen =
+        Optional.ofNullable(ctx.header("Last-Event-ID")).or(() -> query.find("after")).orElse("");
+    if (!records.matches("true|false")) {
+      throw RequestException.malformed("'records' must be true or false; got '" + records + "'");
+    } else if (!seen.matches("|[^:]+(:[0-9]{1,18}){2}:[0-9a-f]{32}")) {
+      throw RequestException.malformed("a position must be an event's id; got '" + seen + "'");
+    }
+    boolean withRecords = records.equals("true");
+    if (withRecords) {
+      privateKinds.require(ctx, kind);
+    }
+    Permission needed = withRecords ? privateKinds.needed(kind) : Permission.READ;
+    Predicate<Latest> current = Latest.including(readSource.registry(ctx));
+    ctx.contentType("text/event-stream").header("Cache-Control", "no-store");
+    ctx.header("X-Accel-Buffering", "no").header("Connection", "close");
+    if (ctx.method().equals(HandlerType.HEAD)) {
+      return;
+    }
+    // The servlet's own stream bypasses Javalin's compression.
+    WatchEvents events = new WatchEvents(new BufferedOutputStream(ctx.res().getOutputStream()));
+    WatchStream stream = new WatchStream(feed, events, kind, withRecords);
+    Request request = ServletContextRequest.getServletContextRequest(ctx.req());
+    Runnable disconnect = request.getConnectionMetaData().getConnection().getEndPoint()::close;
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    Runnable send =
+        () -> {
+          try {
+            stream.run(seen, current, () -> access.admit(request, needed, () -> ""));
+          } catch (IOException | InterruptedException | RequestException e) {
+            LOG.debug("a stream has lost its client, or the client its access", e);
+          } finally {
+            feed.leave(disconnect);
+            ended.complete(null);
+          }
+        };
+    feed.join(disconnect);
+    ctx.future(
+        () -> {
+          Daemons.start("http-watch", send);
+          return ended;
+        });
+  }
+}

@@ -1,0 +1,2 @@
+/** The stream of {@code /watch}. */
+package io.registrar.admin.internal.watch;
