@@ -37,14 +37,14 @@ record RootDirectory(Path path, List<Integer> levels) {
    * @throws IncompatibleException if the root belongs to something else, or to another format
    */
   void claim() throws IOException, IncompatibleException {
-    if (Files.exists(path.resolve(FILE))) {
-      read();
-      return;
-    }
     try (DirectoryStream<Path> found = Files.newDirectoryStream(path)) {
       for (Path child : found) {
         String name = child.getFileName().toString();
-        if (!name.startsWith(FILE) && !name.equals("lost+found")) {
+        if (Files.exists(
+            path.resolve(FILE))) { // each time: another registry may be claiming it too
+          read();
+          return;
+        } else if (!name.startsWith(FILE) && !name.equals("lost+found")) {
           throw new IncompatibleException(
               path
                   + " holds files that are not a registry's ("
