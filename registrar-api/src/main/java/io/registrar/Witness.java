@@ -3,6 +3,7 @@ package io.registrar;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.record.JsonCodec;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -37,6 +38,7 @@ public final class Witness {
   /** The newest format that this program reads; without the field, a witness is of format 1. */
   static final int FORMAT = 1;
 
+  private static final String MASTER_LOCK = "master.lock";
   private static final JsonCodec<LastSeen> CODEC = JsonCodec.of(LastSeen.class);
 
   /** A master's reader and its registrar may each have an instance for the same file. */
@@ -55,13 +57,18 @@ public final class Witness {
   }
 
   /**
-   * The witness of a work directory.
+   * The witness of a work directory with one registry, whatever its name: {@value #FILE_NAME}.
    *
    * @param workDirectory an existing directory
    * @param backend the name of the storage provider in use
    */
   public static Witness in(Path workDirectory, String backend) {
     return new Witness(workDirectory.resolve(FILE_NAME), backend);
+  }
+
+  /** The witness of one of a work directory's registries: the file {@code NAME.witness}. */
+  public static Witness in(Path workDirectory, String backend, RegistryName registry) {
+    return new Witness(workDirectory.resolve(registry + ".witness"), backend);
   }
 
   Witness forBackend(String other) {
@@ -103,7 +110,8 @@ public final class Witness {
                 + FORMAT
                 + ": start the newer program");
       }
-      return Optional.of(seen);
+      boolean heeded = seen.copyOf() == null || Files.exists(file.resolveSibling(MASTER_LOCK));
+      return heeded ? Optional.of(seen) : Optional.empty();
     } catch (IllegalArgumentException e) {
       throw new IOException("it is not a valid witness file: " + e.getMessage(), e);
     }
@@ -132,7 +140,9 @@ public final class Witness {
 
   /**
    * Records a newly imported registry. An existing witness is left unchanged, so that the master
-   * validates the registry against it. The file also marks the directory as a master's.
+   * validates the registry against it. The file also marks the directory as a master's. So that a
+   * reference master can start there, a directory's first witness is copied to {@value #FILE_NAME};
+   * other masters ignore that copy.
    *
    * @param storage the registry's storage
    * @throws IOException if the file cannot be read or written
@@ -140,10 +150,14 @@ public final class Witness {
    */
   public void begin(Storage storage, Duration timeout) throws IOException, StorageException {
     if (last().isEmpty()) {
-      try (Snapshot filled = storage.read(timeout)) {
-        write(
-            lastSeen(
-                RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
+      try (Snapshot filled = storage.read(timeout);
+          var others = Files.newDirectoryStream(file.resolveSibling("."), "*.witness")) {
+        LastSeen seen =
+            lastSeen(RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage);
+        if (!file.endsWith(FILE_NAME) && !others.iterator().hasNext()) {
+          new Witness(file.resolveSibling(FILE_NAME), backend).write(seen.asCopyOf(file));
+        }
+        write(seen);
       }
     }
   }
@@ -177,7 +191,8 @@ public final class Witness {
         version,
         storage.toRemember(),
         FORMAT,
-        header.history().newest());
+        header.history().newest(),
+        null);
   }
 
   /** Whether this was seen in the backend in use. */
@@ -198,9 +213,9 @@ public final class Witness {
         + file
         + "), but the configured storage is '"
         + backend
-        + "'; use --registry="
+        + "'; configure the former (on a command line, use --registry="
         + seen.backend()
-        + " (if they have moved, that run reports the new location, after which this"
+        + "; if they have moved, that run reports the new location, after which this"
         + " configuration works)";
   }
 
@@ -253,7 +268,7 @@ public final class Witness {
   }
 
   private void replace(LastSeen seen) throws IOException {
-    Path fresh = file.resolveSibling(FILE_NAME + ".new");
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
     SyncedFiles.replace(file, fresh, ByteBuffer.wrap(CODEC.encode(seen, null)));
   }
 
@@ -267,6 +282,7 @@ public final class Witness {
    * @param remembered the values of {@link Storage#toRemember}, for the next start
    * @param format of the file
    * @param takeover the newest of the registry's {@link Takeovers}, if it had any
+   * @param copyOf the original's name, in the copy that {@link #begin} makes
    */
   record LastSeen(
       String backend,
@@ -275,7 +291,13 @@ public final class Witness {
       long version,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> remembered,
       int format,
-      @Nullable String takeover) {
+      @Nullable String takeover,
+      @Nullable String copyOf) {
+
+    LastSeen asCopyOf(Path file) {
+      String name = String.valueOf(file.getFileName());
+      return new LastSeen(backend, registry, epoch, version, remembered, format, takeover, name);
+    }
 
     /** The state to record for a moved registry before it is first read from the target. */
     static LastSeen of(RegistrySuccessor there) {
@@ -286,6 +308,7 @@ public final class Witness {
           there.version(),
           Map.of(),
           FORMAT,
+          null,
           null);
     }
 
@@ -302,8 +325,10 @@ public final class Witness {
         long version,
         @Nullable Map<String, Long> remembered,
         int format,
-        @Nullable String takeover) {
+        @Nullable String takeover,
+        @Nullable String copyOf) {
       this.takeover = takeover;
+      this.copyOf = copyOf;
       this.backend = backend;
       this.registry = registry;
       this.epoch = epoch;

@@ -47,9 +47,9 @@ final class WitnessCheck {
             + seen.version()
             + " (see "
             + witness.file()
-            + "); check the flags. If another machine has the registry on its disk, join its"
+            + "); check the storage's settings. If another machine has the registry on its disk, join its"
             + " replicated log as a member; no other local storage can be shared. If the registry"
-            + " is lost, restore a backup with --replace. For a new, empty registry, use a new work"
+            + " is lost, run 'registrar snapshot restore --replace'. For a new, empty registry, use a new work"
             + " directory",
         null);
   }
@@ -101,7 +101,7 @@ final class WitnessCheck {
         found
             + "accept the loss for all masters: run 'registrar accept-loss "
             + seen.loss()
-            + "' once, with this master's storage flags and --work_dir while it is stopped, and start the masters again",
+            + "' once, with this master's storage, registry name and --work_dir while it is stopped, and start the masters again",
         null,
         seen.loss());
   }
@@ -149,7 +149,7 @@ final class WitnessCheck {
     if (isCovered(header, epoch, version)) {
       return record(LastSeen.of(there))
           ? witness.file() + " now points to the new location"
-          : "first let this master run again with these flags, since "
+          : "first let this master run again with these settings, since "
               + witness.file()
               + " could not be updated";
     }

@@ -1,13 +1,10 @@
 package io.registrar.leader;
 
-import io.registrar.internal.StorageLocation;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
-import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
-import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -44,20 +41,24 @@ public interface StorageSource {
    */
   default void checkTarget() throws IncompatibleException {}
 
+  /** As {@link #named(String, RegistryName, Path, Map)}, for {@link RegistryName#DEFAULT}. */
+  static StorageSource named(String name, Path workDirectory, Map<String, String> options) {
+    return named(name, RegistryName.DEFAULT, workDirectory, options);
+  }
+
   /**
    * The storage of this name among those on the class path; opening times out after a minute.
    *
    * @param name such as {@code replicated_log}
-   * @param workDirectory an existing directory, in which a storage on this machine's disk keeps its
-   *     files
-   * @param options unparsed values by option name, such as {@code log_replica_id}
-   * @throws IllegalArgumentException if there is no such storage, or no such option, or a value is
-   *     malformed; the message lists the valid choices
+   * @param registry which of the storage's registries
+   * @param workDirectory where a storage on this machine's disk keeps its files; opening creates it
+   * @param options unparsed values by option name, such as {@code log_replica_id} or {@code
+   *     log-replica-id}
+   * @throws IllegalArgumentException if there is no such storage, or no such option, or one is
+   *     given in two spellings, or a value is malformed; the message lists the valid choices
    */
-  static StorageSource named(String name, Path workDirectory, Map<String, String> options) {
-    StorageProvider provider = StorageCatalog.discover().named(name);
-    StorageSettings settings =
-        StorageSettings.read(provider, RegistryName.DEFAULT, workDirectory, options);
-    return new NamedStorage(new StorageLocation(provider, settings));
+  static StorageSource named(
+      String name, RegistryName registry, Path workDirectory, Map<String, String> options) {
+    return NamedStorage.of(name, registry, workDirectory, options);
   }
 }
