@@ -1,9 +1,9 @@
 package io.registrar;
 
+import io.registrar.spi.RegistryName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.record.JsonCodec;
-import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -38,7 +38,6 @@ public final class Witness {
   /** The newest format that this program reads; without the field, a witness is of format 1. */
   static final int FORMAT = 1;
 
-  private static final String MASTER_LOCK = "master.lock";
   private static final JsonCodec<LastSeen> CODEC = JsonCodec.of(LastSeen.class);
 
   /** A master's reader and its registrar may each have an instance for the same file. */
@@ -110,8 +109,7 @@ public final class Witness {
                 + FORMAT
                 + ": start the newer program");
       }
-      boolean heeded = seen.copyOf() == null || Files.exists(file.resolveSibling(MASTER_LOCK));
-      return heeded ? Optional.of(seen) : Optional.empty();
+      return Optional.of(seen);
     } catch (IllegalArgumentException e) {
       throw new IOException("it is not a valid witness file: " + e.getMessage(), e);
     }
@@ -140,9 +138,7 @@ public final class Witness {
 
   /**
    * Records a newly imported registry. An existing witness is left unchanged, so that the master
-   * validates the registry against it. The file also marks the directory as a master's. So that a
-   * reference master can start there, a directory's first witness is copied to {@value #FILE_NAME};
-   * other masters ignore that copy.
+   * validates the registry against it. The file also marks the directory as a master's.
    *
    * @param storage the registry's storage
    * @throws IOException if the file cannot be read or written
@@ -150,14 +146,10 @@ public final class Witness {
    */
   public void begin(Storage storage, Duration timeout) throws IOException, StorageException {
     if (last().isEmpty()) {
-      try (Snapshot filled = storage.read(timeout);
-          var others = Files.newDirectoryStream(file.resolveSibling("."), "*.witness")) {
-        LastSeen seen =
-            lastSeen(RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage);
-        if (!file.endsWith(FILE_NAME) && !others.iterator().hasNext()) {
-          new Witness(file.resolveSibling(FILE_NAME), backend).write(seen.asCopyOf(file));
-        }
-        write(seen);
+      try (Snapshot filled = storage.read(timeout)) {
+        write(
+            lastSeen(
+                RegistryHeader.of(filled.header()), filled.epoch(), filled.version(), storage));
       }
     }
   }
@@ -191,8 +183,7 @@ public final class Witness {
         version,
         storage.toRemember(),
         FORMAT,
-        header.history().newest(),
-        null);
+        header.history().newest());
   }
 
   /** Whether this was seen in the backend in use. */
@@ -282,7 +273,6 @@ public final class Witness {
    * @param remembered the values of {@link Storage#toRemember}, for the next start
    * @param format of the file
    * @param takeover the newest of the registry's {@link Takeovers}, if it had any
-   * @param copyOf the original's name, in the copy that {@link #begin} makes
    */
   record LastSeen(
       String backend,
@@ -291,13 +281,7 @@ public final class Witness {
       long version,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> remembered,
       int format,
-      @Nullable String takeover,
-      @Nullable String copyOf) {
-
-    LastSeen asCopyOf(Path file) {
-      String name = String.valueOf(file.getFileName());
-      return new LastSeen(backend, registry, epoch, version, remembered, format, takeover, name);
-    }
+      @Nullable String takeover) {
 
     /** The state to record for a moved registry before it is first read from the target. */
     static LastSeen of(RegistrySuccessor there) {
@@ -308,7 +292,6 @@ public final class Witness {
           there.version(),
           Map.of(),
           FORMAT,
-          null,
           null);
     }
 
@@ -325,10 +308,8 @@ public final class Witness {
         long version,
         @Nullable Map<String, Long> remembered,
         int format,
-        @Nullable String takeover,
-        @Nullable String copyOf) {
+        @Nullable String takeover) {
       this.takeover = takeover;
-      this.copyOf = copyOf;
       this.backend = backend;
       this.registry = registry;
       this.epoch = epoch;

@@ -40,8 +40,8 @@ record RootDirectory(Path path, List<Integer> levels) {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(path)) {
       for (Path child : found) {
         String name = child.getFileName().toString();
-        if (Files.exists(
-            path.resolve(FILE))) { // each time: another registry may be claiming it too
+        // Asked each time, because another registry may be claiming the root too.
+        if (Files.exists(path.resolve(FILE))) {
           read();
           return;
         } else if (!name.startsWith(FILE) && !name.equals("lost+found")) {

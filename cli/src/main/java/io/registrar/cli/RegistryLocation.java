@@ -1,14 +1,10 @@
 package io.registrar.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.registrar.RecoveryException;
 import io.registrar.RegistrarOptions;
-import io.registrar.RegistryHead;
 import io.registrar.RegistryMove;
-import io.registrar.RegistryOrigin.Role;
 import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
@@ -235,11 +231,11 @@ public final class RegistryLocation {
   /** Why the master of this work directory would refuse to lead the storage, if it would. */
   public Optional<RecoveryException> refusal(Storage opened)
       throws CannotRunException, StorageException {
-    if (witness(opened).filter(witness -> Files.exists(witness.file())).isEmpty()) {
+    if (witness().filter(witness -> Files.exists(witness.file())).isEmpty()) {
       return Optional.empty();
     }
     try {
-      new RegistryReader(opened, options(opened)).check();
+      new RegistryReader(opened, options()).check();
       return Optional.empty();
     } catch (RecoveryException e) {
       return Optional.of(e);
@@ -247,54 +243,27 @@ public final class RegistryLocation {
   }
 
   /** The options with which the command acts as the master of this work directory. */
-  public RegistrarOptions options(Storage opened) throws CannotRunException, StorageException {
+  public RegistrarOptions options() throws CannotRunException {
     RegistrarOptions.Builder options =
         RegistrarOptions.leading(
             new MasterInfo(UUID.randomUUID().toString(), "", "", "registrar migrate"));
-    witness(opened) // a NAME.witness that remember() has not begun would bar a reference master
-        .filter(it -> Files.exists(it.file()) || it.file().endsWith(Witness.FILE_NAME))
-        .ifPresent(options::witness);
+    witness().ifPresent(options::witness);
     return options.build();
   }
 
-  /** The registry's witness, if a work directory was given. The plain one may be another's. */
-  private Optional<Witness> witness(Storage opened) throws CannotRunException, StorageException {
+  /** The registry's own witness if it has one, or else that of the work directory, if given. */
+  private Optional<Witness> witness() throws CannotRunException {
     if (workDirectory == null) {
       return Optional.empty();
     }
-    Witness plain = Witness.in(workDirectory, storage.provider().name());
-    Witness named = Witness.in(workDirectory, plain.backend(), name());
-    boolean referenceMasters = Files.exists(workDirectory.resolve("master.lock"));
-    if (name().equals(RegistryName.DEFAULT) || (referenceMasters && !Files.exists(named.file()))) {
-      return Optional.of(plain);
-    }
-    JsonNode seen = read(plain);
-    JsonNode own = read(named);
-    if (seen.has("copyOf") || seen.path("epoch").asLong(-1) <= own.path("epoch").asLong(-1)) {
-      return Optional.of(named);
-    }
-    // A master that keeps the plain file for this registry has left any named one behind.
-    try (var snapshot = opened.read(TIMEOUT)) {
-      RegistryHead head = RegistryHead.of(snapshot);
-      String replaced =
-          head.origin().filter(it -> it.role() != Role.COPY).map(it -> it.registry()).orElse("");
-      List<String> ids = List.of(head.registry(), replaced, own.path("registry").asText());
-      return Optional.of(ids.contains(seen.path("registry").asText("?")) ? plain : named);
-    }
-  }
-
-  private static JsonNode read(Witness witness) throws CannotRunException {
-    Path file = witness.file();
-    try {
-      return new ObjectMapper().readTree(Files.exists(file) ? Files.readString(file) : "{}");
-    } catch (IOException e) {
-      throw new CannotRunException("the witness " + file + " cannot be read (" + e + ")", e);
-    }
+    Witness named = Witness.in(workDirectory, storage.provider().name(), name());
+    return Optional.of(
+        Files.exists(named.file()) ? named : Witness.in(workDirectory, named.backend()));
   }
 
   /** Records the newly written registry in the witness file, if a work directory was given. */
   public void remember(Storage filled) throws CannotRunException, StorageException {
-    Optional<Witness> witness = witness(filled);
+    Optional<Witness> witness = witness();
     try {
       if (witness.isPresent()) {
         witness.get().begin(filled, TIMEOUT);

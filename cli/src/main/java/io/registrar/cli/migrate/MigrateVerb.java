@@ -175,7 +175,7 @@ public final class MigrateVerb implements Callable<Integer> {
       out().println("the registry " + head.registry() + " is in its new storage");
     } else {
       Progress progress = new ProgressReporter(spec.commandLine().getErr(), "sent");
-      try (Registrar registrar = Registrar.recover(source, old.options(source))) {
+      try (Registrar registrar = Registrar.recover(source, old.options())) {
         printResult(
             new RegistryMove(destination, target.place(), progress, RegistryLocation.TIMEOUT)
                 .run(registrar));

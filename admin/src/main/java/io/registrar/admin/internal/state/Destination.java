@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.state;
 
+import io.registrar.spi.RegistryName;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
@@ -101,7 +102,9 @@ public final class Destination implements StorageSource, StorageLocation.Source 
     Path directory = location.settings().workDirectory();
     try {
       DurableNames.make(directory);
-      Witness.in(directory, place().backend()).begin(filled, registrar.fetchTimeout());
+      boolean named = registrar.witness().filter(it -> !it.file().endsWith(Witness.FILE_NAME)).isPresent();
+      RegistryName name = named ? location.settings().registry() : RegistryName.DEFAULT;
+      Witness.in(directory, place().backend(), name).begin(filled, registrar.fetchTimeout());
     } catch (IOException e) {
       LOG.warn("the registry has moved, but {} cannot be written", directory, e);
     }

@@ -1,0 +1,124 @@
+package io.registrar.admin;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import io.registrar.RegistrarObserver;
+import java.nio.file.Path;
+import java.io.IOException;
+import io.registrar.leader.LeaderElector;
+import java.util.concurrent.CompletableFuture;
+import io.registrar.leader.StorageSource;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.params.provider.CsvSource;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+class AdminServerTest {
+  @TempDir private Path work;
+
+  private StorageSource leveldb() {
+    return StorageSource.named("leveldb", work, Map.of());
+  }
+
+  @Test
+  void aMasterThatLedBeforeThePortStartedHasAFullStatusAndBackups() throws Exception {
+    LeaderElector elector = EmbeddedMaster.elector(leveldb(), RegistrarObserver.NONE);
+    await().until(() -> elector.registrar().isPresent());
+    Map<String, String> options = Map.of("backup-dir", work.resolve("backups").toString());
+    try (EmbeddedMaster master = new EmbeddedMaster(elector, options)) {
+      await().until(() -> master.json("/status").at("/backup/at").isTextual());
+
+      JsonNode status = master.json("/status");
+      assertThat(status.at("/state").asText()).isEqualTo("leading");
+      assertThat(status.at("/leader").asText()).isEqualTo(master.admin.address().toString());
+      assertThat(status.at("/storage/registry").asText()).isEqualTo("leveldb");
+      assertThat(status.at("/storage/id").asText()).isNotEmpty();
+      assertThat(status.at("/disks/work_dir/freeBytes").asLong()).isPositive();
+      assertThat(master.json("/metrics/snapshot").get("registrar/state_fetch_ms").asDouble())
+          .isPositive();
+      assertThat(elector.membership()).isEmpty();
+      assertThat(elector.storageGauges()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aMoveKeepsThePortOnTheRegistry() throws Exception {
+    try (EmbeddedMaster master = new EmbeddedMaster(leveldb(), Map.of()).awaitLeads()) {
+      master.put(EmbeddedMaster.NOTES, "a", "kept");
+
+      String lines =
+          master
+              .send("POST", "/migrate", "{\"registry\":\"replicated_log\",\"keepLeading\":true}")
+              .body();
+
+      assertThat(lines).contains("this master leads there").endsWith("{\"done\":true}\n");
+      assertThat(master.json("/status").at("/storage/registry").asText()).isEqualTo("replicated_log");
+      assertThat(master.json("/members").at("/members/0/master").asText())
+          .isEqualTo(master.admin.address().toString());
+      assertThat(master.get("/metrics").body())
+          .contains("registrar_storage_log_position", "storage=\"replicated_log\"")
+          .doesNotContain("storage=\"leveldb\"");
+      assertThat(master.elector.membership()).isPresent();
+    }
+  }
+
+  @Test
+  void closingTheElectorAtItsEndLetsAMoveFinishAndFreesThePort() throws Exception {
+    EmbeddedMaster master = new EmbeddedMaster(leveldb(), Map.of()).awaitLeads();
+    CompletableFuture<Void> closed = master.elector.ended().thenRunAsync(master::close);
+
+    String lines = master.send("POST", "/migrate", "{\"registry\":\"replicated_log\"}").body();
+
+    assertThat(lines).endsWith("{\"done\":true}\n");
+    closed.get(1, TimeUnit.MINUTES);
+    assertThatThrownBy(() -> master.get("/status")).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void aPortInUseIsNamedAndLeavesTheMasterAlone() throws Exception {
+    try (EmbeddedMaster master = new EmbeddedMaster(leveldb(), Map.of()).awaitLeads()) {
+      String port = String.valueOf(master.admin.address().getPort());
+
+      assertThatThrownBy(() -> AdminServer.start(master.elector, Map.of("port", port)))
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("127.0.0.1:" + port);
+      master.admin.close();
+      master.put(EmbeddedMaster.NOTES, "a", "still leads");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "prot=1 | there is no option 'prot'; there are ip, port",
+        "port=x | port: a whole number from 0 to 65535",
+        "backup_keep=1 backup-keep=2 | backup_keep is given twice",
+        "authenticate_agents=true | there is no option",
+        "ip=0.0.0.0 hostname=m | anybody who reaches ip=0.0.0.0",
+        "ip=0.0.0.0 hostname=m authenticate_http_readonly=false | anybody who reaches",
+        "ip=0.0.0.0 authenticate_http_readonly=false authenticate_http_readwrite=false | hostname=NAME",
+        "authenticate_http_readonly=true | nobody could log in",
+        "tls_key=k | tls_cert and tls_key must be given together",
+        "private_kinds=secrets | 'secrets' is not among this master's types",
+        "private_kinds=secret | private_kinds needs credentials"
+      })
+  void wrongOptionsAreRefusedByTheirNames(String given, String said) {
+    Map<String, String> options = new HashMap<>();
+    for (String option : given.split(" ")) {
+      options.put(option.split("=")[0], option.split("=")[1]);
+    }
+    StorageSource memory = StorageSource.named("in_memory", work, Map.of());
+    try (LeaderElector elector = EmbeddedMaster.elector(memory, RegistrarObserver.NONE)) {
+      assertThatThrownBy(() -> AdminServer.start(elector, options))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining(said)
+          .hasMessageNotContaining("--");
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.registrar.admin;
+
+import java.util.UUID;
+import java.io.InputStream;
+import java.net.URI;
+import io.registrar.record.MasterInfo;
+import io.registrar.Operation;
+import java.io.IOException;
+import io.registrar.RegistrarOptions;
+import java.net.http.HttpResponse;
+import io.registrar.leader.LeaderElector;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.HashMap;
+import io.registrar.Principal;
+import java.net.http.HttpRequest;
+import java.net.http.HttpClient;
+import io.registrar.leader.LeaderOptions;
+import io.registrar.RegistrarObserver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import io.registrar.record.RecordType;
+import java.util.Map;
+import io.registrar.leader.StorageSource;
+import java.util.concurrent.CountDownLatch;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+/** An embedder's master in this process, with the one line, and a client of its admin port. */
+final class EmbeddedMaster implements AutoCloseable {
+  static final RecordType<Note> NOTES = RecordType.json("note", Note.class, Note::id);
+  static final RecordType<Note> SECRETS = RecordType.json("secret", Note.class, Note::id);
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  final LeaderElector elector;
+  final AdminServer admin;
+
+  record Note(String id, String text) {}
+
+  EmbeddedMaster(StorageSource storage, Map<String, String> options) throws IOException {
+    this(elector(storage, RegistrarObserver.NONE), options);
+  }
+
+  EmbeddedMaster(LeaderElector elector, Map<String, String> options) throws IOException {
+    Map<String, String> all = new HashMap<>(options);
+    all.putIfAbsent("port", "0");
+    this.elector = elector;
+    this.admin = AdminServer.start(elector, all);
+  }
+
+  /** Its listener blocks, and its address is not one that operators could use. */
+  static LeaderElector elector(StorageSource storage, RegistrarObserver observer) {
+    String id = UUID.randomUUID().toString();
+    RegistrarOptions options =
+        RegistrarOptions.leading(new MasterInfo(id, "", "rpc://" + id, ""))
+            .types(List.of(NOTES, SECRETS))
+            .observer(observer)
+            .build();
+    return LeaderElector.start(
+        storage, LeaderOptions.of(options), registrar -> new CountDownLatch(1).await());
+  }
+
+  static StorageSource log(Path work, Map<String, String> options) {
+    return StorageSource.named("replicated_log", work, options);
+  }
+
+  EmbeddedMaster awaitLeads() {
+    return awaitStatus("/health/ready", 200);
+  }
+
+  EmbeddedMaster awaitStatus(String path, int status) {
+    await().atMost(Duration.ofMinutes(1)).until(() -> get(path).statusCode() == status);
+    return this;
+  }
+
+  void put(RecordType<Note> type, String id, String text) throws Exception {
+    Operation<String> put =
+        edit -> {
+          edit.put(type, new Note(id, text));
+          return id;
+        };
+    elector.registrar().orElseThrow().applyAndWait(put, Principal.MASTER);
+  }
+
+  JsonNode json(String path) throws Exception {
+    return new ObjectMapper().readTree(get(path).body());
+  }
+
+  HttpResponse<String> get(String path, String... headers) throws Exception {
+    return send("GET", path, "", headers);
+  }
+
+  HttpResponse<String> send(String method, String path, String body, String... headers)
+      throws Exception {
+    return HTTP.send(request(method, path, body, headers), BodyHandlers.ofString());
+  }
+
+  /** Does not wait for the body, which may never end. */
+  int status(String method, String path, String... headers) throws Exception {
+    HttpResponse<InputStream> response =
+        HTTP.send(request(method, path, "", headers), BodyHandlers.ofInputStream());
+    response.body().close();
+    return response.statusCode();
+  }
+
+  private HttpRequest request(String method, String path, String body, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(admin.address() + path))
+            .method(method, BodyPublishers.ofString(body));
+    return (headers.length == 0 ? request : request.headers(headers)).build();
+  }
+
+  @Override
+  public void close() {
+    elector.close();
+  }
+}

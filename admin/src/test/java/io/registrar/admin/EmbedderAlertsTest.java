@@ -1,0 +1,114 @@
+package io.registrar.admin;
+
+import org.junit.jupiter.api.Test;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.nio.file.Path;
+import io.registrar.micrometer.RegistrarMeters;
+import java.time.Duration;
+import java.util.List;
+import io.registrar.snapshot.BackupOptions;
+import org.junit.jupiter.api.Tag;
+import io.registrar.leader.LeaderElector;
+import org.junit.jupiter.api.io.TempDir;
+import io.registrar.leader.StorageSource;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.regex.MatchResult;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.awaitility.Awaitility.await;
+
+/** The shipped alerts and dashboard, held against what an embedder's master exports. */
+class EmbedderAlertsTest {
+  private static final Path SHARE = Path.of("../package/src/files/share");
+  private static final Path ALERTS = SHARE.resolve("prometheus/registrar-alerts.yml");
+  private static final Pattern METRIC = Pattern.compile("\\b(master|registrar|http)_[a-z_]+");
+
+  /** Three hours of trouble, by the series that it shows in. The others keep their real value. */
+  private static final Map<String, String> TROUBLE =
+      Map.of(
+          "master_elected.*", "0x180",
+          "master_(lead_begun|start_timestamp).*|registrar_failures_total.*busy.*", "0+1x180",
+          "registrar_commit_seconds_bucket.*\"(20.0|[+]Inf)\".*", "9+60x180",
+          "registrar_(disk_free_bytes|last_backup_secs).*", "0x180",
+          ".*(certificate_expiry|last_backup)_timestamp.*", "999999x180");
+
+  @TempDir private Path work;
+
+  private Map<String, String> scrapes() throws Exception {
+    PrometheusMeterRegistry own = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    RegistrarMeters meters = new RegistrarMeters(own);
+    LeaderElector elector =
+        EmbeddedMaster.elector(StorageSource.named("leveldb", work, Map.of()), meters);
+    meters.watch(elector, new BackupOptions(work.resolve("backups"), Duration.ofHours(1), 1));
+    try (EmbeddedMaster master = new EmbeddedMaster(elector, Map.of()).awaitLeads()) {
+      master.put(EmbeddedMaster.NOTES, "a", "counted");
+      await().until(() -> !master.get("/metrics").body().contains("commit_seconds_count 0"));
+      return Map.of("port", master.get("/metrics").body(), "own", own.scrape());
+    }
+  }
+
+  @Test
+  void everyMetricThatIsNotAboutAgentsIsThere() throws Exception {
+    String asked = Files.readString(ALERTS) + Files.readString(SHARE.resolve("grafana/registrar.json"));
+    List<String> names =
+        METRIC.matcher(asked).results().map(MatchResult::group)
+            .filter(name -> !name.contains("agents") && !name.startsWith("http_certificate"))
+            .distinct()
+            .toList();
+    assertThat(names).hasSizeGreaterThan(15);
+    scrapes()
+        .forEach(
+            (whose, text) ->
+                assertThat(names)
+                    .filteredOn(name -> whose.equals("port") || !name.startsWith("http_"))
+                    .allSatisfy(name -> assertThat(text).containsPattern("(?m)^" + name + "[ {]")));
+  }
+
+  @Tag("slow")
+  @Test
+  void everyAlertThatIsNotAboutAgentsFires() throws Exception {
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(":"))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
+        "promtool is not there (Debian's package prometheus), so no alert is tried");
+    StringBuilder scenes = new StringBuilder("rule_files: [" + ALERTS.toAbsolutePath() + "]\ntests:\n");
+    for (String scrape : scrapes().values()) {
+      scenes.append("- interval: 1m\n  input_series:\n");
+      scenes.append("  - {series: 'up{job=\"j\",instance=\"a\"}', values: '0x180'}\n");
+      scrape.lines().filter(line -> !line.startsWith("#")).forEach(it -> scenes.append(series(it)));
+      scenes.append("  promql_expr_test:\n");
+      for (MatchResult alert :
+          Pattern.compile("- alert: (?!RegistrarAgents)(.*)").matcher(Files.readString(ALERTS)).results().toList()) {
+        scenes.append("  - {expr: 'group(ALERTS{alertstate=\"firing\",alertname=\"" + alert.group(1));
+        scenes.append("\"})', eval_time: 3h, exp_samples: [{labels: '{}', value: 1}]}\n");
+      }
+    }
+    Path file = Files.writeString(work.resolve("scenes.yml"), scenes);
+
+    Process promtool =
+        new ProcessBuilder("promtool", "test", "rules", file.toString()).redirectErrorStream(true).start();
+
+    String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(promtool.waitFor()).as(said).isZero();
+    assertThat(scenes).contains("RegistrarBackupMissing");
+  }
+
+  private static String series(String sample) {
+    String name = sample.substring(0, sample.lastIndexOf(' '));
+    String values =
+        TROUBLE.entrySet().stream()
+            .filter(trouble -> name.matches(trouble.getKey()))
+            .map(Map.Entry::getValue)
+            .findAny()
+            .orElse(sample.substring(name.length() + 1) + "+0x180");
+    String labelled = (name.contains("{") ? name.replace("}", ",") : name + "{") + "job=\"j\",instance=\"a\"}";
+    return "  - {series: '" + labelled + "', values: '" + values + "'}\n";
+  }
+}
