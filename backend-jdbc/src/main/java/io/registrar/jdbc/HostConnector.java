@@ -108,6 +108,8 @@ final class HostConnector {
     settings.user().ifPresent(user -> PGProperty.USER.set(properties, user));
     if (settings.passwordFile().isPresent()) {
       PGProperty.PASSWORD.set(properties, readPassword(settings.passwordFile().get()));
+    } else if (settings.passwordSupply().isPresent()) {
+      PGProperty.PASSWORD.set(properties, settings.passwordSupply().get().get(deadline));
     }
     String seconds = Long.toString(1 + deadline.timeoutMillis() / 1000);
     PGProperty.LOGIN_TIMEOUT.set(

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param address which database
  * @param user the login name, unless the URL or the system supplies it
  * @param passwordFile where the password is, if one is required
+ * @param passwordSupply an alternative to that file
  * @param poolSize the most connections for reading
  * @param fetchSize the most records that are fetched at a time
  * @param connectTimeout how long one login may take
@@ -23,6 +24,7 @@ record JdbcSettings(
     DatabaseAddress address,
     Optional<String> user,
     Optional<Path> passwordFile,
+    Optional<PasswordSupply> passwordSupply,
     int poolSize,
     int fetchSize,
     Duration connectTimeout,
@@ -30,11 +32,17 @@ record JdbcSettings(
     Optional<Long> acceptedSystem,
     List<TableVersion> tables) {
 
-  static JdbcSettings of(StorageSettings settings, List<TableVersion> tables) {
+  static JdbcSettings of(
+      StorageSettings settings, List<TableVersion> tables, Optional<PasswordSupply> supply) {
+    if (supply.isPresent() && settings.find(JdbcStorageProvider.PASSWORD_FILE).isPresent()) {
+      throw new IllegalArgumentException(
+          "the password comes from a supplier: leave out jdbc_password_file");
+    }
     return new JdbcSettings(
         settings.get(JdbcStorageProvider.URL),
         settings.find(JdbcStorageProvider.USER),
         settings.find(JdbcStorageProvider.PASSWORD_FILE),
+        supply,
         settings.get(JdbcStorageProvider.POOL_SIZE),
         settings.get(JdbcStorageProvider.FETCH_SIZE),
         settings.get(JdbcStorageProvider.CONNECT_TIMEOUT),

@@ -9,6 +9,9 @@ import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * [For embedders] {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all
@@ -62,6 +65,7 @@ public final class JdbcStorageProvider implements StorageProvider {
           Long::valueOf);
 
   private final List<TableVersion> tables;
+  private final Optional<PasswordSupply> supply;
 
   /** Used when the provider is loaded by name. */
   public JdbcStorageProvider() {
@@ -70,7 +74,23 @@ public final class JdbcStorageProvider implements StorageProvider {
 
   /** Simulates a release that knows these table versions. */
   JdbcStorageProvider(List<TableVersion> tables) {
+    this(tables, Optional.empty());
+  }
+
+  private JdbcStorageProvider(List<TableVersion> tables, Optional<PasswordSupply> supply) {
     this.tables = tables;
+    this.supply = supply;
+  }
+
+  /**
+   * A provider that asks for the password at every login, for tokens that rotate.
+   *
+   * @param password called by several threads at once, and interrupted at the login's timeout. If
+   *     it throws, the database counts as unreachable, and it is asked again
+   */
+  public static JdbcStorageProvider withPassword(Supplier<String> password) {
+    PasswordSupply supply = new PasswordSupply(Objects.requireNonNull(password, "password"));
+    return new JdbcStorageProvider(TableVersion.ALL, Optional.of(supply));
   }
 
   /** A lease that expires before it can be renewed would make leadership flap. */
@@ -117,6 +137,7 @@ public final class JdbcStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
-    return JdbcStorage.open(settings.registry(), JdbcSettings.of(settings, tables), timeout);
+    return JdbcStorage.open(
+        settings.registry(), JdbcSettings.of(settings, tables, supply), timeout);
   }
 }

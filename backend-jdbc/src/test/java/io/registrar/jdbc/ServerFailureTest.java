@@ -84,7 +84,8 @@ class ServerFailureTest {
   @Test
   void waitingCallerReconnectsWhenTheServerReturns() throws Exception {
     JdbcSettings settings =
-        JdbcSettings.of(TestDatabase.on(server).settings(Map.of()), TableVersion.ALL);
+        JdbcSettings.of(
+            TestDatabase.on(server).settings(Map.of()), TableVersion.ALL, Optional.empty());
     ServerIdentityGuard system = new ServerIdentityGuard("registry", Optional.empty());
     try (Watchdog watchdog = new Watchdog("test")) {
       HostConnector hostConnector = new HostConnector(RegistryName.DEFAULT, settings, watchdog);
