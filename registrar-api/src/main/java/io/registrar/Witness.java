@@ -1,9 +1,9 @@
 package io.registrar;
 
-import io.registrar.spi.RegistryName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.registrar.internal.SyncedFiles;
 import io.registrar.record.JsonCodec;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;

@@ -44,8 +44,7 @@ class StoredNamesTest {
   @Test
   void aWitnessIsReadByTheFirstReleaseAndOneOfItsOwnIsRead(@TempDir Path work) throws Exception {
     Witness witness = Witness.in(work, "leveldb");
-    witness.write(
-        new Witness.LastSeen("leveldb", "id", 3, 7, Map.of(), Witness.FORMAT, null, null));
+    witness.write(new Witness.LastSeen("leveldb", "id", 3, 7, Map.of(), Witness.FORMAT, null));
     JsonCodec<FirstWitness> first = JsonCodec.of(FirstWitness.class);
     FirstWitness seen = first.decode(Files.readAllBytes(witness.file()));
     assertThat(seen).isEqualTo(new FirstWitness("leveldb", "id", 3, 7));

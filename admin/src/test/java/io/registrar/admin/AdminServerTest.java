@@ -1,22 +1,23 @@
 package io.registrar.admin;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import io.registrar.RegistrarObserver;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.registrar.leader.LeaderElector;
-import java.util.concurrent.CompletableFuture;
-import io.registrar.leader.StorageSource;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.HashMap;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.RegistrarObserver;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.StorageSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AdminServerTest {
   @TempDir private Path work;
@@ -42,7 +43,6 @@ class AdminServerTest {
       assertThat(master.json("/metrics/snapshot").get("registrar/state_fetch_ms").asDouble())
           .isPositive();
       assertThat(elector.membership()).isEmpty();
-      assertThat(elector.storageGauges()).isNotEmpty();
     }
   }
 
@@ -57,13 +57,14 @@ class AdminServerTest {
               .body();
 
       assertThat(lines).contains("this master leads there").endsWith("{\"done\":true}\n");
-      assertThat(master.json("/status").at("/storage/registry").asText()).isEqualTo("replicated_log");
-      assertThat(master.json("/members").at("/members/0/master").asText())
-          .isEqualTo(master.admin.address().toString());
+      assertThat(master.json("/status").at("/storage/registry").asText())
+          .isEqualTo("replicated_log");
+      assertThat(master.json("/members").at("/members/0/role").asText()).isEqualTo("coordinator");
       assertThat(master.get("/metrics").body())
           .contains("registrar_storage_log_position", "storage=\"replicated_log\"")
           .doesNotContain("storage=\"leveldb\"");
       assertThat(master.elector.membership()).isPresent();
+      assertThat(master.elector.storageGauges()).containsKey("log_position");
     }
   }
 

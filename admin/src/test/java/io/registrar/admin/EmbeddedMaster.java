@@ -1,35 +1,33 @@
 package io.registrar.admin;
 
-import java.util.UUID;
-import java.io.InputStream;
-import java.net.URI;
-import io.registrar.record.MasterInfo;
-import io.registrar.Operation;
-import java.io.IOException;
-import io.registrar.RegistrarOptions;
-import java.net.http.HttpResponse;
-import io.registrar.leader.LeaderElector;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.HashMap;
+import io.registrar.Operation;
 import io.registrar.Principal;
-import java.net.http.HttpRequest;
-import java.net.http.HttpClient;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.RegistrarObserver;
+import io.registrar.RegistrarOptions;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderOptions;
+import io.registrar.leader.StorageSource;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import io.registrar.record.RecordType;
 import java.util.Map;
-import io.registrar.leader.StorageSource;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpRequest.BodyPublishers;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 /** An embedder's master in this process, with the one line, and a client of its admin port. */
 final class EmbeddedMaster implements AutoCloseable {

@@ -1,28 +1,27 @@
 package io.registrar.admin;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.StorageSource;
 import io.registrar.micrometer.RegistrarMeters;
+import io.registrar.snapshot.BackupOptions;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import io.registrar.snapshot.BackupOptions;
-import org.junit.jupiter.api.Tag;
-import io.registrar.leader.LeaderElector;
-import org.junit.jupiter.api.io.TempDir;
-import io.registrar.leader.StorageSource;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.regex.MatchResult;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.awaitility.Awaitility.await;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped alerts and dashboard, held against what an embedder's master exports. */
 class EmbedderAlertsTest {
@@ -56,9 +55,13 @@ class EmbedderAlertsTest {
 
   @Test
   void everyMetricThatIsNotAboutAgentsIsThere() throws Exception {
-    String asked = Files.readString(ALERTS) + Files.readString(SHARE.resolve("grafana/registrar.json"));
+    String asked =
+        Files.readString(ALERTS) + Files.readString(SHARE.resolve("grafana/registrar.json"));
     List<String> names =
-        METRIC.matcher(asked).results().map(MatchResult::group)
+        METRIC
+            .matcher(asked)
+            .results()
+            .map(MatchResult::group)
             .filter(name -> !name.contains("agents") && !name.startsWith("http_certificate"))
             .distinct()
             .toList();
@@ -78,22 +81,29 @@ class EmbedderAlertsTest {
         Stream.of(System.getenv("PATH").split(":"))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
         "promtool is not there (Debian's package prometheus), so no alert is tried");
-    StringBuilder scenes = new StringBuilder("rule_files: [" + ALERTS.toAbsolutePath() + "]\ntests:\n");
+    StringBuilder scenes =
+        new StringBuilder("rule_files: [" + ALERTS.toAbsolutePath() + "]\ntests:\n");
     for (String scrape : scrapes().values()) {
       scenes.append("- interval: 1m\n  input_series:\n");
       scenes.append("  - {series: 'up{job=\"j\",instance=\"a\"}', values: '0x180'}\n");
       scrape.lines().filter(line -> !line.startsWith("#")).forEach(it -> scenes.append(series(it)));
       scenes.append("  promql_expr_test:\n");
       for (MatchResult alert :
-          Pattern.compile("- alert: (?!RegistrarAgents)(.*)").matcher(Files.readString(ALERTS)).results().toList()) {
-        scenes.append("  - {expr: 'group(ALERTS{alertstate=\"firing\",alertname=\"" + alert.group(1));
+          Pattern.compile("- alert: (?!RegistrarAgents)(.*)")
+              .matcher(Files.readString(ALERTS))
+              .results()
+              .toList()) {
+        scenes.append(
+            "  - {expr: 'group(ALERTS{alertstate=\"firing\",alertname=\"" + alert.group(1));
         scenes.append("\"})', eval_time: 3h, exp_samples: [{labels: '{}', value: 1}]}\n");
       }
     }
     Path file = Files.writeString(work.resolve("scenes.yml"), scenes);
 
     Process promtool =
-        new ProcessBuilder("promtool", "test", "rules", file.toString()).redirectErrorStream(true).start();
+        new ProcessBuilder("promtool", "test", "rules", file.toString())
+            .redirectErrorStream(true)
+            .start();
 
     String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(promtool.waitFor()).as(said).isZero();
@@ -108,7 +118,8 @@ class EmbedderAlertsTest {
             .map(Map.Entry::getValue)
             .findAny()
             .orElse(sample.substring(name.length() + 1) + "+0x180");
-    String labelled = (name.contains("{") ? name.replace("}", ",") : name + "{") + "job=\"j\",instance=\"a\"}";
+    String labelled =
+        (name.contains("{") ? name.replace("}", ",") : name + "{") + "job=\"j\",instance=\"a\"}";
     return "  - {series: '" + labelled + "', values: '" + values + "'}\n";
   }
 }

@@ -1,34 +1,35 @@
 package io.registrar.admin;
 
-import org.junit.jupiter.api.Test;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import org.junit.jupiter.api.AfterAll;
-import io.registrar.record.SetAside;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
-import java.time.Duration;
-import io.registrar.login.DrawnSecret;
-import java.util.List;
-import java.io.IOException;
-import java.util.Set;
-import java.util.Locale;
-import org.junit.jupiter.api.io.TempDir;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.util.Map;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Order;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.login.DrawnSecret;
+import io.registrar.record.SetAside;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Three embedders on the log, with logins and a private kind. */
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EmbedderClusterTest {
@@ -79,7 +80,10 @@ class EmbedderClusterTest {
   }
 
   private EmbeddedMaster leader() {
-    return masters.stream().filter(it -> it.elector.registrar().isPresent()).findAny().orElseThrow();
+    return masters.stream()
+        .filter(it -> it.elector.registrar().isPresent())
+        .findAny()
+        .orElseThrow();
   }
 
   private EmbeddedMaster standby() {
@@ -134,7 +138,8 @@ class EmbedderClusterTest {
               "/watch?kind=secret")) {
         assertThat(master.status("GET", path, as("operator"))).as(path).isEqualTo(403);
       }
-      for (String path : List.of("/snapshot?kind=note", "/watch?kind=note", "/watch?records=false")) {
+      for (String path :
+          List.of("/snapshot?kind=note", "/watch?kind=note", "/watch?records=false")) {
         assertThat(master.status("GET", path, as("reader"))).as(path).isEqualTo(200);
       }
     }
@@ -149,7 +154,8 @@ class EmbedderClusterTest {
         .contains(first.admin.address() + "/members");
     assertThat(next.elector.leader().orElseThrow().address()).startsWith("rpc://");
     List<String> all = masters.stream().map(it -> it.admin.address().toString()).toList();
-    await().untilAsserted(() -> assertThat(first.get("/members", as("reader")).body()).contains(all));
+    await()
+        .untilAsserted(() -> assertThat(first.get("/members", as("reader")).body()).contains(all));
 
     String transfer = "/leader/transfer?to=" + next.admin.address();
     assertThat(first.status("POST", transfer, as("administrator"))).isEqualTo(200);

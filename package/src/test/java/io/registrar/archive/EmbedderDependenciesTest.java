@@ -17,6 +17,7 @@ class EmbedderDependenciesTest {
   private static final List<String> ARTIFACTS =
       List.of(
           "registrar-api",
+          "registrar-admin",
           "backend-leveldb",
           "backend-jdbc",
           "backend-zookeeper",
@@ -44,7 +45,8 @@ class EmbedderDependenciesTest {
               + version
               + "</version></dependency></dependencies>";
       modules.append(module("with-" + ours, String.format(Locale.ROOT, POM, ours, dependency)));
-      modules.append(module(ours, Files.readString(Path.of("..", ours, "pom.xml"))));
+      Path pom = Path.of("..", ours.replace("registrar-admin", "admin"), "pom.xml");
+      modules.append(module(ours, Files.readString(pom)));
     }
     Path all = directory.resolve("all.xml");
     for (String forTests : List.of("tck", "tck-fault")) {

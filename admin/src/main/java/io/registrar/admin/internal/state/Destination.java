@@ -1,6 +1,5 @@
 package io.registrar.admin.internal.state;
 
-import io.registrar.spi.RegistryName;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.Witness;
@@ -11,6 +10,7 @@ import io.registrar.internal.StorageLocation;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
@@ -102,7 +102,8 @@ public final class Destination implements StorageSource, StorageLocation.Source 
     Path directory = location.settings().workDirectory();
     try {
       DurableNames.make(directory);
-      boolean named = registrar.witness().filter(it -> !it.file().endsWith(Witness.FILE_NAME)).isPresent();
+      boolean named =
+          registrar.witness().filter(it -> !it.file().endsWith(Witness.FILE_NAME)).isPresent();
       RegistryName name = named ? location.settings().registry() : RegistryName.DEFAULT;
       Witness.in(directory, place().backend(), name).begin(filled, registrar.fetchTimeout());
     } catch (IOException e) {
