@@ -7,7 +7,6 @@ import io.registrar.admin.internal.http.AccessFilter;
 import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.CrossOriginFilter;
 import io.registrar.admin.internal.http.HttpServer;
-import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.LeaderRedirect;
 import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.ReadSource;
@@ -26,15 +25,19 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * The admin port and its parts. A program that has routes of its own builds them from the parts,
  * and passes them to {@link #server}. The order is: listen, {@link #attach}, close.
  */
 public final class AdminPort implements AutoCloseable {
+  private static final int MAX_THREADS = 64;
+  private static final int MIN_THREADS = 8;
+
   private final AdminSettings settings;
   private final Leader leader;
-  private final HttpThreads threads = new HttpThreads();
+  private final QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
   private final Authorizer authorizer;
   private final AccessFilter access;
   private final Changes changes;
@@ -43,6 +46,7 @@ public final class AdminPort implements AutoCloseable {
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
 
   public AdminPort(AdminSettings settings) {
+    threads.setName("http");
     this.settings = settings;
     this.leader = new Leader(settings);
     this.authorizer = new Authorizer(settings.access());
@@ -57,7 +61,7 @@ public final class AdminPort implements AutoCloseable {
     return leader;
   }
 
-  public HttpThreads threads() {
+  public QueuedThreadPool threads() {
     return threads;
   }
 

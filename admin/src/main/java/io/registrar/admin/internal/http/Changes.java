@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +23,9 @@ public final class Changes {
   private final Leader leader;
   private final Executor responseExecutor;
 
-  public Changes(Leader leader, HttpThreads threads) {
+  public Changes(Leader leader, QueuedThreadPool threads) {
     this.leader = leader;
-    this.responseExecutor = threads.pool();
+    this.responseExecutor = threads;
   }
 
   /**

@@ -22,6 +22,7 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** The HTTP server, which dispatches requests to the resources. */
 public final class HttpServer implements AutoCloseable {
@@ -43,7 +44,7 @@ public final class HttpServer implements AutoCloseable {
 
   public HttpServer(
       AdminSettings settings,
-      HttpThreads threads,
+      QueuedThreadPool threads,
       AccessFilter accessFilter,
       CrossOriginFilter origins,
       Optional<Handler.Wrapper> shortcut,
@@ -125,7 +126,7 @@ public final class HttpServer implements AutoCloseable {
     return connector;
   }
 
-  private static void configure(JavalinConfig config, HttpThreads threads) {
+  private static void configure(JavalinConfig config, QueuedThreadPool threads) {
     config.startup.showJavalinBanner = false;
     config.startup.showOldJavalinVersionWarning = false;
     config.startup.startupWatcherEnabled = false;
@@ -133,7 +134,7 @@ public final class HttpServer implements AutoCloseable {
     config.http.prefer405over404 = true;
     config.http.asyncTimeout = 0; // each commit has its own timeout
     config.http.responseBufferSize = COPY_BUFFER_BYTES;
-    config.jetty.threadPool = threads.pool();
+    config.jetty.threadPool = threads;
     config.jetty.modifyServer(HttpServer::configureServer);
     config.jetty.modifyHttpConfiguration(HttpServer::configureHttp);
   }

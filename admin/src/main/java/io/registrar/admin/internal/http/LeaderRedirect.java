@@ -6,8 +6,7 @@ import io.javalin.http.HandlerType;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.NotKnownException;
-import io.registrar.admin.internal.state.Standby;
+import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -18,19 +17,11 @@ import java.util.Set;
  * method and body. If there is no leader, clients are asked to retry. {@code /redirect} only
  * locates the leader.
  */
-public final class LeaderRedirect {
+public record LeaderRedirect(Leader leader, ListenFlags listen) {
   public static final String PATH = "/redirect";
   private static final Set<HandlerType> SAFE_METHODS =
       Set.of(HandlerType.GET, HandlerType.HEAD, HandlerType.OPTIONS);
   private static final int TEMPORARY_REDIRECT = 307;
-
-  private final Leader leader;
-  private final ListenFlags listen;
-
-  public LeaderRedirect(Leader leader, ListenFlags listen) {
-    this.leader = leader;
-    this.listen = listen;
-  }
 
   public void install(RoutesConfig config, Routes routes) {
     routes.get(PATH, Permission.NONE, this::show);
@@ -62,14 +53,13 @@ public final class LeaderRedirect {
 
   private void redirect(Context ctx, String target) {
     try {
-      Optional<Standby> standby = leader.standby();
-      Optional<URI> leaderAddress = standby.isPresent() ? standby.get().leader() : Optional.empty();
+      Optional<URI> leaderAddress = leader.another();
       if (leaderAddress.isPresent()) {
         send(ctx, leaderAddress.get().toString(), target);
       } else {
-        ErrorMapper.answer(noLeader(standby.isPresent()), ctx);
+        ErrorMapper.answer(noLeader(leader.standby().isPresent()), ctx);
       }
-    } catch (NotKnownException e) {
+    } catch (UnavailableException e) {
       ErrorMapper.answer(
           new RequestException(
               503, "cannot determine the leader (" + e.getMessage() + "); try again later"),

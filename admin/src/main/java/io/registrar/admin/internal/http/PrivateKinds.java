@@ -12,14 +12,7 @@ import java.util.TreeSet;
  * Keeps the values of some kinds of records from readers. A request that would include them is
  * refused, never filtered: a snapshot that lacks records would pass for a backup.
  */
-public final class PrivateKinds {
-  private final Set<String> kinds;
-  private final Authorizer authorizer;
-
-  public PrivateKinds(Set<String> kinds, Authorizer authorizer) {
-    this.kinds = kinds;
-    this.authorizer = authorizer;
-  }
+public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
 
   /**
    * The permission that reading values needs.

@@ -3,9 +3,9 @@ package io.registrar.admin.internal.http;
 import io.javalin.http.Context;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.NotKnownException;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
+import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,14 +13,8 @@ import java.util.Optional;
  * Serves reads from the leader's registry or a standby's copy. Responses from a copy report its age
  * in the header {@code Age} (in seconds, as for any cache) and in the field {@code ageMillis}.
  */
-public final class ReadSource {
+public record ReadSource(Leader leader) {
   private static final String AGE = ReadSource.class.getName();
-
-  private final Leader leader;
-
-  public ReadSource(Leader leader) {
-    this.leader = leader;
-  }
 
   /** Returns the registry and, if it is a copy, adds its age to the response. */
   public Registry registry(Context ctx) {
@@ -29,11 +23,11 @@ public final class ReadSource {
       return registrar.get().registry();
     }
     try {
-      RegistryCopy copy = leader.standby().orElseThrow(NotLeadingException::new).registry();
+      RegistryCopy copy = leader.standby().orElseThrow(NotLeadingException::new).copy();
       ctx.attribute(AGE, copy.age());
       ctx.header("Age", Long.toString(copy.age().toSeconds()));
       return copy.registry();
-    } catch (NotKnownException e) {
+    } catch (UnavailableException e) {
       throw new RequestException(
           503,
           "this master does not lead, and has no copy of the records ("

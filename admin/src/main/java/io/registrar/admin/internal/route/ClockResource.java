@@ -21,18 +21,10 @@ import java.util.List;
  * Serves {@code /clock}: the leader's time and its offset from a reference clock. If there is no
  * reference clock, an operator can confirm the time here.
  */
-final class ClockResource implements Resource {
+record ClockResource(Leader leader, Changes changes) implements Resource {
   // What Ages.confirm accepts; checked first, so that the history notes no refused time.
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("+10000-01-01T00:00:00Z");
-
-  private final Leader leader;
-  private final Changes changes;
-
-  ClockResource(Leader leader, Changes changes) {
-    this.leader = leader;
-    this.changes = changes;
-  }
 
   @Override
   public void install(Routes routes) {

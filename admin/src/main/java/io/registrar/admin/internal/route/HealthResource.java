@@ -19,17 +19,9 @@ import java.net.URI;
 import java.time.Duration;
 
 /** The probes: whether this master lives, whether it leads, and whether it is in order. */
-final class HealthResource implements Resource {
+record HealthResource(Leader leader, StorageInfo storageInfo) implements Resource {
   /** A standby that follows the storage confirms its copy every second. */
   private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(3);
-
-  private final Leader leader;
-  private final StorageInfo storageInfo;
-
-  HealthResource(Leader leader, StorageInfo storageInfo) {
-    this.storageInfo = storageInfo;
-    this.leader = leader;
-  }
 
   @Override
   public void install(Routes routes) {

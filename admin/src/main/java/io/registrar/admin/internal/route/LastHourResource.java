@@ -19,12 +19,7 @@ import java.util.function.Function;
  * Serves {@code /metrics/last-hour} for plotting: one array per series, with null for missing
  * samples.
  */
-final class LastHourResource implements Resource {
-  private final LastHour lastHour;
-
-  LastHourResource(LastHour lastHour) {
-    this.lastHour = lastHour;
-  }
+record LastHourResource(LastHour lastHour) implements Resource {
 
   @Override
   public void install(Routes routes) {

@@ -29,16 +29,8 @@ import org.slf4j.LoggerFactory;
  * Transfers leadership, for example before maintenance: {@code POST /leader/transfer}. Queued
  * operations complete first, and this master then becomes a standby.
  */
-final class LeaderResource implements Resource {
+record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderResource.class);
-
-  private final Leader leader;
-  private final StorageInfo storageInfo;
-
-  LeaderResource(Leader leader, StorageInfo storageInfo) {
-    this.leader = leader;
-    this.storageInfo = storageInfo;
-  }
 
   @Override
   public void install(Routes routes) {

@@ -16,14 +16,8 @@ import java.util.List;
  * Serves {@code /login}, which makes a browser prompt for credentials even if reads are anonymous.
  * The browser then sends them with later requests.
  */
-final class LoginResource implements Resource {
+record LoginResource(AccessRules rules) implements Resource {
   private static final int SEE_OTHER = 303;
-
-  private final AccessRules rules;
-
-  LoginResource(AccessRules rules) {
-    this.rules = rules;
-  }
 
   @Override
   public void install(Routes routes) {

@@ -13,10 +13,9 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.NotKnownException;
 import io.registrar.admin.internal.state.ProgramInfo;
-import io.registrar.admin.internal.state.Standby;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -74,15 +73,14 @@ final class MasterResource implements Resource {
   /** Where the leader is, or why that is not known. */
   private void writeLeader(JsonGenerator json, Context ctx) throws IOException {
     try {
-      Optional<Standby> standby = leader.standby();
-      Optional<URI> there = standby.isPresent() ? standby.get().leader() : Optional.empty();
+      Optional<URI> there = leader.another();
       if (there.isPresent()) {
         json.writeStringField(
             "leader", LeaderRedirect.withRequestScheme(ctx, there.get().toString()));
       } else {
         json.writeStringField("noLeader", "no master leads at the moment");
       }
-    } catch (NotKnownException e) {
+    } catch (UnavailableException e) {
       json.writeStringField("noLeader", "cannot determine the leader (" + e.getMessage() + ")");
     }
   }

@@ -14,13 +14,12 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.NotKnownException;
-import io.registrar.admin.internal.state.Standby;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Lists the members of a replicated storage, and changes them one at a time. A change streams its
  * progress as JSON lines, the last of which gives the result.
  */
-final class MembersResource implements Resource {
+record MembersResource(StorageInfo storageInfo, Leader leader) implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(MembersResource.class);
   private static final int MAX_SECONDS = 3600;
   private static final int DEFAULT_SECONDS = 120;
@@ -41,14 +40,6 @@ final class MembersResource implements Resource {
   private static final String LEARNER = "learner";
   private static final List<String> FIELDS =
       List.of("address", "id", "role", "position", "state", "lag", "lastHeardMillis", "master");
-
-  private final StorageInfo storageInfo;
-  private final Leader leader;
-
-  MembersResource(StorageInfo storageInfo, Leader leader) {
-    this.storageInfo = storageInfo;
-    this.leader = leader;
-  }
 
   @Override
   public void install(Routes routes) {
@@ -74,9 +65,8 @@ final class MembersResource implements Resource {
    */
   private boolean anotherLeads() {
     try {
-      Optional<Standby> standby = leader.standby();
-      return standby.isPresent() && standby.get().leader().isPresent();
-    } catch (NotKnownException e) {
+      return leader.another().isPresent();
+    } catch (UnavailableException e) {
       return false;
     }
   }

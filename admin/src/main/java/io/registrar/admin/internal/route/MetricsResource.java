@@ -14,15 +14,9 @@ import java.util.Map;
  * All metrics: flat JSON by Apache Mesos's names at {@code /metrics/snapshot}, and the same numbers
  * for Prometheus at {@code /metrics}.
  */
-final class MetricsResource implements Resource {
+record MetricsResource(AdminMeters meters) implements Resource {
   // Every Prometheus version reads this format, regardless of its Accept header.
   private static final String TEXT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
-  private final AdminMeters meters;
-
-  MetricsResource(AdminMeters meters) {
-    this.meters = meters;
-  }
 
   @Override
   public void install(Routes routes) {

@@ -16,9 +16,9 @@ import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Destination;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.StorageSwitch;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.StorageLocation;
+import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorTap;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -33,6 +33,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -45,12 +49,11 @@ final class MigrateResource implements Resource {
   private static final long EVERY_RECORDS = 50_000;
 
   private final Leader leader;
-  private final StorageSwitch storageSwitch;
   private final Extension extension;
+  private final Lock moving = new ReentrantLock();
 
   MigrateResource(Leader leader, Extension extension) {
     this.leader = leader;
-    this.storageSwitch = new StorageSwitch(leader);
     this.extension = extension;
   }
 
@@ -70,6 +73,10 @@ final class MigrateResource implements Resource {
       requireOwnDirectory(location.settings().workDirectory(), tap.workDirectory().get());
     }
     try (ProgressLines lines = ProgressLines.answer(ctx)) {
+      if (!moving.tryLock()) {
+        lines.failed("the registry was not moved: another move is in progress");
+        return;
+      }
       try {
         extension.checkTarget(target);
         location.provider().checkTarget(location.settings());
@@ -83,6 +90,8 @@ final class MigrateResource implements Resource {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         lines.failed("this master is stopping; retry the move once there is a new leader");
+      } finally {
+        moving.unlock();
       }
     }
   }
@@ -114,19 +123,25 @@ final class MigrateResource implements Resource {
 
   private void moveAndLead(Destination target, ProgressLines lines)
       throws StorageException, RegistrarException, InterruptedException {
-    StorageSwitch.Result result =
-        storageSwitch.move(target, (done, all) -> reportProgress(lines, done, all));
-    lines.waitingFor(summary(result.moved()));
-    lines.waitingFor(result.sharing().advice());
-    if (result.takeover().isEmpty()) {
+    LeaderElector elector = leader.elector().orElseThrow();
+    ElectorTap tap = elector.tap();
+    CompletableFuture<Void> nextTerm = leader.nextTerm();
+    Moved moved =
+        elector.move(target, target.place(), (done, all) -> reportProgress(lines, done, all));
+    CompletableFuture.anyOf(nextTerm, elector.ended())
+        .completeOnTimeout(false, tap.options().storeTimeout().toNanos(), TimeUnit.NANOSECONDS)
+        .join();
+    lines.waitingFor(summary(moved));
+    lines.waitingFor(target.sharing().advice());
+    if (leader.registrar().isEmpty()) {
       lines.failed(
           "the registry has moved, but this master does not lead it (see its log); "
-              + result.sharing().start(target.flags()));
+              + target.sharing().start(target.flags()));
       return;
     }
     lines.waitingFor(
-        "this master leads there after another " + result.takeover().get().toMillis() + " ms");
-    lines.waitingFor("from now on, " + result.sharing().start(target.flags()));
+        "this master leads there after another " + tap.terms().lastGap().toMillis() + " ms");
+    lines.waitingFor("from now on, " + target.sharing().start(target.flags()));
     lines.done();
   }
 

@@ -12,14 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Serves the OpenAPI description at {@code /openapi.json}. */
-public final class OpenApiResource implements Resource {
+public record OpenApiResource(Extension extension) implements Resource {
   private static final String FILE = "openapi.json";
-
-  private final Extension extension;
-
-  OpenApiResource(Extension extension) {
-    this.extension = extension;
-  }
 
   @Override
   public void install(Routes routes) {

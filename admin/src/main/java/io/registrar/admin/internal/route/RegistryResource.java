@@ -25,17 +25,9 @@ import java.util.stream.Collectors;
  * is stored; one of a kind that this program does not know comes as its id and its bytes in base
  * 64.
  */
-final class RegistryResource implements Resource {
+record RegistryResource(ReadSource readSource, PrivateKinds privateKinds) implements Resource {
   private static final Set<String> KNOWN =
       RegistrarOptions.BUILT_IN.stream().map(RecordType::kind).collect(Collectors.toSet());
-
-  private final ReadSource readSource;
-  private final PrivateKinds privateKinds;
-
-  RegistryResource(ReadSource readSource, PrivateKinds privateKinds) {
-    this.privateKinds = privateKinds;
-    this.readSource = readSource;
-  }
 
   @Override
   public void install(Routes routes) {

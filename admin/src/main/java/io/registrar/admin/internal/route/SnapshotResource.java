@@ -30,19 +30,10 @@ import org.slf4j.LoggerFactory;
  * The leader reads from memory, a standby from the storage. Clients detect truncation by the
  * missing trailer.
  */
-final class SnapshotResource implements Resource {
+record SnapshotResource(Leader leader, StorageInfo storageInfo, PrivateKinds privateKinds)
+    implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotResource.class);
   private static final Duration READ_WITHIN = Duration.ofMinutes(1);
-
-  private final Leader leader;
-  private final StorageInfo storageInfo;
-  private final PrivateKinds privateKinds;
-
-  SnapshotResource(Leader leader, StorageInfo storageInfo, PrivateKinds privateKinds) {
-    this.privateKinds = privateKinds;
-    this.leader = leader;
-    this.storageInfo = storageInfo;
-  }
 
   @Override
   public void install(Routes routes) {

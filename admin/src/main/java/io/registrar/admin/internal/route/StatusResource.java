@@ -9,9 +9,7 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.NotKnownException;
 import io.registrar.admin.internal.state.ProgramInfo;
-import io.registrar.admin.internal.state.Standby;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.Registry;
@@ -19,6 +17,7 @@ import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.LastBackup;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
+import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileStore;
@@ -37,18 +36,9 @@ import org.slf4j.LoggerFactory;
  * Serves {@code /status} for this master, whether or not it leads. {@code registrar status}
  * discovers the other masters from the response and queries each.
  */
-final class StatusResource implements Resource {
+record StatusResource(AdminSettings settings, Leader leader, StorageInfo storageInfo)
+    implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
-
-  private final AdminSettings settings;
-  private final Leader leader;
-  private final StorageInfo storageInfo;
-
-  StatusResource(AdminSettings settings, Leader leader, StorageInfo storageInfo) {
-    this.settings = settings;
-    this.leader = leader;
-    this.storageInfo = storageInfo;
-  }
 
   @Override
   public void install(Routes routes) {
@@ -84,10 +74,11 @@ final class StatusResource implements Resource {
     if (!ProgramInfo.version().isEmpty()) {
       json.writeStringField("release", ProgramInfo.version());
     }
-    Optional<Standby> standby = leader.standby();
     json.writeStringField(
         "state",
-        leader.registrar().isPresent() ? "leading" : standby.isPresent() ? "standby" : "starting");
+        leader.registrar().isPresent()
+            ? "leading"
+            : leader.standby().isPresent() ? "standby" : "starting");
     Optional<LeaderElector> elector = leader.elector();
     Instant since = elector.map(it -> it.tap().terms().since()).orElseGet(Instant::now);
     json.writeStringField("since", since.toString());
@@ -103,9 +94,8 @@ final class StatusResource implements Resource {
       return leader.address();
     }
     try {
-      Optional<Standby> standby = leader.standby();
-      return standby.isPresent() ? standby.get().leader() : Optional.empty();
-    } catch (NotKnownException e) {
+      return leader.another();
+    } catch (UnavailableException e) {
       LOG.debug("cannot determine the leader", e);
       return Optional.empty();
     }

@@ -22,15 +22,9 @@ import java.util.List;
  * Serves {@code /upgrade}: shows the feature level, and lets an operator finish an upgrade once no
  * older release is running.
  */
-final class UpgradeResource implements Resource {
+record UpgradeResource(Leader leader) implements Resource {
   private static final int MAX_SECONDS = 3600;
   private static final int SECONDS = 120;
-
-  private final Leader leader;
-
-  UpgradeResource(Leader leader) {
-    this.leader = leader;
-  }
 
   @Override
   public void install(Routes routes) {

@@ -6,8 +6,8 @@ import io.registrar.Registrar;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.UnavailableException;
 import java.net.URI;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -47,16 +47,17 @@ record AdminAddress(String master, String address) {
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
   }
 
-  /** The address of this leader's admin port, if these records have it. */
-  static Optional<String> of(Candidate leader, Registry registry) {
+  /** The address of this leader's admin port, according to these records. */
+  static String of(Candidate leader, Registry registry) throws UnavailableException {
+    String missing = "the leader at '" + leader.address() + "' has not started an admin port";
     try {
       return registry
           .get(TYPE, ID)
           .filter(known -> leader.id().equals(known.master()))
-          .map(AdminAddress::address);
-    } catch (IllegalArgumentException e) {
-      LOG.debug("the next leader replaces the record of the admin port's address", e);
-      return Optional.empty();
+          .orElseThrow(() -> new UnavailableException(missing))
+          .address();
+    } catch (IllegalArgumentException damaged) {
+      throw new UnavailableException(missing, damaged);
     }
   }
 }

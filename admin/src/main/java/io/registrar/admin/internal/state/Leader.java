@@ -9,15 +9,17 @@ import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.ScheduledBackups;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Holds what serves this master's requests: nothing during startup, then the {@link Standby} or,
- * while leading, the registrar. Requests may arrive at any time; those that need a leader are
- * redirected or asked to retry. Thread-safe.
+ * Holds what serves this master's requests: nothing during startup, then a standby's copy or, while
+ * leading, the registrar. Requests may arrive at any time; those that need a leader are redirected
+ * or asked to retry. Thread-safe.
  */
 public final class Leader implements AutoCloseable {
   private final RetentionFlags retention;
@@ -84,12 +86,34 @@ public final class Leader implements AutoCloseable {
     return elector.isEmpty() || elector.get().registrar().equals(known) ? known : Optional.empty();
   }
 
-  /** The standby's view, if this master is a standby. */
-  public Optional<Standby> standby() {
+  /** The elector, if this master is a standby. */
+  public Optional<LeaderElector> standby() {
     boolean led = latest.isPresent();
-    return elector
-        .filter(running -> (led || !running.tap().terms().isStarting()) && registrar().isEmpty())
-        .map(running -> new Standby(running, ownPort));
+    return elector.filter(it -> (led || !it.tap().terms().isStarting()) && registrar().isEmpty());
+  }
+
+  /**
+   * Where operators reach the leader, if another master leads. Blocks for a few seconds at most.
+   *
+   * @throws UnavailableException if that cannot be determined; a retry may succeed
+   */
+  public Optional<URI> another() throws UnavailableException {
+    // With a registrar, this master is about to lead.
+    LeaderElector standby = standby().filter(it -> it.registrar().isEmpty()).orElse(null);
+    Candidate found = standby == null ? null : standby.leader().orElse(null);
+    if (standby == null || found == null) {
+      return Optional.empty();
+    }
+    String url = ownPort ? AdminAddress.of(found, standby.copy().registry()) : found.address();
+    try {
+      URI uri = URI.create(url);
+      if (uri.getAuthority() != null) {
+        return Optional.of(uri);
+      }
+    } catch (IllegalArgumentException e) {
+      throw new UnavailableException("the leader's address '" + url + "' is not a valid URL", e);
+    }
+    throw new UnavailableException("the leader's address '" + url + "' is not a valid URL");
   }
 
   /** The records that are in memory, however old. */

@@ -27,21 +27,10 @@ import org.slf4j.LoggerFactory;
  * Streams the records and their changes as server-sent events: {@code /watch}. Each stream has a
  * thread of its own, outside the pool; the connector's idle timeout ends a write that is stuck.
  */
-public final class WatchResource implements Resource {
+public record WatchResource(
+    WatchFeed feed, ReadSource readSource, AccessFilter access, PrivateKinds privateKinds)
+    implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(WatchResource.class);
-
-  private final WatchFeed feed;
-  private final ReadSource readSource;
-  private final AccessFilter access;
-  private final PrivateKinds privateKinds;
-
-  public WatchResource(
-      WatchFeed feed, ReadSource readSource, AccessFilter access, PrivateKinds privateKinds) {
-    this.privateKinds = privateKinds;
-    this.feed = feed;
-    this.readSource = readSource;
-    this.access = access;
-  }
 
   @Override
   public void install(Routes routes) {

@@ -8,7 +8,6 @@ import io.registrar.admin.internal.http.AccessFilter;
 import io.registrar.admin.internal.http.Caller;
 import io.registrar.admin.internal.http.ChangeResponse;
 import io.registrar.admin.internal.http.ErrorMapper;
-import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.JettyErrors;
 import io.registrar.admin.internal.http.JsonResponses;
 import io.registrar.admin.internal.http.RequestBody;
@@ -26,6 +25,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Promise;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * Answers the usual {@code PUT /agents/ID} at the leader without the router and the servlet layer.
@@ -56,12 +56,12 @@ final class RegistrationShortcut extends Handler.Wrapper {
       AccessFilter access,
       AccessRules rules,
       AgentResource agents,
-      HttpThreads threads) {
+      QueuedThreadPool threads) {
     super(false);
     this.leader = leader;
     this.access = access;
     this.agents = agents;
-    this.pool = threads.pool();
+    this.pool = threads;
     // A login may hash a password.
     this.logins = rules.credentials().isPresent() ? pool : Runnable::run;
   }
