@@ -2,12 +2,12 @@
 import {element} from "./element.js";
 import {path, tryGet} from "./http.js";
 import {link} from "./router.js";
-import {agentState, orError, properties, section, table, timestamp} from "./components.js";
-import {duration, machine, pairs, rounded, time} from "./format.js";
-import {attribute} from "./agents.js";
+import {orError, properties, section, table, timestamp} from "./components.js";
+import {duration, pairs, rounded, time} from "./format.js";
+import {agentState, attribute} from "./agents.js";
 import {actionBar} from "./actions.js";
 import {actionsFor} from "./agent-actions.js";
-import {scheduleMaintenance} from "./maintenance-actions.js";
+import {machine, scheduleMaintenance} from "./maintenance-actions.js";
 import {entries} from "./history.js";
 
 export async function agent({id}, {master, refresh}) {

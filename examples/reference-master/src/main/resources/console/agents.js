@@ -2,11 +2,11 @@
 import {element} from "./element.js";
 import {get, path} from "./http.js";
 import {link} from "./router.js";
-import {agentState, table} from "./components.js";
+import {step, table} from "./components.js";
+import {field, filterForm, searchField} from "./filters.js";
 import {number, pairs, rounded} from "./format.js";
 
 const PAGE_SIZE = 50;
-const DEBOUNCE_MILLIS = 250;
 const STATES = ["registered", "unreachable", "gone", "deactivated", "draining", "drained"];
 const FILTERS = ["search", "state", "attribute", "machine"];
 
@@ -36,46 +36,30 @@ export function attribute(name, value) {
   return [element("a", {class: "chip", href: link("agents", undefined, {attribute: `${name}=${value}`})}, `${name}=${value}`), " "];
 }
 
-/** Filters are kept in the URL, so that results can be shared. */
+/** An agent's state as text; the colour adds no information. */
+export function agentState(agent) {
+  const tones = {REGISTERED: "good", UNREACHABLE: "warn", GONE: "soft"};
+  const scheduling = agent.drain ? agent.drain.state.toLowerCase() : agent.deactivated ? "deactivated" : undefined;
+  return element("span", null, element("span", {class: `state ${tones[agent.state] ?? ""}`}, agent.state.toLowerCase()),
+    scheduling && `, ${scheduling}`);
+}
+
 function form(filters) {
-  const field = (name, label, input) => element("label", null, element("span", null, label), input);
-  const typed = (name, label, hint) => field(name, label,
-    element("input", {name, type: "search", value: filters[name], placeholder: hint, autocomplete: "off", spellcheck: "false"}));
-  return element("form", {class: "filters", role: "search", "data-key": "filters", oninput: debounce, onsubmit: submit},
+  const typed = (name, label, hint) => searchField(name, label, hint, filters[name]);
+  return filterForm(wanted => link("agents", undefined, wanted),
     typed("search", "Search", "agent ID or host name"),
-    field("state", "State", element("select", {name: "state"}, element("option", {value: ""}, "any"),
+    field("State", element("select", {name: "state"}, element("option", {value: ""}, "any"),
       STATES.map(state => element("option", {value: state, selected: state === filters.state}, state)))),
     typed("attribute", "Attribute", "rack=r1, or rack"),
     typed("machine", "Machine", "exact host name"));
 }
 
-let timer;
-
-function debounce(event) {
-  const form = event.currentTarget;
-  clearTimeout(timer);
-  timer = setTimeout(() => applyFilters(form), DEBOUNCE_MILLIS);
-}
-
-function submit(event) {
-  event.preventDefault();
-  clearTimeout(timer);
-  applyFilters(event.currentTarget);
-}
-
-function applyFilters(form) {
-  const wanted = Object.fromEntries(FILTERS.map(name => [name, form.elements[name].value.trim()]));
-  if (form.isConnected) location.replace(link("agents", undefined, wanted));
-}
-
 function pager(filters, skip, {matching, agents}) {
   const last = Math.max(0, Math.ceil(matching / PAGE_SIZE) - 1) * PAGE_SIZE;
-  const step = (name, skip, isPossible) => isPossible
-    ? element("a", {href: link("agents", undefined, {...filters, skip: skip || undefined})}, name)
-    : element("span", {class: "soft", "aria-hidden": "true"}, name);
+  const to = (name, skip, isPossible) => step(name, isPossible && link("agents", undefined, {...filters, skip: skip || undefined}));
   const shown = agents.length === 0 ? "none" : `${number(skip + 1)}–${number(skip + agents.length)}`;
   return element("nav", {class: "pager", "aria-label": "Pages of agents", "data-key": "pager"},
     element("span", {role: "status"}, `${shown} of ${number(matching)}`),
-    step("First", 0, skip > 0), step("Previous", Math.max(0, skip - PAGE_SIZE), skip > 0),
-    step("Next", skip + PAGE_SIZE, skip + agents.length < matching), step("Last", last, skip < last));
+    to("First", 0, skip > 0), to("Previous", Math.max(0, skip - PAGE_SIZE), skip > 0),
+    to("Next", skip + PAGE_SIZE, skip + agents.length < matching), to("Last", last, skip < last));
 }

@@ -1,5 +1,4 @@
 /** Maintenance actions: schedule, take down, bring up and cancel. */
-import {machine} from "./format.js";
 
 const DEFAULT_NOTICE_MILLIS = 3_600_000;
 
@@ -66,4 +65,9 @@ export function cancelMaintenance({id, schedule}, others) {
 
 function defaultStart() {
   return new Date(Date.now() + DEFAULT_NOTICE_MILLIS).toISOString().slice(0, 16);
+}
+
+/** A machine as the registry names it. */
+export function machine(id) {
+  return [id.hostname, id.ip].filter(Boolean).join(" at ");
 }

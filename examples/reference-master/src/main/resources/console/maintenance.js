@@ -3,9 +3,9 @@ import {element} from "./element.js";
 import {get} from "./http.js";
 import {link} from "./router.js";
 import {section, table, timestamp} from "./components.js";
-import {duration, machine} from "./format.js";
+import {duration} from "./format.js";
 import {actionBar, buttons} from "./actions.js";
-import {bringUp, cancelMaintenance, scheduleMaintenance, takeDown} from "./maintenance-actions.js";
+import {bringUp, cancelMaintenance, machine, scheduleMaintenance, takeDown} from "./maintenance-actions.js";
 
 export async function maintenance(route, {master, refresh}) {
   const {draining, down} = await get("maintenance/status");

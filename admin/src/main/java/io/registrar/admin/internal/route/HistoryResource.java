@@ -3,6 +3,7 @@ package io.registrar.admin.internal.route;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RecordId;
@@ -20,13 +21,7 @@ import java.util.Optional;
  * Serves the audit history, oldest first: {@code /history}. {@code agent=ID} selects one agent, and
  * {@code latest=N} the last N entries.
  */
-final class HistoryResource implements Resource {
-  private final ReadSource readSource;
-
-  HistoryResource(ReadSource readSource) {
-    this.readSource = readSource;
-  }
-
+record HistoryResource(ReadSource readSource, PrivateKinds privateKinds) implements Resource {
   @Override
   public void install(Routes routes) {
     routes.get("/history", Permission.READ, this::show);
@@ -49,10 +44,25 @@ final class HistoryResource implements Resource {
           json.writeNumberField("version", registry.version());
           json.writeArrayFieldStart("entries");
           while (entries.hasNext()) {
-            JsonResponses.writeRaw(json, AuditEntry.TYPE.codec().encode(entries.next(), null));
+            AuditEntry entry = shown(ctx, entries.next());
+            JsonResponses.writeRaw(json, AuditEntry.TYPE.codec().encode(entry, null));
           }
           json.writeEndArray();
         });
+  }
+
+  /** A detail may quote the value of its subject. */
+  private AuditEntry shown(Context ctx, AuditEntry it) {
+    return "".equals(it.detail()) || privateKinds.shows(ctx, Optional.ofNullable(it.subjectKind()))
+        ? it
+        : new AuditEntry(
+            it.sequence(),
+            it.at(),
+            it.principal(),
+            it.action(),
+            it.subjectKind(),
+            it.subjects(),
+            "(hidden)");
   }
 
   private static boolean isAbout(AuditEntry entry, String agent) {

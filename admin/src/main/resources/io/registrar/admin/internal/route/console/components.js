@@ -49,10 +49,7 @@ export function timestamp(iso) {
   return element("time", {datetime: iso, title: time(iso)}, ago(iso));
 }
 
-/** An agent's state as text; the colour adds no information. */
-export function agentState(agent) {
-  const tones = {REGISTERED: "good", UNREACHABLE: "warn", GONE: "soft"};
-  const scheduling = agent.drain ? agent.drain.state.toLowerCase() : agent.deactivated ? "deactivated" : undefined;
-  return element("span", null, element("span", {class: `state ${tones[agent.state] ?? ""}`}, agent.state.toLowerCase()),
-    scheduling && `, ${scheduling}`);
+/** A link of a pager, or only its name if there is no such page. */
+export function step(name, address) {
+  return address ? element("a", {href: address}, name) : element("span", {class: "soft", "aria-hidden": "true"}, name);
 }

@@ -7,16 +7,20 @@ import {showResult} from "./actions.js";
 import {sentence} from "./format.js";
 import {showCopy, showMaster, showPages, showUnreachable} from "./header.js";
 import {overview} from "./overview.js";
-import {agents} from "./agents.js";
-import {agent} from "./agent.js";
-import {maintenance} from "./maintenance.js";
-import {roles} from "./roles.js";
-import {frameworks} from "./frameworks.js";
+import {ownPages} from "./pages.js";
+import {records} from "./records.js";
+import {members} from "./members.js";
 import {history} from "./history.js";
 
 const REFRESH_MILLIS = 3_000;
 const LEAST_PAUSE_MILLIS = 1_000;
-const PAGES = {overview, agents, maintenance, roles, frameworks, history};
+const PAGES = [
+  ["overview", "Overview", overview],
+  ...ownPages,
+  ["records", "Records", records],
+  ["members", "Members", members],
+  ["history", "History", history],
+];
 
 const main = document.getElementById("main");
 let latestRefresh = 0;
@@ -28,7 +32,7 @@ let isOutdated = false;
 
 /** Each page maps the location and the shared context to a title and content. */
 function page(route) {
-  return route.page === "agents" && route.id !== undefined ? agent : PAGES[route.page] ?? notFound;
+  return PAGES.find(([name]) => name === route.page)?.[2] ?? notFound;
 }
 
 function notFound(route) {
@@ -76,7 +80,7 @@ async function refresh() {
   isOutdated = false;
   const route = currentRoute();
   try {
-    const pendingSummary = tryGet("state-summary"); // may be slow on a standby
+    const pendingSummary = tryGet("records"); // may be slow on a standby
     const master = await get("master");
     if (thisRefresh !== latestRefresh) return;
     showMaster(master);
@@ -107,7 +111,7 @@ addEventListener("hashchange", async () => {
   const next = currentRoute().page + currentRoute().id;
   const isAnother = next !== shownPage;
   shownPage = next;
-  showPages();
+  showPages(PAGES);
   if (isAnother) showResult("");
   await refresh();
   if (isAnother) {
@@ -121,5 +125,5 @@ document.getElementById("skip").onclick = event => {
   main.focus();
 };
 
-showPages();
+showPages(PAGES);
 refresh();

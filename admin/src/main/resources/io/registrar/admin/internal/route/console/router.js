@@ -1,4 +1,4 @@
-/** The location within the console, taken from the URL fragment, such as #/agents?state=gone. */
+/** The location within the console, taken from the URL fragment, such as #/history?latest=500. */
 export function currentRoute() {
   const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const [page, ...rest] = path.split("/");

@@ -6,10 +6,11 @@ import {bytes, elapsed} from "./format.js";
 const EXPIRY_WARNING_SECONDS = 14 * 86_400;
 const MIN_FREE_FRACTION = 0.1;
 
-export function masterStatus({state, since, release, trouble, backup, certificates = {}, disks = {}}) {
+export function masterStatus({state, since, storage, release, trouble, backup, certificates = {}, disks = {}}) {
   return properties([
     ["Warning", trouble && element("span", {class: "warn"}, trouble)],
     [state === "leading" ? "Became leader" : "Became standby", since && timestamp(since)],
+    ["Storage", storage.registry],
     ["Version", release],
     ["Last backup", backup && (backup.at ? timestamp(backup.at) : "none yet")],
     ...Object.entries(disks).map(([flag, disk]) => [`Disk (${flag})`, free(disk)]),

@@ -14,7 +14,7 @@ export function sentence(text) {
   return text.charAt(0).toUpperCase() + text.slice(1) + ".";
 }
 
-/** Pluralizes: "1 agent", "5 agents". */
+/** Pluralizes: "1 record", "5 records". */
 export function count(value, noun) {
   return `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
 }
@@ -56,9 +56,4 @@ export function duration(iso) {
 /** Names with values, such as attributes and resources, by name. */
 export function pairs(values) {
   return Object.entries(values ?? {}).sort(([one], [other]) => one < other ? -1 : 1);
-}
-
-/** A machine as the registry names it. */
-export function machine(id) {
-  return [id.hostname, id.ip].filter(Boolean).join(" at ");
 }

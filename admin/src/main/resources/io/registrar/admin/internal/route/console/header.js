@@ -4,21 +4,12 @@ import {patch} from "./patch.js";
 import {elapsed, number, sentence} from "./format.js";
 import {currentRoute, link, linkOn} from "./router.js";
 
-const PAGES = [
-  ["overview", "Overview"],
-  ["agents", "Agents"],
-  ["maintenance", "Maintenance"],
-  ["roles", "Quota and weights"],
-  ["frameworks", "Frameworks"],
-  ["history", "History"],
-];
-
 const byId = id => document.getElementById(id);
 
 /** Marks the current page in the navigation. */
-export function showPages() {
+export function showPages(pages) {
   const page = currentRoute().page;
-  patch(byId("pages"), PAGES.map(([name, title]) =>
+  patch(byId("pages"), pages.map(([name, title]) =>
     element("a", {href: link(name), "aria-current": name === page && "page"}, title)));
 }
 
@@ -38,7 +29,7 @@ export function showMaster(master) {
 /**
  * Shows the age of a standby's copy, and the leader's address.
  *
- * @param summary the state summary, or the RequestError
+ * @param summary the counts of records, or the RequestError
  */
 export function showCopy(master, summary) {
   patch(byId("notice"), master.leads ? [] : element("p", {class: "warn"},

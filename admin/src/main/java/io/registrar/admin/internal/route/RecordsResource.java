@@ -1,0 +1,95 @@
+package io.registrar.admin.internal.route;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.javalin.http.Context;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.PrivateKinds;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.ReadSource;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.record.AuditEntry;
+import io.registrar.record.Records;
+import io.registrar.record.Registry;
+import io.registrar.spi.RecordKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Serves {@code /records}: the counts by kind and, with {@code kind}, a page of its records. */
+record RecordsResource(ReadSource source, PrivateKinds privateKinds) implements Resource {
+  private static final int BYTES_IN_A_PAGE = 1024;
+  private static final int BYTES_OF_ONE = 64 * 1024;
+  private static final List<String> HISTORY =
+      List.of(AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
+
+  @Override
+  public void install(Routes routes) {
+    routes.get("/records", Permission.READ, this::show);
+  }
+
+  private void show(Context ctx) throws IOException {
+    boolean paged = ctx.queryParam("kind") != null;
+    Query query =
+        Query.of(ctx, paged ? List.of("kind", "id", "search", "after", "limit") : List.of("kind"));
+    Optional<String> kind = query.selection().kind();
+    int limit = query.count("limit", 1000, 50);
+    int most = query.find("id").isPresent() ? BYTES_OF_ONE : BYTES_IN_A_PAGE;
+    // The history's details may quote records of any kind.
+    boolean shows = privateKinds.shows(ctx, kind.filter(one -> !HISTORY.contains(one)));
+    Registry registry = source.registry(ctx);
+    Records records = registry.records();
+    List<RecordKey> keys = kind.map(one -> find(records, one, query, limit + 1)).orElse(List.of());
+    JsonResponses.stream(
+        ctx,
+        json -> {
+          json.writeNumberField("version", registry.version());
+          json.writeNumberField("epoch", registry.epoch());
+          json.writeObjectFieldStart("kinds");
+          for (String each : records.kinds()) {
+            json.writeNumberField(each, records.count(each));
+          }
+          json.writeEndObject();
+          json.writeBooleanField("more", keys.size() > limit);
+          json.writeArrayFieldStart("records");
+          for (RecordKey key : keys.subList(0, Math.min(limit, keys.size()))) {
+            json.writeStartObject();
+            json.writeStringField("id", key.id());
+            if (shows) {
+              write(json, records.shared(key).orElseThrow().value(), most);
+            }
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
+  }
+
+  private static List<RecordKey> find(Records records, String kind, Query query, int limit) {
+    Optional<RecordKey> one = query.find("id").map(id -> new RecordKey(kind, id));
+    if (one.isPresent()) {
+      return one.filter(key -> records.valueBytes(key) >= 0).stream().toList();
+    }
+    String search = query.find("search").orElse("").toLowerCase(Locale.ROOT);
+    String after = query.find("after").orElse("");
+    List<RecordKey> found = new ArrayList<>();
+    Iterator<RecordKey> keys = records.differences(Records.EMPTY, kind); // copies no value
+    while (found.size() < limit && keys.hasNext()) {
+      RecordKey key = keys.next();
+      if (RecordKey.compareIds(key.id(), after) > 0
+          && key.id().toLowerCase(Locale.ROOT).contains(search)) {
+        found.add(key);
+      }
+    }
+    return found;
+  }
+
+  private static void write(JsonGenerator json, byte[] value, int most) throws IOException {
+    json.writeNumberField("bytes", value.length);
+    json.writeBinaryField("base64", Arrays.copyOf(value, Math.min(most, value.length)));
+  }
+}

@@ -1,0 +1,30 @@
+/** Forms whose values are kept in the URL, so that results can be shared. */
+import {element} from "./element.js";
+
+const DEBOUNCE_MILLIS = 250;
+let timer;
+
+/** @param address maps the values by name to the page that shows their results */
+export function filterForm(address, ...fields) {
+  const applyAfter = millis => event => {
+    event.preventDefault();
+    const form = event.currentTarget;
+    clearTimeout(timer);
+    timer = setTimeout(() => form.isConnected && location.replace(address(values(form))), millis);
+  };
+  return element("form", {
+    class: "filters", role: "search", "data-key": address({}), oninput: applyAfter(DEBOUNCE_MILLIS), onsubmit: applyAfter(0),
+  }, fields);
+}
+
+export function field(label, input) {
+  return element("label", null, element("span", null, label), input);
+}
+
+export function searchField(name, label, hint, value) {
+  return field(label, element("input", {name, type: "search", value, placeholder: hint, autocomplete: "off", spellcheck: "false"}));
+}
+
+function values(form) {
+  return Object.fromEntries([...form.elements].map(input => [input.name, input.value.trim()]));
+}
