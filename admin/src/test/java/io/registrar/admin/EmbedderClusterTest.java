@@ -135,6 +135,7 @@ class EmbedderClusterTest {
               "/snapshot?kind=secret",
               "/snapshot?id=key",
               "/snapshot?kind=" + SetAside.KIND,
+              "/watch?kind=audit",
               "/watch?kind=secret")) {
         assertThat(master.status("GET", path, as("operator"))).as(path).isEqualTo(403);
       }

@@ -3,6 +3,7 @@ package io.registrar.admin.internal.http;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Authorizer;
 import io.registrar.admin.internal.access.Permission;
+import io.registrar.record.AuditEntry;
 import io.registrar.record.SetAside;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,9 @@ import java.util.TreeSet;
  * refused, never filtered: a snapshot that lacks records would pass for a backup.
  */
 public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
+  /** Kinds whose values may contain those of any other. */
+  private static final Set<String> QUOTING =
+      Set.of(SetAside.KIND, AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
 
   /**
    * The permission that reading values needs.
@@ -20,10 +24,9 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
    * @param kind empty for all kinds
    */
   public Permission needed(Optional<String> kind) {
-    // A record that was set aside is of another kind, and has the same bytes.
     boolean includes =
         !kinds.isEmpty()
-            && kind.map(one -> kinds.contains(one) || one.equals(SetAside.KIND)).orElse(true);
+            && kind.map(one -> kinds.contains(one) || QUOTING.contains(one)).orElse(true);
     return includes ? Permission.ADMINISTER : Permission.READ;
   }
 
@@ -39,7 +42,7 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
       String why =
           "only an administrator may read the values of "
               + String.join(", ", new TreeSet<>(kinds))
-              + "; log in as one, or name another kind";
+              + ", or what may quote them; log in as one, or name another kind";
       throw Caller.known(ctx).isPresent()
           ? new RequestException(403, why)
           : new RequestException(401, why).with("WWW-Authenticate", AccessFilter.CHALLENGE);

@@ -9,7 +9,6 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.record.AuditEntry;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
@@ -25,8 +24,6 @@ import java.util.Optional;
 record RecordsResource(ReadSource source, PrivateKinds privateKinds) implements Resource {
   private static final int BYTES_IN_A_PAGE = 1024;
   private static final int BYTES_OF_ONE = 64 * 1024;
-  private static final List<String> HISTORY =
-      List.of(AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
 
   @Override
   public void install(Routes routes) {
@@ -40,8 +37,7 @@ record RecordsResource(ReadSource source, PrivateKinds privateKinds) implements 
     Optional<String> kind = query.selection().kind();
     int limit = query.count("limit", 1000, 50);
     int most = query.find("id").isPresent() ? BYTES_OF_ONE : BYTES_IN_A_PAGE;
-    // The history's details may quote records of any kind.
-    boolean shows = privateKinds.shows(ctx, kind.filter(one -> !HISTORY.contains(one)));
+    boolean shows = privateKinds.shows(ctx, kind);
     Registry registry = source.registry(ctx);
     Records records = registry.records();
     List<RecordKey> keys = kind.map(one -> find(records, one, query, limit + 1)).orElse(List.of());
