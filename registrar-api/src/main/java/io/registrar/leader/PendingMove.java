@@ -57,7 +57,8 @@ final class PendingMove {
           .orElseThrow(
               () ->
                   new UnavailableException(
-                      "this master cannot win the target's election; stop any master that leads there"))
+                      "this master cannot win the target's election; stop any master that leads there."
+                          + " If it is a log that the registry has once left, move that log's directory aside on every master"))
           .resign();
     }
   }

@@ -143,7 +143,9 @@ final class ReplicaReadiness {
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another; move away its directory"
               + " and its .ensemble file, and start it again. If it was restored to replace that log,"
-              + " move these away on every member, with all stopped, and restore again";
+              + " move these away on every member, with all stopped, and restore again. If the registry has moved here, and the other log is"
+              + " a stale one, keep this directory: move away those of the others, and run"
+              + " 'registrar log recover' on this one";
       case LOST_ALONE ->
           "it is the only member, and its log is gone; restore its directory from a backup,"
               + " or, to start with an empty log, move away that directory and its .ensemble file";

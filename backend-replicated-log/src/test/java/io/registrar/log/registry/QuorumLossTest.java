@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,31 @@ class QuorumLossTest {
     }
     assertThatThrownBy(() -> SurvivingLog.read(root.resolve("m1").resolve("registry.log")))
         .hasMessageContaining("member 1 is its only member already; just start it");
+  }
+
+  @Test
+  void aLogThatGaveWayToAStaleOneCanBeRecovered() throws Exception {
+    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
+      for (int id = 1; id <= 3; id++) {
+        ensemble.open(id, 1, 2, 3);
+      }
+      EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "stale", "1");
+      List.of(1, 2, 3).forEach(ensemble::close);
+      Files.move(root.resolve("m1"), root.resolve("m1-old"));
+      Files.deleteIfExists(root.resolve("m1.ensemble"));
+      LogStorage alone = ensemble.open(1, 1);
+      EnsembleTest.put(EnsembleTest.lead(alone), "only here", "1");
+      ensemble.open(2, 1, 2, 3);
+      ensemble.open(3, 1, 2, 3);
+      assertThat(alone.log().awaitStatus(it -> it.hasEnded(), CALL.toNanos()).hasEnded()).isTrue();
+    }
+
+    SurvivingLog.read(root.resolve("m1").resolve("registry.log")).forceNewEnsemble();
+
+    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
+      LogStorage again = ensemble.open(1, 1);
+      EnsembleTest.put(EnsembleTest.lead(again), "later", "2");
+      assertThat(EnsembleTest.records(again.read(CALL))).containsOnlyKeys("only here", "later");
+    }
   }
 }

@@ -15,8 +15,10 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
+import io.registrar.log.paxos.StopReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -81,7 +83,9 @@ public final class ForcedRecovery {
       throw new IllegalArgumentException(
           "member " + member.id().value() + " does not vote in it; use the log of one that does");
     }
-    if (voters.voters().size() == 1) {
+    // A log that gave way to another may hold the only copy, if the other was a stale one.
+    boolean gaveWay = restored.retired.equals(Optional.of(StopReason.FOUNDED_ALONE));
+    if (voters.voters().size() == 1 && !gaveWay) {
       throw new IllegalArgumentException(
           "member " + member.id().value() + " is its only member already; just start it");
     }
