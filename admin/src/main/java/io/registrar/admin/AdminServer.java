@@ -48,6 +48,9 @@ public final class AdminServer implements AutoCloseable {
   public static AdminServer start(LeaderElector elector, Map<String, String> options)
       throws IOException {
     AdminSettings settings = EmbedderOptions.read(options, elector.tap().options().types());
+    if (elector.tap().closing().isDone()) {
+      throw new IllegalStateException("the elector is closed");
+    }
     ListenFlags listen = settings.listen();
     AdminPort port = new AdminPort(settings);
     try {

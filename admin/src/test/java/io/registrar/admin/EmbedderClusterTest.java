@@ -185,4 +185,16 @@ class EmbedderClusterTest {
       learner.awaitStatus("/health/in-order", 200);
     }
   }
+
+  @Test
+  @Order(5)
+  void aStandbyWithoutAMajoritySaysSoWithoutWaitingForTheStorage() throws Exception {
+    EmbeddedMaster last = standby();
+    masters.stream().filter(it -> it != last).forEach(EmbeddedMaster::close);
+
+    // A read of the storage would wait for a minute.
+    await()
+        .atMost(Duration.ofSeconds(40))
+        .until(() -> last.get("/health/in-order").statusCode() == 503);
+  }
 }

@@ -14,7 +14,6 @@ import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.LeaderElector;
 import io.registrar.record.Registry;
 import io.registrar.spi.MembershipAdmin;
-import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Duration;
 
@@ -64,17 +63,12 @@ record HealthResource(Leader leader, StorageInfo storageInfo) implements Resourc
     // The probe needs no login, so it gives no detail of the storage.
     LeaderElector elector = leader.elector().orElseThrow();
     require(elector.health().explanation().isEmpty(), "cannot stand by; /status says why");
-    require(hasCurrentCopy(elector), "has no current copy of the records");
+    Duration oldest = elector.tap().copyAge().plus(CONFIRMED_WITHIN);
+    require(
+        leader.currentCopy(elector).filter(it -> it.age().compareTo(oldest) < 0).isPresent(),
+        "has no current copy of the records");
     require(storageInfo.members().map(this::votes).orElse(true), "does not vote, or is behind");
     JsonResponses.send(ctx, 200, json -> json.writeStringField("status", "standby"));
-  }
-
-  private static boolean hasCurrentCopy(LeaderElector elector) {
-    try {
-      return elector.copy().age().compareTo(elector.tap().copyAge().plus(CONFIRMED_WITHIN)) < 0;
-    } catch (UnavailableException e) {
-      return false;
-    }
   }
 
   private boolean votes(MembershipAdmin members) {

@@ -3,11 +3,12 @@ package io.registrar.admin.internal.state;
 import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
-import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -48,11 +49,10 @@ record AdminAddress(String master, String address) {
   }
 
   /** The address of this leader's admin port, according to these records. */
-  static String of(Candidate leader, Registry registry) throws UnavailableException {
+  static String of(Candidate leader, Optional<RegistryCopy> copy) throws UnavailableException {
     String missing = "the leader at '" + leader.address() + "' has not started an admin port";
     try {
-      return registry
-          .get(TYPE, ID)
+      return copy.flatMap(it -> it.registry().get(TYPE, ID))
           .filter(known -> leader.id().equals(known.master()))
           .orElseThrow(() -> new UnavailableException(missing))
           .address();

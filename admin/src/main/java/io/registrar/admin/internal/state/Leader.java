@@ -4,6 +4,7 @@ import io.registrar.Registrar;
 import io.registrar.admin.internal.access.AccessHistory;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.RetentionFlags;
+import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
@@ -13,8 +14,16 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds what serves this master's requests: nothing during startup, then a standby's copy or, while
@@ -27,6 +36,8 @@ public final class Leader implements AutoCloseable {
   private volatile Optional<LeaderElector> elector = Optional.empty();
   private volatile Optional<URI> address = Optional.empty();
   private volatile Optional<Registrar> latest = Optional.empty();
+  private final AtomicReference<@Nullable FutureTask<RegistryCopy>> refresh =
+      new AtomicReference<>();
   private volatile boolean ownPort;
   private CompletableFuture<Void> termOver = new CompletableFuture<>();
   private CompletableFuture<Void> nextTerm = new CompletableFuture<>();
@@ -104,7 +115,7 @@ public final class Leader implements AutoCloseable {
     if (standby == null || found == null) {
       return Optional.empty();
     }
-    String url = ownPort ? AdminAddress.of(found, standby.copy().registry()) : found.address();
+    String url = ownPort ? AdminAddress.of(found, currentCopy(standby)) : found.address();
     try {
       URI uri = URI.create(url);
       if (uri.getAuthority() != null) {
@@ -114,6 +125,29 @@ public final class Leader implements AutoCloseable {
       throw new UnavailableException("the leader's address '" + url + "' is not a valid URL", e);
     }
     throw new UnavailableException("the leader's address '" + url + "' is not a valid URL");
+  }
+
+  /** The copy, refreshed if that takes under a second: status and probes must not hang. */
+  public Optional<RegistryCopy> currentCopy(LeaderElector standby) {
+    if (standby
+        .lastCopy()
+        .filter(it -> it.age().compareTo(standby.tap().copyAge()) < 0)
+        .isEmpty()) {
+      FutureTask<RegistryCopy> next = new FutureTask<>(standby::copy);
+      FutureTask<RegistryCopy> read =
+          refresh.updateAndGet(last -> last == null || last.isDone() ? next : last);
+      if (read == next) {
+        Daemons.start("admin-refresh", next);
+      }
+      try {
+        Objects.requireNonNull(read).get(1, TimeUnit.SECONDS);
+      } catch (ExecutionException | TimeoutException e) {
+        LoggerFactory.getLogger(Leader.class).debug("the copy stays as old as it is", e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return standby.lastCopy();
   }
 
   /** The records that are in memory, however old. */
