@@ -1,9 +1,17 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.HeadTable;
+import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /** The source of all connections to one registry's database. Thread-safe. */
@@ -15,7 +23,8 @@ final class Database implements AutoCloseable {
   private final Primary primary;
   private final ReadPool pool;
   private final HeadTable heads;
-  private final HeadLock headLock;
+  private final RecordTable records;
+  private final Optional<Dialect.HeadWatch> headWatch;
 
   Database(RegistryName registry, JdbcSettings settings) {
     this.registry = registry;
@@ -24,8 +33,9 @@ final class Database implements AutoCloseable {
     system = new ServerIdentityGuard(registry.text(), settings.acceptedSystem());
     primary = new Primary(settings, new HostConnector(registry, settings, watchdog), system);
     pool = new ReadPool(registry, primary, watchdog, settings);
-    heads = new HeadTable(registry);
-    headLock = new HeadLock(pool, watchdog);
+    heads = dialect().heads(registry);
+    records = dialect().records(registry);
+    headWatch = dialect().headWatch(pool::borrow, watchdog);
   }
 
   RegistryName registry() {
@@ -52,8 +62,26 @@ final class Database implements AutoCloseable {
     return heads;
   }
 
-  HeadLock headLock() {
-    return headLock;
+  RecordTable records() {
+    return records;
+  }
+
+  Dialect dialect() {
+    return address().dialect();
+  }
+
+  /** Frees the head for a takeover or commit resolution, until the guard is closed. */
+  Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline) throws SQLException {
+    return headWatch.isPresent() ? headWatch.get().watch(waiting, deadline) : () -> {};
+  }
+
+  /** Frees the head for a commit, until the guard is closed. */
+  Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline) throws SQLException {
+    return headWatch.isPresent() ? headWatch.get().watchCommit(waiting, deadline) : () -> {};
+  }
+
+  BoundedConnection bound(HostConnector.Login login) {
+    return new BoundedConnection(login.connection(), dialect(), watchdog);
   }
 
   /**

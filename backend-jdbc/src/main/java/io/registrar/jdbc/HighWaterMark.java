@@ -1,5 +1,7 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.DamagedException;
 
 /**

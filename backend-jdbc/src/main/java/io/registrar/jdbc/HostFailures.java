@@ -1,5 +1,9 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.UnfitServerException;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,9 +14,11 @@ import java.util.stream.Collectors;
 /** Records why each host was unusable during one search. Not thread-safe. */
 final class HostFailures {
   private final Map<DatabaseAddress, SQLException> failures = new LinkedHashMap<>();
+  private final Dialect dialect;
 
   /** Every host counts as timed out until it responds. */
   HostFailures(List<DatabaseAddress> hosts) {
+    dialect = hosts.get(0).dialect();
     hosts.forEach(host -> failures.put(host, new SQLException("no answer in time", "08001")));
   }
 
@@ -32,18 +38,18 @@ final class HostFailures {
             .map(failure -> failure.getKey() + ": " + SqlFailures.reason(failure.getValue()))
             .collect(Collectors.joining("; "));
     SQLException kind =
-        failures.values().stream().max(Comparator.comparing(HostFailures::retryRank)).orElseThrow();
+        failures.values().stream().max(Comparator.comparing(this::retryRank)).orElseThrow();
     return kind instanceof UnfitServerException unfit
         ? new UnfitServerException(unfit.reason(), why)
-        : new SQLException("no host can be used: " + why, kind.getSQLState());
+        : new SQLException("no host can be used: " + why, kind.getSQLState(), kind.getErrorCode());
   }
 
-  private static int retryRank(SQLException failure) {
+  private int retryRank(SQLException failure) {
     if (failure instanceof UnfitServerException unfit) {
       return unfit.reason() == UnfitServerException.Reason.REPLACED
           ? 2
           : unfit.isTransient() ? 1 : 0;
     }
-    return SqlFailures.isOutage(failure) ? 3 : 0;
+    return SqlFailures.isOutage(dialect, failure) ? 3 : 0;
   }
 }

@@ -1,6 +1,9 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;

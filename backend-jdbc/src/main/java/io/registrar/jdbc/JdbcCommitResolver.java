@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
@@ -89,7 +92,7 @@ final class JdbcCommitResolver {
   private Resolution attempt(Deadline deadline) throws SQLException, StorageException {
     WriteConnection writer = database.writer(deadline);
     boolean kept = false;
-    try (Watchdog.Guard guard = database.headLock().watch(writer.connection(), deadline)) {
+    try (Watchdog.Guard guard = database.watchHead(writer.connection(), deadline)) {
       Resolution resolution =
           writer.connection().query(deadline, handle -> raiseGuard(handle, writer));
       kept = resolution.writer().isPresent();
@@ -101,7 +104,8 @@ final class JdbcCommitResolver {
     }
   }
 
-  private Resolution raiseGuard(Handle handle, WriteConnection writer) throws StorageException {
+  private Resolution raiseGuard(Handle handle, WriteConnection writer)
+      throws SQLException, StorageException {
     Optional<HeadRow> moved =
         database
             .heads()

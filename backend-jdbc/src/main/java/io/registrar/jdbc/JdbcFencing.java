@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.Floor;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
@@ -36,7 +39,7 @@ final class JdbcFencing {
   Taken take(Deadline deadline) throws SQLException, StorageException {
     WriteConnection writer = database.writer(deadline);
     boolean taken = false;
-    try (Watchdog.Guard guard = database.headLock().watch(writer.connection(), deadline)) {
+    try (Watchdog.Guard guard = database.watchHead(writer.connection(), deadline)) {
       HeadRow head =
           writer.connection().query(deadline, handle -> raise(handle, writer.server(), deadline));
       taken = true;

@@ -1,5 +1,12 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.HeadTable;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
@@ -31,16 +38,14 @@ final class JdbcOpener {
     this.deadline = deadline;
   }
 
-  Database open() throws StorageException {
+  JdbcStorage open() throws StorageException {
     Database database = new Database(registry, settings);
     try {
       @Nullable SQLException earlier = null;
       while (true) {
         try {
-          prepare(database);
-          return database;
-        } catch (SQLException failure) {
-          SQLException e = PoolerProbe.explained(failure);
+          return new JdbcStorage(database, prepare(database).limits());
+        } catch (SQLException e) {
           if (!isTransient(e)) {
             // An attempt that ran out of time does not explain the earlier failures.
             SQLException reported = earlier != null && deadline.hasPassed() ? earlier : e;
@@ -73,31 +78,31 @@ final class JdbcOpener {
                 && unfit.reason() == UnfitServerException.Reason.NOT_PRIMARY
             || SqlFailures.isUntrustedCertificate(e);
     boolean mistaken = wrong && settings.address().hosts().size() == 1;
-    return SqlFailures.isOutage(e)
+    return SqlFailures.isOutage(settings.address().dialect(), e)
         && !mistaken
         && deadline.left().toNanos() > PAUSE_NANOS
         && !Thread.currentThread().isInterrupted();
   }
 
-  private void prepare(Database database) throws SQLException, StorageException {
+  private ServerState prepare(Database database) throws SQLException, StorageException {
     HostConnector.Login login = database.logIn(deadline);
-    ServerState server = login.server();
-    Schema schema = new Schema(server, settings);
-    try (BoundedConnection connection =
-        new BoundedConnection(login.connection(), database.watchdog())) {
-      PoolerProbe.requireSessions(login.connection(), database, deadline);
-      HeadRow head =
-          connection.query(
-              deadline,
-              handle -> {
-                schema.ensure(handle);
-                return head(database.heads(), handle, server);
-              });
+    Dialect dialect = database.dialect();
+    try (BoundedConnection connection = database.bound(login)) {
+      dialect.requireSessions(
+          login.connection(),
+          within -> database.bound(database.logIn(within)),
+          database.watchdog(),
+          deadline);
+      ServerState server =
+          connection.query(deadline, handle -> dialect.ensureTables(handle, login.server()));
+      HeadRow head = connection.query(deadline, handle -> head(database.heads(), handle, server));
       database.system().expect(head, server);
+      return server;
     } catch (SQLException e) {
-      if (SqlFailures.isNotPermitted(e)) {
+      if (dialect.kindOf(e) == Dialect.FailureKind.NOT_PERMITTED) {
         String message = "opening " + settings.address() + " is refused: " + SqlFailures.reason(e);
-        throw SqlFailures.notPermitted(message, Schema.quoted(server.user()), e);
+        throw SqlFailures.notPermitted(
+            message, dialect.grant(Optional.of(login.server().user())), e);
       }
       throw e;
     }

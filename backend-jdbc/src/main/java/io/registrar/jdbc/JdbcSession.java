@@ -60,7 +60,7 @@ final class JdbcSession implements StorageSession, JdbcStorage.Resource {
     try {
       return state.commit(
           () -> {
-            JdbcStorage.LIMITS.check(batch);
+            storage.limits().check(batch);
             return head.commit(batch, deadline);
           });
     } catch (StorageException e) {

@@ -1,10 +1,11 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * How to reach and use the database.
@@ -18,7 +19,6 @@ import java.util.Optional;
  * @param connectTimeout how long one login may take
  * @param lease how long an elected master leads after its last renewal
  * @param acceptedSystem another server that the registry was moved to on purpose
- * @param tables the versions of the tables that are known, from the oldest
  */
 record JdbcSettings(
     DatabaseAddress address,
@@ -29,17 +29,18 @@ record JdbcSettings(
     int fetchSize,
     Duration connectTimeout,
     Duration lease,
-    Optional<Long> acceptedSystem,
-    List<TableVersion> tables) {
+    Optional<Long> acceptedSystem) {
 
   static JdbcSettings of(
-      StorageSettings settings, List<TableVersion> tables, Optional<PasswordSupply> supply) {
+      StorageSettings settings,
+      UnaryOperator<DatabaseAddress> detour,
+      Optional<PasswordSupply> supply) {
     if (supply.isPresent() && settings.find(JdbcStorageProvider.PASSWORD_FILE).isPresent()) {
       throw new IllegalArgumentException(
           "the password comes from a supplier: leave out jdbc_password_file");
     }
     return new JdbcSettings(
-        settings.get(JdbcStorageProvider.URL),
+        detour.apply(settings.get(JdbcStorageProvider.URL)),
         settings.find(JdbcStorageProvider.USER),
         settings.find(JdbcStorageProvider.PASSWORD_FILE),
         supply,
@@ -47,7 +48,6 @@ record JdbcSettings(
         settings.get(JdbcStorageProvider.FETCH_SIZE),
         settings.get(JdbcStorageProvider.CONNECT_TIMEOUT),
         settings.get(JdbcStorageProvider.LEASE),
-        settings.find(JdbcStorageProvider.ACCEPT_SYSTEM),
-        tables);
+        settings.find(JdbcStorageProvider.ACCEPT_SYSTEM));
   }
 }

@@ -1,6 +1,11 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.AbstractSnapshot;
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -22,13 +27,13 @@ import org.slf4j.LoggerFactory;
  * the last record or with {@link #close}.
  */
 final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, JdbcStorage.Resource {
-  static final String BEGIN = "begin transaction isolation level repeatable read, read only";
   private static final String END = "commit";
   private static final Logger LOG = LoggerFactory.getLogger(JdbcSnapshot.class);
 
   private final DatabaseAddress address;
   private final Duration timeout;
-  private final RecordPages pages;
+  private final RecordTable records;
+  private final int fetchSize;
   private final Consumer<JdbcSnapshot> onEnd;
   private final ReentrantLock reading = new ReentrantLock();
   private final Queue<StoredRecord> fetched = new ArrayDeque<>();
@@ -36,6 +41,8 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
   private volatile boolean over;
   private volatile boolean closed;
   private @Nullable StorageException failure;
+  private String lastKind = "";
+  private String lastId = "";
 
   /**
    * @param head the head within the transaction
@@ -50,7 +57,8 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
     super(head.version(), head.epoch(), head.header());
     this.connection = connection;
     this.address = database.address();
-    this.pages = new RecordPages(database.registry(), database.settings().fetchSize());
+    this.records = database.records();
+    this.fetchSize = database.settings().fetchSize();
     this.timeout = timeout;
     this.onEnd = onEnd;
   }
@@ -83,7 +91,12 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
   private void fetch(BoundedConnection from) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try {
-      fetched.addAll(from.call(deadline, pages::next));
+      for (StoredRecord record :
+          from.call(deadline, raw -> records.page(raw, lastKind, lastId, fetchSize))) {
+        fetched.add(record);
+        lastKind = record.key().kind();
+        lastId = record.key().id();
+      }
       if (fetched.isEmpty()) {
         release(from);
       }

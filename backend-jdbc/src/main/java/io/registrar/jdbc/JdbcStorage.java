@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
@@ -27,21 +30,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** One registry in a PostgreSQL database. */
+/** One registry in an SQL database. */
 final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
-  static final Limits LIMITS = new Limits(4 << 20, 32 << 20, 100_000);
-
   private static final Set<Capability> CAPABILITIES =
       Set.of(Capability.DURABLE, Capability.SHARED, Capability.ELECTION);
 
   private final Database database;
+  private final Limits limits;
   private final HighWaterMark highWater;
   private final LeaseElection election;
   private final Set<Resource> resources = ConcurrentHashMap.newKeySet();
   private volatile @Nullable StorageException refusal;
   private volatile boolean closed;
 
-  private JdbcStorage(Database database) {
+  JdbcStorage(Database database, Limits limits) {
+    this.limits = limits;
     this.database = database;
     this.highWater = new HighWaterMark(database.address());
     this.election = new LeaseElection(this);
@@ -49,7 +52,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   static JdbcStorage open(RegistryName registry, JdbcSettings settings, Duration timeout)
       throws StorageException {
-    return new JdbcStorage(new JdbcOpener(registry, settings, Deadline.after(timeout)).open());
+    return new JdbcOpener(registry, settings, Deadline.after(timeout)).open();
   }
 
   Database database() {
@@ -62,7 +65,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   @Override
   public Limits limits() {
-    return LIMITS;
+    return limits;
   }
 
   @Override
@@ -143,7 +146,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
           connection.query(
               deadline,
               handle -> {
-                handle.execute(JdbcSnapshot.BEGIN);
+                database.records().beginSnapshot(handle);
                 return least.require(database.head(handle));
               });
       return track(new JdbcSnapshot(head, connection, database, deadline.length(), this::untrack));
@@ -162,7 +165,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
-    throw new NotSupportedException("the registry in PostgreSQL has no change feed");
+    throw new NotSupportedException("the registry in an SQL database has no change feed");
   }
 
   @Override
@@ -174,20 +177,17 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
   @Override
   public void upgrade(int level, Duration timeout) throws StorageException {
     requireOpen();
-    if (database.settings().tables().stream()
-        .noneMatch(it -> it.number() > 1 && it.level() <= level)) {
+    if (!database.dialect().hasUpgrade(level)) {
       return; // opening always creates the first version
     }
     Deadline deadline = Deadline.after(timeout);
     try {
       HostConnector.Login login = database.logIn(deadline);
-      Schema schema = new Schema(login.server(), database.settings());
-      try (BoundedConnection connection =
-          new BoundedConnection(login.connection(), database.watchdog())) {
+      try (BoundedConnection connection = database.bound(login)) {
         connection.query(
             deadline,
             handle -> {
-              schema.upgrade(handle, database.registry(), level);
+              database.dialect().upgrade(handle, login.server(), database.registry(), level);
               return true;
             });
       }
@@ -201,7 +201,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
     requireOpen();
     Deadline deadline = Deadline.after(timeout);
     try (BoundedConnection connection = database.borrow(deadline)) {
-      return connection.query(deadline, ServerClock::read);
+      return connection.query(deadline, database.dialect()::clock);
     } catch (SQLException e) {
       throw failed("read the server's clock", deadline, e);
     }

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * [For embedders] {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all
@@ -24,7 +26,7 @@ public final class JdbcStorageProvider implements StorageProvider {
           "jdbc_url",
           "jdbc:postgresql://HOST/DATABASE",
           "PostgreSQL URL, with any driver parameters but without a password.",
-          DatabaseAddress::parse);
+          Dialects::parse);
 
   static final StorageOption<String> USER =
       StorageOption.text("jdbc_user", "NAME", "Login name, unless the URL has one.");
@@ -64,21 +66,22 @@ public final class JdbcStorageProvider implements StorageProvider {
           "System identifier of a replacement server to accept, after a restore or" + " upgrade.",
           Long::valueOf);
 
-  private final List<TableVersion> tables;
+  private final UnaryOperator<DatabaseAddress> detour;
   private final Optional<PasswordSupply> supply;
 
   /** Used when the provider is loaded by name. */
   public JdbcStorageProvider() {
-    this(TableVersion.ALL);
+    this(UnaryOperator.identity());
   }
 
-  /** Simulates a release that knows these table versions. */
-  JdbcStorageProvider(List<TableVersion> tables) {
-    this(tables, Optional.empty());
+  /** Simulates another release, by exchanging the dialect. */
+  JdbcStorageProvider(UnaryOperator<DatabaseAddress> detour) {
+    this(detour, Optional.empty());
   }
 
-  private JdbcStorageProvider(List<TableVersion> tables, Optional<PasswordSupply> supply) {
-    this.tables = tables;
+  private JdbcStorageProvider(
+      UnaryOperator<DatabaseAddress> detour, Optional<PasswordSupply> supply) {
+    this.detour = detour;
     this.supply = supply;
   }
 
@@ -90,7 +93,7 @@ public final class JdbcStorageProvider implements StorageProvider {
    */
   public static JdbcStorageProvider withPassword(Supplier<String> password) {
     PasswordSupply supply = new PasswordSupply(Objects.requireNonNull(password, "password"));
-    return new JdbcStorageProvider(TableVersion.ALL, Optional.of(supply));
+    return new JdbcStorageProvider(UnaryOperator.identity(), Optional.of(supply));
   }
 
   /** A lease that expires before it can be renewed would make leadership flap. */
@@ -138,6 +141,6 @@ public final class JdbcStorageProvider implements StorageProvider {
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     return JdbcStorage.open(
-        settings.registry(), JdbcSettings.of(settings, tables, supply), timeout);
+        settings.registry(), JdbcSettings.of(settings, detour, supply), timeout);
   }
 }

@@ -1,19 +1,19 @@
 package io.registrar.jdbc;
 
-import io.registrar.spi.Batch;
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
-import io.registrar.spi.RecordKey;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Header;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /** Polls the head, because {@code NOTIFY} would serialise the commits of the whole server. */
@@ -27,15 +27,11 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   /** Reading a backlog may take longer than the caller waits for news. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
 
-  /** Asked first, to keep an error a second out of the server's log. */
-  private static final String READABLE =
-      "select has_table_privilege(to_regclass('registrar_journal'), 'select') is true";
-
   private final JdbcStorage storage;
   private final CountDownLatch closed = new CountDownLatch(1);
   private @Nullable BoundedConnection inUse; // guarded by this
   private long version;
-  private @Nullable HeadRow seen;
+  private HeadLookup.@Nullable Head seen;
   private ChangeEvent last = new ChangeEvent.Quiet();
   private Deadline due = Deadline.after(Duration.ZERO);
   private Deadline busy = due;
@@ -74,17 +70,18 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
         requireOpen();
         HighWaterMark.Mark least = storage.highWater().mark();
         HeadRow head = connection.glance(deadline, storage.database()::head);
-        HeadRow known = seen == null ? head : seen;
+        HeadLookup.Head now = new HeadLookup.Head(head.version(), head.epoch(), head.header());
+        HeadLookup.Head known = seen == null ? now : seen;
         boolean rewritten = head.version() == version && !head.header().equals(known.header());
         if (head.version() < version || head.epoch() < known.epoch() || rewritten) {
           return new ChangeEvent.StartFromSnapshot(head.version());
         }
         if (least.require(head).version() == version) {
-          seen = head;
+          seen = now;
           return new ChangeEvent.Quiet();
         }
         deadline = Deadline.after(READ_TIMEOUT);
-        return connection.query(deadline, handle -> changes(handle, head));
+        return connection.query(deadline, handle -> step(handle, head.version()));
       } finally {
         use(null); // before the pool has it back
       }
@@ -101,41 +98,14 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
     inUse = connection;
   }
 
-  private ChangeEvent changes(Handle handle, HeadRow head) {
-    if (seen == null && !handle.select(READABLE).mapTo(Boolean.class).one()) {
-      return new ChangeEvent.StartFromSnapshot(head.version());
+  private ChangeEvent step(Handle handle, long polled) throws SQLException {
+    Header header = seen == null ? null : seen.header();
+    ChangeEvent event = storage.database().records().changes(handle, version, header, polled);
+    if (event instanceof ChangeEvent.Committed step) {
+      version = step.version();
+      seen = new HeadLookup.Head(version, step.epoch(), step.batch().header());
     }
-    try {
-      return handle
-          .createQuery(JournalRing.READ)
-          .bind("name", storage.database().registry().text())
-          .bind("after", version)
-          .bind("seen", seen == null ? null : seen.header().bytes())
-          .scanResultSet((rows, context) -> step(rows.get(), head));
-    } catch (JdbiException e) {
-      if (!SqlFailures.isWithheld(SqlFailures.sqlOf(e))) {
-        throw e;
-      }
-      return new ChangeEvent.StartFromSnapshot(head.version()); // dropped, altered or forbidden
-    }
-  }
-
-  private ChangeEvent step(ResultSet row, HeadRow polled) throws SQLException {
-    boolean found = row.next();
-    if (!found || row.getString("kind") == null) {
-      long oldest = found ? row.getLong("oldest") : 0;
-      return new ChangeEvent.StartFromSnapshot(oldest > version ? oldest : polled.version());
-    }
-    HeadRow head = HeadTable.head(row);
-    Batch.Builder batch = Batch.of(head.header());
-    do {
-      RecordKey key = new RecordKey(row.getString("kind"), row.getString("id"));
-      byte[] value = row.getBytes("value");
-      batch = value == null ? batch.delete(key) : batch.put(key, value);
-    } while (row.next());
-    seen = head;
-    version = head.version();
-    return new ChangeEvent.Committed(version, head.epoch(), batch.build());
+    return event;
   }
 
   private void requireOpen() throws StorageException {

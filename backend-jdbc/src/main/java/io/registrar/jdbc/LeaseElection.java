@@ -1,5 +1,7 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -20,12 +22,14 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   private final JdbcStorage storage;
   private final Database database;
   private final LeaseTable leases;
+  private final LeaseWatch watch;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   LeaseElection(JdbcStorage storage) {
     this.storage = storage;
     this.database = storage.database();
-    this.leases = new LeaseTable(database.registry(), database.settings().lease());
+    this.leases = database.dialect().leases(database.registry(), database.settings().lease());
+    this.watch = new LeaseWatch(database.settings().lease());
   }
 
   @Override
@@ -37,7 +41,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       long asked = System.nanoTime();
       // A dead connection hangs silently. Limit the wait to one lease, not the whole campaign.
       Deadline question = deadline.atMost(database.settings().lease());
-      OptionalLong term = ask("campaign", question, handle -> leases.win(handle, candidate));
+      OptionalLong term = ask("campaign", question, handle -> watch.win(leases, handle, candidate));
       if (term.isPresent()) {
         LeaseLeadership won =
             storage.track(new LeaseLeadership(database, leases, term.getAsLong(), asked));
@@ -50,7 +54,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
-    return ask("leader", Deadline.after(timeout), leases::leader);
+    return ask("leader", Deadline.after(timeout), leases::held).map(LeaseTable.Held::holder);
   }
 
   private <T> T ask(

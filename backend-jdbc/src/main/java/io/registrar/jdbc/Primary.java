@@ -1,5 +1,9 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -7,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import org.postgresql.jdbc.PgConnection;
 
 /**
  * Connects to the primary that the registry is on, whichever of the hosts that is now. May be used
@@ -61,9 +64,13 @@ final class Primary {
         .find(search.atMost(settings.connectTimeout()));
   }
 
+  Dialect dialect() {
+    return settings.address().dialect();
+  }
+
   /** Whether a connection from here leads to a server that has been replaced since. */
   boolean isReplaced(Connection connection) throws SQLException {
-    ServerState server = servers.get(connection.unwrap(PgConnection.class));
+    ServerState server = servers.get(connection.unwrap(Connection.class));
     return server != null && system.isReplaced(server);
   }
 }

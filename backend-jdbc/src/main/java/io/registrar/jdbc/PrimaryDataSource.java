@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.support.Deadline;
 import java.io.PrintWriter;
 import java.sql.Connection;
@@ -45,7 +46,7 @@ final class PrimaryDataSource implements DataSource {
         return connection;
       } catch (SQLException e) {
         failure = e;
-        if (!SqlFailures.isOutage(e)
+        if (!SqlFailures.isOutage(primary.dialect(), e)
             || !awaited.getAsBoolean()
             || Thread.currentThread().isInterrupted()) {
           throw e;

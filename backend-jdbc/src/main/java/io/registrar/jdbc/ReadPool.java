@@ -2,6 +2,8 @@ package io.registrar.jdbc;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.pool.HikariPool;
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
@@ -13,7 +15,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.postgresql.jdbc.PgConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,9 +83,9 @@ final class ReadPool implements AutoCloseable {
         long millis = Math.min(SLICE_MILLIS, deadline.timeoutMillis());
         Connection connection = pool.getConnection(millis);
         if (!primary.isReplaced(connection)) {
-          Connection session = connection.unwrap(PgConnection.class);
+          Connection session = connection.unwrap(Connection.class);
           AtomicLong limit = limits.computeIfAbsent(session, it -> new AtomicLong());
-          return new BoundedConnection(connection, watchdog, limit);
+          return new BoundedConnection(connection, primary.dialect(), watchdog, limit);
         }
         pool.evictConnection(connection);
       } catch (SQLTransientConnectionException e) {

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -52,7 +53,8 @@ final class ReconnectingWriter {
       try {
         replace(Optional.of(database.writer(deadline)));
       } catch (SQLException e) {
-        boolean tryAgain = SqlFailures.isOutage(e) && !Thread.currentThread().isInterrupted();
+        boolean tryAgain =
+            SqlFailures.isOutage(database.dialect(), e) && !Thread.currentThread().isInterrupted();
         if (!tryAgain || deadline.left().toNanos() <= PAUSE_NANOS) {
           throw e;
         }

@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.UnfitServerException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
@@ -78,12 +80,13 @@ final class SessionHead {
       throws StorageException {
     WriteConnection to =
         writer("a commit, nothing of which was sent,", deadline.share(REQUEST_PERCENT));
+    to.server().limits().check(batch); // may be lower than at opening
     Deadline request = deadline.share(REQUEST_PERCENT);
     boolean moved;
     try {
       moved = to.commit(batch, known, next, request);
     } catch (SQLException e) {
-      if (SqlFailures.isRolledBack(e)) {
+      if (database.dialect().isRolledBack(e)) {
         throw SqlFailures.of(
             "a commit, which the server rolled back,", database.address(), request, e);
       }
@@ -162,7 +165,8 @@ final class SessionHead {
         return writer(tried, deadline).connection().query(deadline, database::head);
       } catch (SQLException e) {
         writer.drop();
-        if (!SqlFailures.isOutage(e) || !deadline.leavesPercent(REQUEST_PERCENT)) {
+        if (!SqlFailures.isOutage(database.dialect(), e)
+            || !deadline.leavesPercent(REQUEST_PERCENT)) {
           throw SqlFailures.of(tried, database.address(), deadline, e);
         }
       }

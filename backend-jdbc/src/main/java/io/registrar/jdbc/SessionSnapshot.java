@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Header;

@@ -1,8 +1,12 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.BoundedConnection;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.Batch;
 import io.registrar.spi.support.Deadline;
-import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,16 +18,15 @@ final class WriteConnection {
   private final BoundedConnection connection;
   private final ServerState server;
   private final ServerIdentityGuard system;
-  private final CommitStatement commit;
-  private final HeadLock headLock;
+  private final RecordTable.Commits commit;
+  private final Database database;
 
   WriteConnection(HostConnector.Login login, Database database) throws SQLException {
-    Connection raw = login.connection();
     server = login.server();
     system = database.system();
-    connection = new BoundedConnection(raw, database.watchdog());
-    commit = new CommitStatement(raw, database.registry(), server.timeline());
-    headLock = database.headLock();
+    connection = database.bound(login);
+    commit = database.records().commits(login.connection(), server);
+    this.database = database;
   }
 
   BoundedConnection connection() {
@@ -36,7 +39,7 @@ final class WriteConnection {
 
   /** Commits. After an exception the outcome is unknown, unless the server reports a rollback. */
   boolean commit(Batch batch, HeadRow known, long next, Deadline deadline) throws SQLException {
-    try (Watchdog.Guard guard = headLock.watchCommit(connection, deadline)) {
+    try (Watchdog.Guard guard = database.watchCommit(connection, deadline)) {
       return connection.call(deadline, raw -> commit.run(batch, known, next));
     }
   }
@@ -54,7 +57,7 @@ final class WriteConnection {
   /** Closes the connection gracefully. Idempotent. */
   void close() {
     try (BoundedConnection ended = connection;
-        CommitStatement statement = commit) {
+        RecordTable.Commits statement = commit) {
       LOG.debug("closing a write connection");
     } catch (SQLException e) {
       LOG.debug("closing a write connection failed: {}", e.getMessage());

@@ -1,8 +1,8 @@
 /**
- * {@code --registry=jdbc}: registries in PostgreSQL.
+ * {@code --registry=jdbc}: registries in an SQL database.
  *
  * <p>Start at {@link io.registrar.jdbc.JdbcStorageProvider}. {@code JdbcStorage} is one registry,
- * {@code HeadTable} the row that fences, {@code JdbcSession} the commits and the resolution of
+ * {@code Dialect} what differs by database, {@code JdbcSession} the commits and the resolution of
  * those in doubt, {@code Primary} every connection, and {@code ServerIdentityGuard} which servers
  * may be used.
  *

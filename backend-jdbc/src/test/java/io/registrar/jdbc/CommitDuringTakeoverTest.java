@@ -3,6 +3,10 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.HeadTable;
+import io.registrar.jdbc.internal.ServerState;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -80,9 +84,10 @@ class CommitDuringTakeoverTest {
     try (Storage storage = database.open();
         Connection connection = database.server().connect(database.name());
         Handle handle = Jdbi.open(connection)) {
-      HeadTable heads = new HeadTable(io.registrar.spi.RegistryName.DEFAULT);
+      DatabaseAddress address = Dialects.parse(database.url());
+      HeadTable heads = address.dialect().heads(io.registrar.spi.RegistryName.DEFAULT);
       HeadRow seen = heads.read(handle).orElseThrow();
-      ServerState server = ServerProbe.ask(connection);
+      ServerState server = address.dialect().setUp(connection, address);
       StorageSession session = TestDatabase.lead(storage);
       assertThat(heads.take(handle, seen, seen.epoch() + 5, "late", server)).isEmpty();
       session.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);

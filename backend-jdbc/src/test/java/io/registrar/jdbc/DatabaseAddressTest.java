@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.jdbc.internal.DatabaseAddress;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ class DatabaseAddressTest {
 
   @Test
   void eachOfSeveralHostsHasAnAddressWithTheSameParameters() {
-    DatabaseAddress all = DatabaseAddress.parse("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
+    DatabaseAddress all = Dialects.parse("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
     assertThat(all).hasToString("a:5432,[::1]:5433,a:5432/db");
     List<DatabaseAddress> hosts = all.hosts();
     assertThat(hosts).extracting(DatabaseAddress::shown).containsExactly("a:5432", "[::1]:5433");
@@ -29,7 +30,7 @@ class DatabaseAddressTest {
   @Test
   void aSingleHostIsLeftAsItWasGiven() {
     for (String url : List.of("jdbc:postgresql:db", "jdbc:postgresql://a/db" + PARAMETERS)) {
-      DatabaseAddress only = DatabaseAddress.parse(url);
+      DatabaseAddress only = Dialects.parse(url);
       assertThat(only.hosts()).containsExactly(only);
       assertThat(only.url()).isEqualTo(url);
     }
@@ -38,9 +39,9 @@ class DatabaseAddressTest {
   @Test
   void loadBalancingRandomizesTheHostOrder() {
     String hosts = IntStream.range(0, 50).mapToObj(i -> "h" + i).collect(Collectors.joining(","));
-    DatabaseAddress ordered = DatabaseAddress.parse("jdbc:postgresql://" + hosts + "/db");
+    DatabaseAddress ordered = Dialects.parse("jdbc:postgresql://" + hosts + "/db");
     DatabaseAddress balanced =
-        DatabaseAddress.parse("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
+        Dialects.parse("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
     assertThat(ordered.hosts()).isEqualTo(ordered.hosts());
     assertThat(balanced.hosts())
         .isNotEqualTo(balanced.hosts())

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingDeque;
  * A small pooler: clients log in to the server themselves, and are then given its sessions as the
  * mode says. It invents the process that it names to a client, as poolers do.
  */
-final class PoolingProxy implements AutoCloseable {
+public final class PoolingProxy implements AutoCloseable {
   private static final int NO_TLS = 80877103;
   private static final int NO_GSS = 80877104;
 
@@ -27,18 +27,18 @@ final class PoolingProxy implements AutoCloseable {
   private final BlockingDeque<Session> idle = new LinkedBlockingDeque<>();
 
   /** For how long a client keeps a session of the server. */
-  enum Mode {
+  public enum Mode {
     SESSION,
     TRANSACTION
   }
 
-  PoolingProxy(InetSocketAddress server, Mode mode) throws IOException {
+  public PoolingProxy(InetSocketAddress server, Mode mode) throws IOException {
     this.server = server;
     this.mode = mode;
     start(this::accept);
   }
 
-  InetSocketAddress address() {
+  public InetSocketAddress address() {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 

@@ -255,7 +255,7 @@ public final class PostgresServer implements AutoCloseable {
     return home.resolve("password");
   }
 
-  String log() throws IOException {
+  public String log() throws IOException {
     return Files.readString(home.resolve("log"));
   }
 
@@ -294,7 +294,7 @@ public final class PostgresServer implements AutoCloseable {
     return url(address(), database);
   }
 
-  static String url(InetSocketAddress address, String database) {
+  public static String url(InetSocketAddress address, String database) {
     return "jdbc:postgresql://127.0.0.1:" + address.getPort() + "/" + database;
   }
 

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
@@ -85,7 +86,7 @@ class ServerFailureTest {
   void waitingCallerReconnectsWhenTheServerReturns() throws Exception {
     JdbcSettings settings =
         JdbcSettings.of(
-            TestDatabase.on(server).settings(Map.of()), TableVersion.ALL, Optional.empty());
+            TestDatabase.on(server).settings(Map.of()), address -> address, Optional.empty());
     ServerIdentityGuard system = new ServerIdentityGuard("registry", Optional.empty());
     try (Watchdog watchdog = new Watchdog("test")) {
       HostConnector hostConnector = new HostConnector(RegistryName.DEFAULT, settings, watchdog);

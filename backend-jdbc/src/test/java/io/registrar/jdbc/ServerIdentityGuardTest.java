@@ -3,8 +3,12 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.jdbc.UnfitServerException.Reason;
+import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.UnfitServerException;
+import io.registrar.jdbc.internal.UnfitServerException.Reason;
 import io.registrar.spi.Header;
+import io.registrar.spi.Limits;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,6 @@ class ServerIdentityGuardTest {
 
   private static ServerState server(long systemId, int timeline) {
     return new ServerState(
-        180000, "UTF8", "on", false, false, systemId, timeline, "public", "registrar");
+        systemId, timeline, "public", "registrar", Limits.LEAST, Optional.empty());
   }
 }

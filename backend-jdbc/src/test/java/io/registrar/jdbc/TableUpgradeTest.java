@@ -3,6 +3,9 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.jdbc.internal.TableShape;
+import io.registrar.jdbc.internal.postgres.PostgresDialect;
+import io.registrar.jdbc.internal.postgres.TableVersion;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -24,7 +27,9 @@ class TableUpgradeTest {
   private static final int NEXT = 2;
   private static final String TABLES = "select version from registrar_schema where part = 'tables'";
 
-  private final JdbcStorageProvider next = new JdbcStorageProvider(nextTables());
+  private final JdbcStorageProvider next =
+      new JdbcStorageProvider(
+          address -> new PostgresDialect(address.url(), nextTables()).address());
   private final TestDatabase database;
 
   TableUpgradeTest() throws Exception {
@@ -32,7 +37,7 @@ class TableUpgradeTest {
   }
 
   private static List<TableVersion> nextTables() {
-    Map<String, List<String>> tables = new HashMap<>(TableShape.FIRST.tables());
+    Map<String, List<String>> tables = new HashMap<>(TableVersion.ALL.get(0).shape().tables());
     tables.put("registrar_note", List.of("name text C key"));
     List<String> columns = new ArrayList<>(tables.get("registrar_record"));
     columns.add("note text");

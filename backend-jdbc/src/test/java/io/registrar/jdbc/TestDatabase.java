@@ -30,38 +30,38 @@ import java.util.TreeMap;
  * @param server where it is
  * @param name its name
  */
-record TestDatabase(PostgresServer server, String name) {
-  static final Duration TIMEOUT = Duration.ofSeconds(20);
+public record TestDatabase(PostgresServer server, String name) {
+  public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  static TestDatabase fresh() throws SQLException {
+  public static TestDatabase fresh() throws SQLException {
     return on(PostgresServer.shared());
   }
 
-  static TestDatabase on(PostgresServer server) throws SQLException {
+  public static TestDatabase on(PostgresServer server) throws SQLException {
     return new TestDatabase(server, server.createDatabase());
   }
 
-  String url() {
+  public String url() {
     return server.url(name);
   }
 
   /** Opens the default registry with the superuser. */
-  Storage open() throws StorageException {
+  public Storage open() throws StorageException {
     return open(Map.of());
   }
 
   /** Opens the default registry, with other options than the usual. */
-  Storage open(Map<String, String> options) throws StorageException {
+  public Storage open(Map<String, String> options) throws StorageException {
     return new JdbcStorageProvider().open(settings(options), TIMEOUT);
   }
 
   /** The default registry's settings, with other options than the usual. */
-  StorageSettings settings(Map<String, String> options) {
+  public StorageSettings settings(Map<String, String> options) {
     return settings(RegistryName.DEFAULT, options);
   }
 
   /** A registry's settings, with other options than the usual. */
-  StorageSettings settings(RegistryName registry, Map<String, String> options) {
+  public StorageSettings settings(RegistryName registry, Map<String, String> options) {
     Map<String, String> all = new TreeMap<>();
     all.put("jdbc_url", url());
     all.put("jdbc_user", PostgresServer.USER);
@@ -73,20 +73,20 @@ record TestDatabase(PostgresServer server, String name) {
   }
 
   /** A session whose snapshot has been closed. */
-  static StorageSession lead(Storage storage) throws StorageException {
+  public static StorageSession lead(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("test", Floor.NONE, TIMEOUT);
     session.snapshot().close();
     return session;
   }
 
-  static Batch put(String id, String value) {
+  public static Batch put(String id, String value) {
     return Batch.of(Header.of(id.getBytes(StandardCharsets.UTF_8)))
         .put(new RecordKey("test", id), value.getBytes(StandardCharsets.UTF_8))
         .build();
   }
 
   /** All records as text, by id. */
-  static Map<String, String> records(Storage storage) throws StorageException {
+  public static Map<String, String> records(Storage storage) throws StorageException {
     Map<String, String> records = new TreeMap<>();
     try (Snapshot snapshot = storage.read(TIMEOUT)) {
       for (Optional<StoredRecord> next = snapshot.next();
@@ -99,7 +99,7 @@ record TestDatabase(PostgresServer server, String name) {
   }
 
   /** Runs SQL as the superuser; the rows as text, columns joined by {@code |}. */
-  List<String> sql(String sql) throws SQLException {
+  public List<String> sql(String sql) throws SQLException {
     try (Connection connection = server.connect(name);
         Statement statement = connection.createStatement()) {
       List<String> rows = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.support.Deadline;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;

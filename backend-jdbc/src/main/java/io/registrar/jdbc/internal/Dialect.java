@@ -1,0 +1,117 @@
+package io.registrar.jdbc.internal;
+
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * What differs between databases, for one URL. Sessions, fencing, lost replies, the lease, the
+ * choice among hosts and all timeouts are built on it.
+ *
+ * <p>Implementations are thread-safe. Unless a method has a deadline it may block: its caller ends
+ * it with {@link Connection#abort}. Connections are in auto-commit mode, and must be left so.
+ */
+public interface Dialect {
+  /** The whole URL. */
+  DatabaseAddress address();
+
+  /** One address per host, in the order to try them. */
+  List<DatabaseAddress> hosts();
+
+  /**
+   * Logs in to this host and no other, within the deadline. The connection never reconnects. Its
+   * {@code abort} ends any call at once, needs nothing from the server, and cancels nothing there.
+   *
+   * @param credentials {@code user} and {@code password}, if known; may be added to
+   */
+  Connection logIn(
+      DatabaseAddress host, Properties credentials, RegistryName registry, Deadline deadline)
+      throws SQLException;
+
+  /** Overrides the settings that could break the contract, and reports the others (rule 7.4). */
+  ServerState setUp(Connection connection, DatabaseAddress host) throws SQLException;
+
+  /** Refuses a pooler that shares sessions. Called at opening, with a source of new logins. */
+  default void requireSessions(
+      Connection connection, Connections logins, Watchdog watchdog, Deadline deadline)
+      throws SQLException {}
+
+  /** The statement after which the server gives up waiting for locks at about this time. */
+  String limitStatements(long millis);
+
+  /**
+   * Creates the missing tables and checks the others. May run in several processes at once, and be
+   * interrupted anywhere.
+   *
+   * @return the server's state afterwards
+   */
+  ServerState ensureTables(Handle handle, ServerState server)
+      throws SQLException, IncompatibleException;
+
+  /** Whether a registry of this feature level allows newer tables than opening creates. */
+  default boolean hasUpgrade(int level) {
+    return false;
+  }
+
+  /** Migrates the tables, beside masters that use them. */
+  default void upgrade(Handle handle, ServerState server, RegistryName registry, int level)
+      throws SQLException, StorageException {}
+
+  HeadTable heads(RegistryName registry);
+
+  RecordTable records(RegistryName registry);
+
+  LeaseTable leases(RegistryName registry, Duration lease);
+
+  /** Empty where the server frees the head from a suspended holder by itself (rule 3.4). */
+  default Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {
+    return Optional.empty();
+  }
+
+  /** The server's time; empty if it runs on this machine. */
+  Optional<Instant> clock(Handle handle);
+
+  /** Classifies a driver's exception. Standard class 08 also comes from the backend itself. */
+  FailureKind kindOf(SQLException e);
+
+  /** Whether a commit that threw this has had no effect and never will. If in doubt, false. */
+  boolean isRolledBack(SQLException e);
+
+  /** The statement that gives a user the rights to the tables; without a user, for any. */
+  String grant(Optional<String> user);
+
+  /** What the backend does about a failure. */
+  enum FailureKind {
+    /** The connection is of no more use, and a new one may be. */
+    OUTAGE,
+    /** The user, password or database is wrong. */
+    LOGIN_REFUSED,
+    NOT_PERMITTED,
+    /** The server has found its data corrupted. */
+    DAMAGE,
+    OTHER
+  }
+
+  /** Gives connections, which the caller closes. */
+  interface Connections {
+    BoundedConnection get(Deadline deadline) throws SQLException;
+  }
+
+  /** Ends what blocks a connection's access to the head, until the guard is closed. */
+  interface HeadWatch {
+    /** For a takeover, or the resolution of a commit. */
+    Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline) throws SQLException;
+
+    /** For a commit, which need not end a holder that is busy. */
+    Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline) throws SQLException;
+  }
+}

@@ -1,0 +1,91 @@
+package io.registrar.jdbc.internal;
+
+import io.registrar.spi.DamagedException;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import java.security.GeneralSecurityException;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the driver's exceptions to storage exceptions. */
+public final class SqlFailures {
+  private SqlFailures() {}
+
+  /** Whether the failure means that no usable server is available, so a retry may succeed. */
+  public static boolean isOutage(Dialect dialect, SQLException e) {
+    return e instanceof UnfitServerException unfit
+        ? unfit.isTransient()
+        : dialect.kindOf(e) == Dialect.FailureKind.OUTAGE;
+  }
+
+  /** Whether a login ended because the server's certificate is not trusted here. */
+  public static boolean isUntrustedCertificate(SQLException e) {
+    return find(e, GeneralSecurityException.class) != null;
+  }
+
+  /** Maps the failure of a call that had no effect, or whose effect does not matter. */
+  public static StorageException of(
+      String tried, DatabaseAddress against, Deadline within, Exception e) {
+    String message =
+        tried + " at " + against + " failed within " + within.length() + ": " + reason(e);
+    SQLException sql = find(e, SQLException.class);
+    if (sql instanceof UnfitServerException unfit && !unfit.isTransient()) {
+      return new IncompatibleException(message, e);
+    }
+    Dialect.FailureKind kind = against.dialect().kindOf(sqlOf(e));
+    if (kind == Dialect.FailureKind.NOT_PERMITTED) {
+      return notPermitted(message, against.dialect().grant(Optional.empty()), e);
+    }
+    return kind == Dialect.FailureKind.DAMAGE
+        ? new DamagedException(message + "; restore it from a backup or a standby", e)
+        : new UnavailableException(message, e);
+  }
+
+  /** Names the statement that gives the user the rights to the tables. */
+  public static IncompatibleException notPermitted(String message, String grant, Exception e) {
+    return new IncompatibleException(message + "; it needs: " + grant, e);
+  }
+
+  /** Maps a failure of the first login. Configuration errors are not retryable. */
+  public static StorageException ofOpening(DatabaseAddress against, Deadline within, Exception e) {
+    SQLException sql = find(e, SQLException.class);
+    boolean refused =
+        sql instanceof UnfitServerException unfit
+                && unfit.reason() != UnfitServerException.Reason.REPLACED
+            || against.dialect().kindOf(sqlOf(e)) == Dialect.FailureKind.LOGIN_REFUSED;
+    return refused
+        ? new IncompatibleException("opening " + against + " is refused: " + reason(e), e)
+        : of("opening", against, within, e);
+  }
+
+  /** Unwraps the JDBC exception from a Jdbi exception. */
+  public static SQLException sqlOf(Exception e) {
+    SQLException sql = find(e, SQLException.class);
+    return sql != null ? sql : new SQLException(e);
+  }
+
+  /** The innermost message; Jdbi's own would quote the statement and everything bound to it. */
+  public static String reason(Exception e) {
+    SQLException sql = find(e, SQLException.class);
+    Throwable innermost = sql == null ? e : sql;
+    String message = String.valueOf(innermost.getMessage()).strip();
+    return sql == null || sql.getSQLState() == null
+        ? message
+        : message + " (SQLState " + sql.getSQLState() + ")";
+  }
+
+  /** The innermost cause of this type. */
+  private static <T extends Throwable> @Nullable T find(Throwable e, Class<T> type) {
+    T found = null;
+    int depth = 0;
+    for (Throwable cause = e; cause != null && depth < 20; cause = cause.getCause(), depth++) {
+      if (type.isInstance(cause)) {
+        found = type.cast(cause);
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,2 @@
+/** The dialect of PostgreSQL. Not promised. */
+package io.registrar.jdbc.internal.postgres;
