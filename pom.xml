@@ -62,6 +62,7 @@
     <leveldb-java.version>0.12</leveldb-java.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <logback.version>1.6.8</logback.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <micrometer.version>1.17.2</micrometer.version>
     <!-- ZooKeeper is built for 4.1. -->
     <netty.version>4.1.141.Final</netty.version>
@@ -261,6 +262,11 @@
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
         <version>${hikaricp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

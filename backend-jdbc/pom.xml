@@ -11,7 +11,7 @@
 
   <artifactId>backend-jdbc</artifactId>
   <name>Registrar: JDBC</name>
-  <description>Keeps registries in PostgreSQL.</description>
+  <description>Keeps registries in PostgreSQL, MariaDB or MySQL.</description>
 
   <properties>
     <module.name>io.registrar.jdbc</module.name>
@@ -34,6 +34,12 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <!-- Jdbi's and the driver's classes name their annotations; the compiler wants to see them. -->
     <dependency>
@@ -85,6 +91,21 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <!-- Has the tests use MySQL's own driver, which is never packed, for jdbc:mysql: URLs. -->
+      <id>mysql-driver</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.mysql</groupId>
+          <artifactId>mysql-connector-j</artifactId>
+          <version>8.4.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <plugins>
       <plugin>
@@ -97,6 +118,8 @@
             <configuration>
               <includes>
                 <include>io/registrar/jdbc/Postgres*</include>
+                <include>io/registrar/jdbc/MySqlServer*</include>
+                <include>io/registrar/jdbc/SqlServer*</include>
                 <include>io/registrar/jdbc/UnprivilegedUser*</include>
               </includes>
             </configuration>

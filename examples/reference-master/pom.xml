@@ -48,6 +48,11 @@
       <artifactId>backend-jdbc</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
 
     <dependency>
       <groupId>com.google.inject</groupId>

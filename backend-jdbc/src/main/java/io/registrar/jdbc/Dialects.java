@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.mysql.MySqlDialect;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
 import io.registrar.jdbc.internal.postgres.TableVersion;
 import java.util.Arrays;
@@ -19,6 +20,9 @@ final class Dialects {
       throw new IllegalArgumentException(
           "a URL is visible in process lists and must not hold a password: leave it out, and"
               + " give --jdbc_password_file=PATH");
+    }
+    if (stripped.startsWith("jdbc:mariadb:") || stripped.startsWith("jdbc:mysql:")) {
+      return new MySqlDialect(stripped).address();
     }
     return new PostgresDialect(stripped, TableVersion.ALL).address();
   }

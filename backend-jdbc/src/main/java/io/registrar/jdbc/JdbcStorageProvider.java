@@ -16,16 +16,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * [For embedders] {@code --registry=jdbc}: keeps registries in a PostgreSQL database, shared by all
- * masters that have its address; fenced by a row, with an election by a lease. {@code docs/jdbc.md}
- * says what PostgreSQL has to guarantee.
+ * [For embedders] {@code --registry=jdbc}: keeps registries in PostgreSQL, MariaDB or MySQL, shared
+ * by all masters that have its address; fenced by a row, with an election by a lease. {@code
+ * docs/jdbc.md} says what the server has to guarantee.
  */
 public final class JdbcStorageProvider implements StorageProvider {
   static final StorageOption<DatabaseAddress> URL =
       StorageOption.of(
           "jdbc_url",
           "jdbc:postgresql://HOST/DATABASE",
-          "PostgreSQL URL, with any driver parameters but without a password.",
+          "URL of PostgreSQL, MariaDB (jdbc:mariadb:) or MySQL (jdbc:mysql:), without a password.",
           Dialects::parse);
 
   static final StorageOption<String> USER =
@@ -112,7 +112,7 @@ public final class JdbcStorageProvider implements StorageProvider {
 
   @Override
   public String description() {
-    return "a PostgreSQL database that all masters share: fenced, with an election and SQL views";
+    return "a PostgreSQL, MariaDB or MySQL database that all masters share: fenced, with an election and SQL views";
   }
 
   @Override

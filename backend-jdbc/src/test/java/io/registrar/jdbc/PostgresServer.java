@@ -27,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
  * A PostgreSQL server of the tests' own, on a free port of the loopback address: fsync and
  * synchronous commit are on, passwords are asked for. Ends with this JVM, however that ends.
  */
-public final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements SqlServer {
   public static final String USER = "postgres";
   public static final String PASSWORD = "correct horse";
 
@@ -144,6 +144,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** Starts the server that was stopped or killed, and waits until it answers. */
+  @Override
   public void resume() throws IOException {
     Deadline deadline = Deadline.after(PATIENCE);
     while (!answers()) {
@@ -190,6 +191,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** SIGKILL to the first process of the server; the others end when they notice. */
+  @Override
   public void kill() throws IOException {
     end("-KILL");
   }
@@ -251,6 +253,12 @@ public final class PostgresServer implements AutoCloseable {
     return home.resolve("data");
   }
 
+  @Override
+  public String user() {
+    return USER;
+  }
+
+  @Override
   public Path passwordFile() {
     return home.resolve("password");
   }
@@ -260,6 +268,7 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   /** The name of an empty database that nobody uses. */
+  @Override
   public String createDatabase() throws SQLException {
     String empty = emptied.poll();
     if (empty != null) {
@@ -290,6 +299,7 @@ public final class PostgresServer implements AutoCloseable {
     emptied.add(database);
   }
 
+  @Override
   public String url(String database) {
     return url(address(), database);
   }

@@ -38,7 +38,7 @@ class StartupErrorsTest {
       strings = {
         "",
         "postgresql://host/db",
-        "jdbc:mysql://host/db",
+        "jdbc:oracle://host/db",
         "jdbc:postgresql://host:notaport/db",
         "jdbc:postgresql://host/db?user=u&password=wrong secret",
         "jdbc:postgresql://u:wrong secret@host/db"

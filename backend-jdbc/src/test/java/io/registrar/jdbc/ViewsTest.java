@@ -143,10 +143,16 @@ class ViewsTest {
 
   private static TestDatabase filled() throws Exception {
     TestDatabase database = TestDatabase.fresh();
+    try (Storage storage = database.open()) {
+      fill(storage);
+    }
+    return database;
+  }
+
+  static void fill(Storage storage) throws Exception {
     MasterInfo master = new MasterInfo("m1", "m1", "http://m1:5050", "");
-    try (Storage storage = database.open();
-        Registrar registrar =
-            Registrar.recover(storage, RegistrarOptions.leading(master).build())) {
+    try (Registrar registrar =
+        Registrar.recover(storage, RegistrarOptions.leading(master).build())) {
       Instant since = Instant.parse("2026-11-01T00:00:00Z");
       for (int i = 1; i <= 3; i++) {
         apply(registrar, new AdmitAgent("a" + i, info("Host" + i)));
@@ -179,7 +185,6 @@ class ViewsTest {
                           List.of(MachineId.named("host1")),
                           new Unavailability(since, Optional.of(Duration.ofHours(2))))))));
     }
-    return database;
   }
 
   private static AgentInfo info(String hostname) {

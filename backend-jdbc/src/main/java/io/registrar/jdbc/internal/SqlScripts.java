@@ -4,26 +4,39 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.jdbi.v3.core.Handle;
 
-/** Runs the scripts in the resources of {@code io.registrar.jdbc}. */
+/** Runs several statements at once. Bypasses Jdbi, which would parse and cache them. */
 public final class SqlScripts {
   private SqlScripts() {}
 
-  /** Bypasses Jdbi, which would parse the colons in casts and strings as parameters. */
+  /** Runs a resource of {@code io.registrar.jdbc}. */
   public static void run(Handle handle, String script) throws SQLException {
-    try (InputStream stream = SqlScripts.class.getResourceAsStream("/io/registrar/jdbc/" + script);
-        var statement = handle.getConnection().createStatement()) {
+    try (InputStream stream =
+        SqlScripts.class.getResourceAsStream("/io/registrar/jdbc/" + script)) {
       if (stream == null) {
         throw new IllegalStateException("missing class path resource " + script);
       }
-      statement.execute(new String(stream.readAllBytes(), StandardCharsets.UTF_8));
-      while (statement.getMoreResults() || statement.getUpdateCount() != -1) {
-        // A driver may report a later statement's failure only here.
-      }
+      execute(
+          handle.getConnection(),
+          new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns when all statements have succeeded. */
+  public static void execute(Connection connection, String statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      boolean rows = statement.execute(statements);
+      // A driver may report a later statement's failure only with its result.
+      while (rows || statement.getUpdateCount() != -1) {
+        rows = statement.getMoreResults();
+      }
     }
   }
 }

@@ -54,6 +54,7 @@ public final class Scenarios {
           Map.entry(
               "standby-zookeeper",
               trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.zooKeeper(trial)))),
+          Map.entry("mariadb", MariaDbScenario::run),
           Map.entry("socket", SocketScenario::run),
           Map.entry("masters", HttpScenario::run));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.RegistryState;
 import io.registrar.example.fleet.MasterCluster.Member;
+import io.registrar.jdbc.MySqlServer;
 import io.registrar.jdbc.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,6 +129,33 @@ class ClusterMigrationTest {
         }
         fleet.awaitAcknowledged(WORK);
         assertThat(fleet.check().problems()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aLeaderMovesFromPostgresToMariaDbAndBack() throws Exception {
+    MySqlServer maria = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
+    List<Map<String, String>> targets =
+        List.of(
+            maria.options(maria.url(maria.createDatabase())),
+            in(server.createDatabase()).options());
+    try (MasterCluster cluster = MasterCluster.on(server, directory)) {
+      Member leader = cluster.start("a");
+      cluster.awaitLeader();
+      try (FleetProcess fleet =
+          FleetProcess.start(cluster.running(), AGENTS, directory.resolve("fleet.log"))) {
+        for (Map<String, String> options : targets) {
+          fleet.awaitAcknowledged(WORK);
+          LogMasters.Result moved =
+              new MigrationEndpoint("jdbc", "registry", options, directory.resolve("a"))
+                  .migrateTo("--master=" + leader.address(), "--keep_leading");
+          assertThat(moved.status()).as(moved.text()).isZero();
+          assertThat(moved.text()).contains("digest");
+          System.out.println(moved.text());
+          fleet.awaitAcknowledged(WORK);
+          assertThat(fleet.check().problems()).isEmpty();
+        }
       }
     }
   }

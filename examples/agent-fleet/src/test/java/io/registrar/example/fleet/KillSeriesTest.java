@@ -3,7 +3,9 @@ package io.registrar.example.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.example.fleet.MasterCluster.Member;
+import io.registrar.jdbc.MySqlServer;
 import io.registrar.jdbc.PostgresServer;
+import io.registrar.jdbc.SqlServer;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import java.nio.file.Path;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leaders that are killed and stopped again and again, under the load of a fleet. */
 @Tag("full")
@@ -24,12 +26,24 @@ class KillSeriesTest {
   private static final int KILLS = 20;
   private static final int AGENTS = 500;
 
+  enum Engine {
+    POSTGRES,
+    MARIADB,
+    MYSQL;
+
+    SqlServer shared() {
+      return this == POSTGRES
+          ? PostgresServer.shared()
+          : MySqlServer.shared(MySqlServer.Flavour.valueOf(name()));
+    }
+  }
+
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void twentyLeadersAreKilledAndEachTimeAnotherLeads(int masters) throws Exception {
-    try (MasterCluster cluster = newCluster(masters);
+  @CsvSource({"POSTGRES,2", "POSTGRES,3", "MARIADB,2", "MYSQL,2"})
+  void twentyLeadersAreKilledAndEachTimeAnotherLeads(Engine engine, int masters) throws Exception {
+    try (MasterCluster cluster = newCluster(engine, masters);
         FleetProcess fleet = fleet(cluster)) {
       List<Long> waits = new ArrayList<>();
       int unplanned = 0;
@@ -55,11 +69,12 @@ class KillSeriesTest {
     }
   }
 
-  @Test
-  void aLeaderThatWasStoppedIsFencedWhenItWakes() throws Exception {
-    try (MasterCluster cluster = newCluster(2);
+  @ParameterizedTest
+  @CsvSource({"POSTGRES,5", "MARIADB,20", "MYSQL,20"})
+  void aLeaderThatWasStoppedIsFencedWhenItWakes(Engine engine, int stops) throws Exception {
+    try (MasterCluster cluster = newCluster(engine, 2);
         FleetProcess fleet = fleet(cluster)) {
-      for (int stop = 1; stop <= 5; stop++) {
+      for (int stop = 1; stop <= stops; stop++) {
         fleet.awaitAcknowledged(200);
         Member leader = cluster.awaitLeader();
         leader.process().stop();
@@ -109,8 +124,8 @@ class KillSeriesTest {
     }
   }
 
-  private MasterCluster newCluster(int masters) throws Exception {
-    MasterCluster cluster = MasterCluster.on(PostgresServer.shared(), directory, LEASE_FLAG);
+  private MasterCluster newCluster(Engine engine, int masters) throws Exception {
+    MasterCluster cluster = MasterCluster.on(engine.shared(), directory, LEASE_FLAG);
     for (int i = 0; i < masters; i++) {
       cluster.start("m" + i);
     }

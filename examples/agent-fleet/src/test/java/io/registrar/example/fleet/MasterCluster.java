@@ -1,6 +1,6 @@
 package io.registrar.example.fleet;
 
-import io.registrar.jdbc.PostgresServer;
+import io.registrar.jdbc.SqlServer;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
@@ -48,16 +48,16 @@ final class MasterCluster implements AutoCloseable {
   }
 
   /**
-   * A cluster on PostgreSQL.
+   * A cluster on an SQL database.
    *
    * @param url the database, as the masters reach it
    */
-  MasterCluster(PostgresServer server, String url, Path directory, String... flags) {
+  MasterCluster(SqlServer server, String url, Path directory, String... flags) {
     this(
         List.of(
             "--registry=jdbc",
             "--jdbc_url=" + url,
-            "--jdbc_user=" + PostgresServer.USER,
+            "--jdbc_user=" + server.user(),
             "--jdbc_password_file=" + server.passwordFile(),
             "--jdbc_connect_timeout=20secs"),
         directory,
@@ -65,8 +65,7 @@ final class MasterCluster implements AutoCloseable {
   }
 
   /** A cluster in a new database of a server. */
-  static MasterCluster on(PostgresServer server, Path directory, String... flags)
-      throws SQLException {
+  static MasterCluster on(SqlServer server, Path directory, String... flags) throws SQLException {
     return new MasterCluster(server, server.url(server.createDatabase()), directory, flags);
   }
 

@@ -1,0 +1,134 @@
+package io.registrar.jdbc.internal.mysql;
+
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.HeadTable;
+import io.registrar.jdbc.internal.LeaseTable;
+import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.ServerState;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RegistryName;
+import io.registrar.spi.support.Deadline;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+
+/** MariaDB 10.11 and MySQL 8.0.22, and newer, on InnoDB. */
+public final class MySqlDialect implements Dialect {
+  /** Too many connections, shutting down, killed, timed out; read-only, so probably demoted. */
+  private static final Set<Integer> OUTAGE = Set.of(1040, 1053, 1927, 4031, 1290, 1792, 1836);
+
+  /** Wrong password, host or database; an expired password; a locked account. */
+  private static final Set<Integer> LOGIN_REFUSED =
+      Set.of(1044, 1045, 1049, 1130, 1698, 1820, 1862, 3118, 4151);
+
+  private static final Set<Integer> NOT_PERMITTED = Set.of(1142, 1143, 1227);
+  private static final Set<Integer> DAMAGE = Set.of(1034, 1194, 1712, 1877);
+
+  private final MySqlUrl url;
+  private final MySqlDriver driver;
+  private final DatabaseAddress address;
+
+  /**
+   * @throws IllegalArgumentException if the URL cannot be used, or no driver is there for it
+   */
+  public MySqlDialect(String text) {
+    url = MySqlUrl.parse(text);
+    driver = MySqlDriver.find(text);
+    address = new DatabaseAddress(this, text, String.join(",", url.hosts()) + "/" + url.database());
+  }
+
+  @Override
+  public DatabaseAddress address() {
+    return address;
+  }
+
+  @Override
+  public List<DatabaseAddress> hosts() {
+    return url.hosts().stream()
+        .map(host -> new DatabaseAddress(this, driver.scheme() + url.at(host), host))
+        .toList();
+  }
+
+  @Override
+  public Connection logIn(
+      DatabaseAddress host, Properties credentials, RegistryName registry, Deadline deadline)
+      throws SQLException {
+    return driver.logIn(host, credentials, deadline);
+  }
+
+  @Override
+  public ServerState setUp(Connection connection, DatabaseAddress host) throws SQLException {
+    return MySqlProbe.setUp(connection, url);
+  }
+
+  @Override
+  public String limitStatements(long millis) {
+    // Not max_statement_time: ending a commit's wait for its replica would expose it.
+    long seconds = Math.max(1, Math.min(millis / 1000, 86_400));
+    return "set innodb_lock_wait_timeout = " + seconds + ", lock_wait_timeout = " + seconds;
+  }
+
+  @Override
+  public ServerState ensureTables(Handle handle, ServerState server)
+      throws SQLException, IncompatibleException {
+    new MySqlSchema(handle, address, server).ensure();
+    return MySqlProbe.setUp(handle.getConnection(), url);
+  }
+
+  @Override
+  public HeadTable heads(RegistryName registry) {
+    return new MySqlHeads(registry.text());
+  }
+
+  @Override
+  public RecordTable records(RegistryName registry) {
+    return new MySqlRecords(registry.text());
+  }
+
+  @Override
+  public LeaseTable leases(RegistryName registry, Duration lease) {
+    return new MySqlLeases(registry.text(), lease.toMillis() * 1000);
+  }
+
+  @Override
+  public Optional<Instant> clock(Handle handle) {
+    return handle
+        .createQuery("select floor(unix_timestamp(now(3)) * 1000) from dual where @elsewhere")
+        .mapTo(Long.class)
+        .findOne()
+        .map(Instant::ofEpochMilli);
+  }
+
+  @Override
+  public FailureKind kindOf(SQLException e) {
+    int code = e.getErrorCode();
+    if (LOGIN_REFUSED.contains(code) || "28000".equals(e.getSQLState())) {
+      return FailureKind.LOGIN_REFUSED;
+    } else if (OUTAGE.contains(code) || String.valueOf(e.getSQLState()).startsWith("08")) {
+      return FailureKind.OUTAGE;
+    } else if (DAMAGE.contains(code)) {
+      return FailureKind.DAMAGE;
+    }
+    return NOT_PERMITTED.contains(code) ? FailureKind.NOT_PERMITTED : FailureKind.OTHER;
+  }
+
+  @Override
+  public boolean isRolledBack(SQLException e) {
+    return e instanceof HeadTransaction.Undone;
+  }
+
+  @Override
+  public String grant(Optional<String> user) {
+    return "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, CREATE VIEW, DROP ON `"
+        + url.database()
+        + "`.* TO "
+        + user.orElse("the user");
+  }
+}

@@ -1,0 +1,109 @@
+package io.registrar.jdbc.internal.mysql;
+
+import io.registrar.internal.Daemons;
+import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.UnfitServerException;
+import io.registrar.jdbc.internal.Watchdog;
+import io.registrar.spi.support.Deadline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** MariaDB's driver or MySQL's, whichever is on the class path. Neither is needed to compile. */
+record MySqlDriver(Driver driver, String scheme) {
+  private static final String MARIADB = "jdbc:mariadb:";
+  private static final String MYSQL = "jdbc:mysql:";
+
+  static MySqlDriver find(String url) {
+    return (url.startsWith(MYSQL)
+            ? load("com.mysql.cj.jdbc.Driver", MYSQL)
+            : Optional.<MySqlDriver>empty())
+        .or(() -> load("org.mariadb.jdbc.Driver", MARIADB))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "no driver for it is on the class path: add org.mariadb.jdbc:mariadb-java-client,"
+                        + " or, for jdbc:mysql:, com.mysql:mysql-connector-j"));
+  }
+
+  private static Optional<MySqlDriver> load(String type, String scheme) {
+    try {
+      Driver driver = Class.forName(type).asSubclass(Driver.class).getConstructor().newInstance();
+      return Optional.of(new MySqlDriver(driver, scheme));
+    } catch (ClassNotFoundException absent) {
+      return Optional.empty();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("the driver " + type + " cannot be loaded: " + e, e);
+    }
+  }
+
+  /** Logs in on another thread: the drivers bound each read, but not their sum or a name lookup. */
+  Connection logIn(DatabaseAddress host, Properties properties, Deadline deadline)
+      throws SQLException {
+    String millis = Integer.toString(deadline.timeoutMillis());
+    properties.setProperty("connectTimeout", millis);
+    properties.setProperty("socketTimeout", millis);
+    properties.setProperty("tcpKeepAlive", "true");
+    properties.setProperty("allowMultiQueries", "true");
+    properties.setProperty("allowLocalInfile", "false");
+    if (scheme.equals(MARIADB)) {
+      properties.setProperty("socketFactory", NotedSockets.class.getName());
+    }
+    CompletableFuture<Connection> login = new CompletableFuture<>();
+    Daemons.start("registrar-jdbc-login-" + host, () -> connect(host, properties, login));
+    try {
+      return login.get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw explained(SqlFailures.sqlOf(e));
+    } catch (TimeoutException | InterruptedException e) {
+      login.thenAccept(Watchdog::abort);
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new SQLException("the login did not end in time", "08001", e);
+    }
+  }
+
+  private void connect(
+      DatabaseAddress host, Properties properties, CompletableFuture<Connection> login) {
+    try {
+      InetAddress server = InetAddress.getByName(host.shown().replaceFirst(":\\d+$", ""));
+      boolean here =
+          server.isLoopbackAddress() || NetworkInterface.getByInetAddress(server) != null;
+      Connection connection =
+          AbortableConnection.of(driver.connect(host.url(), properties), NotedSockets.last());
+      try (Statement statement = connection.createStatement()) {
+        statement.execute("set @elsewhere = " + !here); // for the second clock
+      } catch (SQLException e) {
+        Watchdog.abort(connection);
+        throw e;
+      }
+      login.complete(connection);
+    } catch (IOException e) {
+      login.completeExceptionally(new SQLException("cannot look up " + e.getMessage(), "08001", e));
+    } catch (SQLException | RuntimeException e) {
+      login.completeExceptionally(e);
+    }
+  }
+
+  private static SQLException explained(SQLException e) {
+    String reason = SqlFailures.reason(e);
+    return reason.contains("RSA public key") || reason.contains("Public Key Retrieval")
+        ? new UnfitServerException(
+            UnfitServerException.Reason.SETTINGS,
+            "its login needs TLS or its RSA key: add sslMode=VERIFY_IDENTITY to the URL, or on a"
+                + " trusted network allowPublicKeyRetrieval=true")
+        : e;
+  }
+}

@@ -1,0 +1,2 @@
+/** The dialect of MariaDB and MySQL. Not promised. */
+package io.registrar.jdbc.internal.mysql;

@@ -1,0 +1,18 @@
+package io.registrar.jdbc;
+
+import io.registrar.spi.StorageProvider;
+import org.junit.jupiter.api.Tag;
+
+/** MySQL keeps the storage contract. */
+@Tag("full")
+class MySqlTckTest extends MariaDbTckTest {
+  @Override
+  Class<? extends StorageProvider> provider() {
+    return RenamedProvider.OnMySql.class;
+  }
+
+  @Override
+  MySqlServer server() {
+    return MySqlServer.shared(MySqlServer.Flavour.MYSQL);
+  }
+}

@@ -1,0 +1,64 @@
+package io.registrar.example.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.jdbc.MySqlServer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two masters under a fleet, whose MariaDB or MySQL dies. */
+@Tag("full")
+class MySqlServerDeathTest {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @EnumSource
+  void theFleetLosesNothingInTenKillsOfTheServer(MySqlServer.Flavour flavour) throws Exception {
+    try (MySqlServer server = MySqlServer.startNew(flavour);
+        MasterCluster cluster = MasterCluster.on(server, directory, "--jdbc_lease=30secs");
+        FleetProcess fleet = start(cluster)) {
+      for (int kill = 0; kill < 10; kill++) {
+        fleet.awaitAcknowledged(200);
+        server.kill();
+        server.resume();
+        cluster.restartEnded();
+        fleet.awaitAcknowledged(200);
+        assertThat(fleet.check().problems()).isEmpty();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theFleetLosesNothingWhenTheReplicaIsPromoted(MySqlServer.Flavour flavour) throws Exception {
+    try (MySqlServer primary = MySqlServer.startReplicating(flavour);
+        MySqlServer replica = MySqlServer.startReplicating(flavour)) {
+      replica.follow(primary);
+      primary.sql("", "grant replication client on *.* to registrar");
+      String url = primary.url(primary.createDatabase(), primary.address(), replica.address());
+      try (MasterCluster cluster =
+              new MasterCluster(primary, url, directory, "--jdbc_lease=30secs");
+          FleetProcess fleet = start(cluster)) {
+        fleet.awaitAcknowledged(1000);
+        primary.kill();
+        replica.promote();
+        fleet.awaitAcknowledged(1000);
+        assertThat(fleet.check().problems()).isEmpty();
+        primary.resume(); // writable, and first in the URL
+        cluster.suspend(cluster.awaitLeader().name());
+        fleet.awaitAcknowledged(1000);
+        assertThat(fleet.check().problems()).isEmpty();
+      }
+    }
+  }
+
+  private FleetProcess start(MasterCluster cluster) throws Exception {
+    cluster.start("a");
+    cluster.awaitLeader();
+    cluster.start("b");
+    return FleetProcess.start(cluster.addresses(), 300, directory.resolve("fleet.log"));
+  }
+}
