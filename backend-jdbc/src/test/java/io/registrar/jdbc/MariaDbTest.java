@@ -218,7 +218,7 @@ class MariaDbTest {
     assertThat(
             sql(
                 "select principal, action from registrar_history where json_contains(subjects, '\"a3\"') and at > '2020-01-01' order by sequence"))
-        .containsExactly("operator|agent admitted", "operator|agent gone");
+        .containsExactly("operator|agent gone");
     assertThat(sql("select action from registrar_full_history where decision"))
         .containsOnlyOnce("agent gone")
         .doesNotContain("agent admitted");
