@@ -4,7 +4,6 @@ import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.HeadTable;
 import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.DamagedException;
@@ -33,7 +32,7 @@ final class Database implements AutoCloseable {
     system = new ServerIdentityGuard(registry.text(), settings.acceptedSystem());
     primary = new Primary(settings, new HostConnector(registry, settings, watchdog), system);
     pool = new ReadPool(registry, primary, watchdog, settings);
-    heads = dialect().heads(registry);
+    heads = new HeadTable(dialect(), registry);
     records = dialect().records(registry);
     headWatch = dialect().headWatch(pool::borrow, watchdog);
   }

@@ -10,7 +10,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
@@ -104,8 +103,7 @@ final class JdbcCommitResolver {
     }
   }
 
-  private Resolution raiseGuard(Handle handle, WriteConnection writer)
-      throws SQLException, StorageException {
+  private Resolution raiseGuard(Handle handle, WriteConnection writer) throws StorageException {
     Optional<HeadRow> moved =
         database
             .heads()
@@ -126,7 +124,7 @@ final class JdbcCommitResolver {
     if (head.epoch() < known.epoch()) {
       throw neither(head);
     }
-    OptionalLong end = database.heads().versionAtNextEpoch(handle, known.epoch());
+    Optional<Long> end = database.heads().versionAtNextEpoch(handle, known.epoch());
     if (end.isEmpty()) {
       throw new CommitUnknownException(
           "epoch "
@@ -138,7 +136,7 @@ final class JdbcCommitResolver {
               + " was in flight, and the epoch history no longer shows its last version",
           lost);
     }
-    if (end.getAsLong() == known.version()) {
+    if (end.get() == known.version()) {
       throw new FencedException(
           "epoch "
               + known.epoch()
@@ -148,7 +146,7 @@ final class JdbcCommitResolver {
               + database.address(),
           lost);
     }
-    if (end.getAsLong() != next) {
+    if (end.get() != next) {
       throw neither(head);
     }
     return new Resolution(head, Optional.empty());

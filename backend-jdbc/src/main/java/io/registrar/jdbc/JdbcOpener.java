@@ -3,7 +3,6 @@ package io.registrar.jdbc;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.HeadTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.UnfitServerException;

@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
+import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeFeed;
@@ -146,7 +147,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
           connection.query(
               deadline,
               handle -> {
-                database.records().beginSnapshot(handle);
+                handle.execute(database.dialect().sql(Sql.BEGIN_SNAPSHOT));
                 return least.require(database.head(handle));
               });
       return track(new JdbcSnapshot(head, connection, database, deadline.length(), this::untrack));
@@ -201,7 +202,10 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
     requireOpen();
     Deadline deadline = Deadline.after(timeout);
     try (BoundedConnection connection = database.borrow(deadline)) {
-      return connection.query(deadline, database.dialect()::clock);
+      String sql = database.dialect().sql(Sql.READ_CLOCK);
+      return connection
+          .query(deadline, handle -> handle.select(sql).mapTo(Long.class).findOne())
+          .map(Instant::ofEpochMilli);
     } catch (SQLException e) {
       throw failed("read the server's clock", deadline, e);
     }

@@ -1,6 +1,9 @@
 package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.mysql.MySqlDialect;
+import io.registrar.jdbc.internal.postgres.PostgresDialect;
+import io.registrar.jdbc.internal.postgres.TableVersion;
 import io.registrar.spi.DurationText;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -26,7 +29,7 @@ public final class JdbcStorageProvider implements StorageProvider {
           "jdbc_url",
           "jdbc:postgresql://HOST/DATABASE",
           "URL of PostgreSQL, MariaDB (jdbc:mariadb:) or MySQL (jdbc:mysql:), without a password.",
-          Dialects::parse);
+          JdbcStorageProvider::readUrl);
 
   static final StorageOption<String> USER =
       StorageOption.text("jdbc_user", "NAME", "Login name, unless the URL has one.");
@@ -94,6 +97,19 @@ public final class JdbcStorageProvider implements StorageProvider {
   public static JdbcStorageProvider withPassword(Supplier<String> password) {
     PasswordSupply supply = new PasswordSupply(Objects.requireNonNull(password, "password"));
     return new JdbcStorageProvider(UnaryOperator.identity(), Optional.of(supply));
+  }
+
+  /** Chooses the dialect. */
+  static DatabaseAddress readUrl(String text) {
+    String url = text.strip();
+    if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&])?password=.*")) {
+      throw new IllegalArgumentException(
+          "a URL is visible in process lists and must not hold a password: leave it out, and"
+              + " give --jdbc_password_file=PATH");
+    }
+    return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
+        ? new MySqlDialect(url).address()
+        : new PostgresDialect(url, TableVersion.ALL).address();
   }
 
   /** A lease that expires before it can be renewed would make leadership flap. */

@@ -1,7 +1,6 @@
 package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
-import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
@@ -22,14 +21,13 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   private final JdbcStorage storage;
   private final Database database;
   private final LeaseTable leases;
-  private final LeaseWatch watch;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   LeaseElection(JdbcStorage storage) {
     this.storage = storage;
     this.database = storage.database();
-    this.leases = database.dialect().leases(database.registry(), database.settings().lease());
-    this.watch = new LeaseWatch(database.settings().lease());
+    this.leases =
+        new LeaseTable(database.dialect(), database.registry(), database.settings().lease());
   }
 
   @Override
@@ -41,7 +39,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       long asked = System.nanoTime();
       // A dead connection hangs silently. Limit the wait to one lease, not the whole campaign.
       Deadline question = deadline.atMost(database.settings().lease());
-      OptionalLong term = ask("campaign", question, handle -> watch.win(leases, handle, candidate));
+      OptionalLong term = ask("campaign", question, handle -> leases.win(handle, candidate));
       if (term.isPresent()) {
         LeaseLeadership won =
             storage.track(new LeaseLeadership(database, leases, term.getAsLong(), asked));
@@ -54,7 +52,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
-    return ask("leader", Deadline.after(timeout), leases::held).map(LeaseTable.Held::holder);
+    return ask("leader", Deadline.after(timeout), leases::leader);
   }
 
   private <T> T ask(

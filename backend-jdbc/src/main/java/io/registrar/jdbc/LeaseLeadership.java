@@ -2,7 +2,6 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
 import io.registrar.jdbc.internal.BoundedConnection;
-import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.support.Deadline;

@@ -1,12 +1,7 @@
 package io.registrar.jdbc;
 
-import io.registrar.jdbc.internal.LeaseTable;
-import io.registrar.spi.Candidate;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.OptionalLong;
-import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,21 +30,12 @@ final class LeaseWatch {
     timeout = lease.multipliedBy(ABANDONED_AFTER_LEASES);
   }
 
-  /** Takes the lease if it is free, or abandoned after a clock rollback. Returns the new term. */
-  OptionalLong win(LeaseTable leases, Handle handle, Candidate candidate) {
-    // Read first: the attempt itself is a write, and waiting candidates poll constantly.
-    Optional<String> held = leases.held(handle).map(LeaseTable.Held::end);
-    return held.isPresent() && !isAbandoned(held.get())
-        ? OptionalLong.empty()
-        : leases.take(handle, candidate, held);
-  }
-
   /**
    * Whether this lease is long overdue for renewal.
    *
    * @param end the expiry of an unexpired lease; each renewal changes it
    */
-  private synchronized boolean isAbandoned(String end) {
+  synchronized boolean isAbandoned(String end) {
     if (!end.equals(seen)) {
       seen = end;
       renewal = Deadline.after(timeout);

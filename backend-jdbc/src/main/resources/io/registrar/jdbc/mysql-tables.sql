@@ -52,13 +52,11 @@ create table if not exists registrar_lease (
   expires_at datetime(6) not null
 ) engine = InnoDB character set utf8mb4;
 
--- Which keys the latest commits changed. Emptying it only makes standbys reread.
+-- Which keys the latest commits changed, as kind/id with zero bytes between them. Emptying it only makes standbys reread.
 create table if not exists registrar_journal (
   name varbinary(64) not null,
   slot int not null,
   version bigint not null,
-  mark binary(32) not null,
-  previous bigint not null,
   previous_mark binary(32) not null,
   changed mediumblob not null,
   primary key (name, slot),

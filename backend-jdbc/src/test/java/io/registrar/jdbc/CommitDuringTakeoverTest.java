@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.HeadTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;
@@ -84,8 +83,8 @@ class CommitDuringTakeoverTest {
     try (Storage storage = database.open();
         Connection connection = database.server().connect(database.name());
         Handle handle = Jdbi.open(connection)) {
-      DatabaseAddress address = Dialects.parse(database.url());
-      HeadTable heads = address.dialect().heads(io.registrar.spi.RegistryName.DEFAULT);
+      DatabaseAddress address = JdbcStorageProvider.readUrl(database.url());
+      HeadTable heads = new HeadTable(address.dialect(), io.registrar.spi.RegistryName.DEFAULT);
       HeadRow seen = heads.read(handle).orElseThrow();
       ServerState server = address.dialect().setUp(connection, address);
       StorageSession session = TestDatabase.lead(storage);

@@ -15,7 +15,8 @@ class DatabaseAddressTest {
 
   @Test
   void eachOfSeveralHostsHasAnAddressWithTheSameParameters() {
-    DatabaseAddress all = Dialects.parse("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
+    DatabaseAddress all =
+        JdbcStorageProvider.readUrl("jdbc:postgresql://a,[::1]:5433,a/db" + PARAMETERS);
     assertThat(all).hasToString("a:5432,[::1]:5433,a:5432/db");
     List<DatabaseAddress> hosts = all.hosts();
     assertThat(hosts).extracting(DatabaseAddress::shown).containsExactly("a:5432", "[::1]:5433");
@@ -30,7 +31,7 @@ class DatabaseAddressTest {
   @Test
   void aSingleHostIsLeftAsItWasGiven() {
     for (String url : List.of("jdbc:postgresql:db", "jdbc:postgresql://a/db" + PARAMETERS)) {
-      DatabaseAddress only = Dialects.parse(url);
+      DatabaseAddress only = JdbcStorageProvider.readUrl(url);
       assertThat(only.hosts()).containsExactly(only);
       assertThat(only.url()).isEqualTo(url);
     }
@@ -39,9 +40,9 @@ class DatabaseAddressTest {
   @Test
   void loadBalancingRandomizesTheHostOrder() {
     String hosts = IntStream.range(0, 50).mapToObj(i -> "h" + i).collect(Collectors.joining(","));
-    DatabaseAddress ordered = Dialects.parse("jdbc:postgresql://" + hosts + "/db");
+    DatabaseAddress ordered = JdbcStorageProvider.readUrl("jdbc:postgresql://" + hosts + "/db");
     DatabaseAddress balanced =
-        Dialects.parse("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
+        JdbcStorageProvider.readUrl("jdbc:postgresql://" + hosts + "/db?loadBalanceHosts=true");
     assertThat(ordered.hosts()).isEqualTo(ordered.hosts());
     assertThat(balanced.hosts())
         .isNotEqualTo(balanced.hosts())

@@ -3,7 +3,6 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.jdbc.internal.Dialect;
-import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Leadership;
@@ -122,18 +121,17 @@ class ElectionTest {
         "insert into registrar_lease values ('"
             + RegistryName.DEFAULT
             + "', 7, 'gone', 'http://gone', now() + interval '1 year')");
-    Dialect dialect = Dialects.parse(database.url()).dialect();
-    LeaseWatch watch = new LeaseWatch(Duration.ofMillis(100));
-    LeaseTable shorter = dialect.leases(RegistryName.DEFAULT, Duration.ofMillis(100));
-    LeaseTable renewing = dialect.leases(RegistryName.DEFAULT, Duration.ofHours(1));
+    Dialect dialect = JdbcStorageProvider.readUrl(database.url()).dialect();
+    LeaseTable shorter = new LeaseTable(dialect, RegistryName.DEFAULT, Duration.ofMillis(100));
+    LeaseTable renewing = new LeaseTable(dialect, RegistryName.DEFAULT, Duration.ofHours(1));
     try (Handle handle = Jdbi.open(database.server().connect(database.name()))) {
       long end = System.nanoTime() + Duration.ofSeconds(2).toNanos();
       while (System.nanoTime() < end) {
         assertThat(renewing.renew(handle, 7)).isTrue();
-        assertThat(watch.win(shorter, handle, B)).as("another's longer lease").isEmpty();
+        assertThat(shorter.win(handle, B)).as("another's longer lease").isEmpty();
       }
       Deadline.after(SOON)
-          .await("b leads", () -> watch.win(shorter, handle, B).equals(OptionalLong.of(8)));
+          .await("b leads", () -> shorter.win(handle, B).equals(OptionalLong.of(8)));
       assertThat(renewing.renew(handle, 7)).isFalse();
       assertThat(database.sql("select expires_at < now() + interval '1 s' from registrar_lease"))
           .containsExactly("t");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.jdbc.internal.Dialect;
+import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
@@ -187,13 +188,16 @@ class MariaDbTest {
 
   @Test
   void theServersClockCountsIfItIsElsewhere() throws Exception {
-    Dialect dialect = Dialects.parse(server.url(database)).dialect();
+    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
     try (Storage storage = open();
         Handle handle = Jdbi.open(server.connect(database))) {
       assertThat(storage.clockElsewhere(TIMEOUT)).isEmpty();
       handle.execute("set @elsewhere = true");
       Instant before = Instant.now().minusMillis(1);
-      assertThat(dialect.clock(handle).orElseThrow()).isBetween(before, Instant.now());
+      assertThat(
+              Instant.ofEpochMilli(
+                  handle.select(dialect.sql(Sql.READ_CLOCK)).mapTo(Long.class).one()))
+          .isBetween(before, Instant.now());
     }
   }
 

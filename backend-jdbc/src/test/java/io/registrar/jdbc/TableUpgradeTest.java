@@ -3,8 +3,8 @@ package io.registrar.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.registrar.jdbc.internal.TableShape;
 import io.registrar.jdbc.internal.postgres.PostgresDialect;
+import io.registrar.jdbc.internal.postgres.TableShape;
 import io.registrar.jdbc.internal.postgres.TableVersion;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;

@@ -6,8 +6,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -66,19 +64,14 @@ public interface Dialect {
   default void upgrade(Handle handle, ServerState server, RegistryName registry, int level)
       throws SQLException, StorageException {}
 
-  HeadTable heads(RegistryName registry);
+  String sql(Sql which);
 
   RecordTable records(RegistryName registry);
-
-  LeaseTable leases(RegistryName registry, Duration lease);
 
   /** Empty where the server frees the head from a suspended holder by itself (rule 3.4). */
   default Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {
     return Optional.empty();
   }
-
-  /** The server's time; empty if it runs on this machine. */
-  Optional<Instant> clock(Handle handle);
 
   /** Classifies a driver's exception. Standard class 08 also comes from the backend itself. */
   FailureKind kindOf(SQLException e);

@@ -18,9 +18,6 @@ public interface RecordTable {
   /** Prepares commits on a connection. */
   Commits commits(Connection connection, ServerState server) throws SQLException;
 
-  /** Begins a read-only transaction that sees one state, until the statement {@code commit}. */
-  void beginSnapshot(Handle handle) throws SQLException;
-
   /**
    * The next records in key order, at most so many and {@link #PAGE_BYTES}; empty only at the end.
    *

@@ -5,11 +5,14 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
-/** Runs several statements at once. Bypasses Jdbi, which would parse and cache them. */
+/** Runs several statements at once. */
 public final class SqlScripts {
   private SqlScripts() {}
 
@@ -28,7 +31,25 @@ public final class SqlScripts {
     }
   }
 
-  /** Returns when all statements have succeeded. */
+  /** Runs all of a query's statements, and reads the row that one of them may give. */
+  public static <T> Optional<T> row(
+      Query query, BoundedConnection.Call<ResultSet, T, RuntimeException> read) {
+    return query.execute(
+        (executed, context) -> {
+          try (context) {
+            Statement statement = executed.get();
+            Optional<T> found = Optional.empty();
+            ResultSet rows = statement.getResultSet();
+            while (rows != null || statement.getUpdateCount() != -1) {
+              found = rows != null && rows.next() ? Optional.of(read.on(rows)) : found;
+              rows = statement.getMoreResults() ? statement.getResultSet() : null;
+            }
+            return found;
+          }
+        });
+  }
+
+  /** Returns when all have succeeded. Bypasses Jdbi, which would parse and cache them. */
   public static void execute(Connection connection, String statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);

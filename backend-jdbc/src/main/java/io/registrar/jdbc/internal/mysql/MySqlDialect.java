@@ -2,17 +2,14 @@ package io.registrar.jdbc.internal.mysql;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
-import io.registrar.jdbc.internal.HeadTable;
-import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Sql;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -21,8 +18,11 @@ import org.jdbi.v3.core.Handle;
 
 /** MariaDB 10.11 and MySQL 8.0.22, and newer, on InnoDB. */
 public final class MySqlDialect implements Dialect {
-  /** Too many connections, shutting down, killed, timed out; read-only, so probably demoted. */
-  private static final Set<Integer> OUTAGE = Set.of(1040, 1053, 1927, 4031, 1290, 1792, 1836);
+  /**
+   * Too many connections, shutting down, killed, timed out; read-only, so probably demoted; a
+   * failed {@code require}.
+   */
+  private static final Set<Integer> OUTAGE = Set.of(1040, 1053, 1927, 4031, 1290, 1231, 1792, 1836);
 
   /** Wrong password, host or database; an expired password; a locked account. */
   private static final Set<Integer> LOGIN_REFUSED =
@@ -78,32 +78,18 @@ public final class MySqlDialect implements Dialect {
   @Override
   public ServerState ensureTables(Handle handle, ServerState server)
       throws SQLException, IncompatibleException {
-    new MySqlSchema(handle, address, server).ensure();
+    new MySqlSchema(handle, address).ensure();
     return MySqlProbe.setUp(handle.getConnection(), url);
   }
 
   @Override
-  public HeadTable heads(RegistryName registry) {
-    return new MySqlHeads(registry.text());
+  public String sql(Sql which) {
+    return MySqlStatements.of(which);
   }
 
   @Override
   public RecordTable records(RegistryName registry) {
     return new MySqlRecords(registry.text());
-  }
-
-  @Override
-  public LeaseTable leases(RegistryName registry, Duration lease) {
-    return new MySqlLeases(registry.text(), lease.toMillis() * 1000);
-  }
-
-  @Override
-  public Optional<Instant> clock(Handle handle) {
-    return handle
-        .createQuery("select floor(unix_timestamp(now(3)) * 1000) from dual where @elsewhere")
-        .mapTo(Long.class)
-        .findOne()
-        .map(Instant::ofEpochMilli);
   }
 
   @Override
@@ -121,7 +107,7 @@ public final class MySqlDialect implements Dialect {
 
   @Override
   public boolean isRolledBack(SQLException e) {
-    return e instanceof HeadTransaction.Undone;
+    return e instanceof MySqlCommit.Undone;
   }
 
   @Override

@@ -20,17 +20,14 @@ import java.util.Optional;
  * inherit the row; a replaced primary keeps the earlier number.
  */
 final class MySqlProbe {
-  /** Also ends a reader that keeps old versions of rows from being purged. */
-  static final String USUAL_IDLE_LIMIT = "wait_timeout = 600";
-
+  /** {@code wait_timeout} also ends a reader that keeps old rows from being purged. */
   private static final String SETUP =
       """
       set session transaction isolation level read committed, read write;
       set sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION', autocommit = 1,
         completion_type = 'NO_CHAIN', time_zone = '+00:00', sql_safe_updates = 0,
-        sql_big_selects = 1, sql_select_limit = 18446744073709551615,
-      """
-          + USUAL_IDLE_LIMIT;
+        sql_big_selects = 1, sql_select_limit = 18446744073709551615, wait_timeout = 600
+      """;
 
   private static final String SETUP_MARIADB =
       """
@@ -54,9 +51,6 @@ final class MySqlProbe {
       where server_id <> @@server_id
       """;
 
-  /** The system of a database without our tables, which must not pass for the registry's. */
-  private static final long NO_TABLES = -1;
-
   private static final int NEEDS_PRIVILEGE = 1227;
 
   private MySqlProbe() {}
@@ -70,18 +64,18 @@ final class MySqlProbe {
       statement.execute(
           SETUP + (settings.isMariaDb() ? SETUP_MARIADB : ", max_execution_time = 0"));
       show(statement, "status", variables);
-      String user;
-      boolean hasTables;
-      try (ResultSet row = statement.executeQuery(WHO)) {
-        row.next();
-        user = row.getString(1).replaceFirst("(.*)@(.*)", "'$1'@'$2'");
-        hasTables = row.getInt(2) == 3;
-      }
-      if (!settings.isMariaDb() && replicates(statement, url, user)) {
-        variables.put("slaves_running", "1");
+      ResultSet who = statement.executeQuery(WHO);
+      who.next();
+      String user = who.getString(1).replaceFirst("(.*)@(.*)", "'$1'@'$2'");
+      Identity identity = who.getInt(2) == 3 ? identify(statement) : Identity.NONE;
+      if (!settings.isMariaDb() && (!identity.claimed() || url.hosts().size() > 1)) {
+        variables.put("slaves_running", replicates(statement, url, user) ? "1" : "0");
       }
       Optional<UnfitServerException> objection = settings.objection();
-      Identity identity = hasTables && objection.isEmpty() ? identify(statement) : Identity.NONE;
+      if (!identity.claimed() && objection.isEmpty()) {
+        statement.execute(CLAIM);
+        identity = identify(statement);
+      }
       return new ServerState(
           identity.system(),
           identity.timeline(),
@@ -92,20 +86,16 @@ final class MySqlProbe {
     }
   }
 
-  private record Identity(long system, int timeline) {
-    static final Identity NONE = new Identity(NO_TABLES, 0);
+  private record Identity(long system, int timeline, boolean claimed) {
+    /** A database without our tables, which must not pass for the registry's. */
+    static final Identity NONE = new Identity(-1, 0, true);
   }
 
   private static Identity identify(Statement statement) throws SQLException {
-    try (ResultSet row = statement.executeQuery(IDENTITY)) {
-      if (!row.next()) {
-        return Identity.NONE;
-      } else if (row.getBoolean(3)) {
-        return new Identity(row.getLong(1), row.getInt(2));
-      }
-    }
-    statement.execute(CLAIM);
-    return identify(statement);
+    ResultSet row = statement.executeQuery(IDENTITY);
+    return row.next()
+        ? new Identity(row.getLong(1), row.getInt(2), row.getBoolean(3))
+        : Identity.NONE;
   }
 
   private static void show(Statement statement, String what, Map<String, String> into)
@@ -121,17 +111,6 @@ final class MySqlProbe {
   /** Among several hosts, a writable replica would be taken for the newly promoted primary. */
   private static boolean replicates(Statement statement, MySqlUrl url, String user)
       throws SQLException {
-    try (ResultSet row = statement.executeQuery("show grants")) {
-      boolean permitted = false;
-      while (row.next()) {
-        permitted |=
-            row.getString(1)
-                .matches("GRANT .*(REPLICATION CLIENT|SUPER|ALL PRIVILEGES).* ON \\*\\.\\* .*");
-      }
-      if (!permitted && url.hosts().size() == 1) {
-        return false; // asking anyway would have the driver log an error at every login
-      }
-    }
     try (ResultSet row = statement.executeQuery("show replica status")) {
       boolean running = false;
       while (row.next()) {
@@ -141,6 +120,8 @@ final class MySqlProbe {
     } catch (SQLException e) {
       if (e.getErrorCode() != NEEDS_PRIVILEGE) {
         throw e;
+      } else if (url.hosts().size() == 1) {
+        return false;
       }
       throw new UnfitServerException(
           UnfitServerException.Reason.SETTINGS,

@@ -1,10 +1,11 @@
 package io.registrar.jdbc.internal.mysql;
 
-import static io.registrar.jdbc.internal.mysql.HeadTransaction.literal;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.Batch;
@@ -12,16 +13,21 @@ import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
 /** The records of the registry of this name, with {@code varbinary} keys. */
@@ -29,40 +35,33 @@ record MySqlRecords(String name) implements RecordTable {
   /** More keys in one condition could exceed the optimiser's memory, and have it scan the table. */
   private static final int KEYS_PER_CONDITION = 500;
 
+  /** A snapshot reads a larger backlog with less memory. */
+  private static final long STEP_BYTES = 48 << 20;
+
   private static final String FROM = " from registrar_record force index (primary)";
+
+  /** No rows unless every version has its entry, and the first follows the header that was seen. */
+  private static final String JOURNAL =
+      """
+      select changed from registrar_journal force index (by_version)
+      where name = :name and version > :after and (
+        select count(*) = :head - :after and sum(length(changed)) < 12 << 20
+          and max(version = :after + 1 and coalesce(previous_mark = unhex(sha2(:seen, 256)), true))
+        from registrar_journal force index (by_version) where name = :name and version > :after)
+      """;
+
+  /** A literal that depends on no character set or escaping. */
+  static String literal(byte[] bytes) {
+    return "x'" + HexFormat.of().formatHex(bytes) + "'";
+  }
+
+  static String literal(String text) {
+    return literal(text.getBytes(UTF_8));
+  }
 
   @Override
   public Commits commits(Connection connection, ServerState server) {
-    return (batch, known, next) -> commit(batch, known, next, server.timeline()).run(connection);
-  }
-
-  /**
-   * Rule 3.2, the fence, is the condition on the epoch. A key takes at most twice its counted bytes
-   * here, which {@link MySqlSettings#limits} relies on.
-   */
-  private HeadTransaction commit(Batch batch, HeadRow known, long next, int timeline) {
-    HeadTransaction commit =
-        new HeadTransaction(
-            ("update registrar_head set version = " + next + ", timeline = " + timeline)
-                + (", header = " + literal(batch.header().bytes()))
-                + (" where name = " + literal(name) + " and epoch = " + known.epoch())
-                + (" and version = " + known.version() + " and fence = " + known.commitGuard()));
-    for (String keys : conditions(batch.deletes())) {
-      commit.then("delete from registrar_record" + keys);
-    }
-    // A name may be longer than what a key is allowed for its syntax.
-    String before =
-        ";set @name = "
-            + literal(name)
-            + ";replace into registrar_record (name, kind, id, value) values ";
-    for (StoredRecord put : batch.puts()) {
-      commit.append(
-          before + "(@name," + literal(put.key().kind()) + "," + literal(put.key().id()) + ",");
-      commit.append(literal(put.value())).append(")");
-      before = ",";
-    }
-    new MySqlJournal(this).entry(batch, known, next).ifPresent(commit::then);
-    return commit;
+    return new MySqlCommit(connection, this, server.timeline());
   }
 
   /** {@code where} clauses that together match these records. */
@@ -72,72 +71,94 @@ record MySqlRecords(String name) implements RecordTable {
       conditions.add(
           keys.subList(from, Math.min(keys.size(), from + KEYS_PER_CONDITION)).stream()
               .map(key -> "kind=" + literal(key.kind()) + " and id=" + literal(key.id()))
-              .collect(
-                  Collectors.joining(" or ", " where name = " + literal(name) + " and (", ")")));
+              .collect(Collectors.joining(" or ", ours() + " and (", ")")));
     }
     return conditions;
   }
 
-  @Override
-  public void beginSnapshot(Handle handle) throws SQLException {
-    SqlScripts.execute(
-        handle.getConnection(),
-        "set transaction isolation level repeatable read;"
-            + " start transaction with consistent snapshot, read only");
+  private String ours() {
+    return " where name = " + literal(name);
   }
 
-  /** Asks for the sizes first, which have a column so that large values need not be read. */
   @Override
   public List<StoredRecord> page(Connection connection, String kind, String id, int records)
       throws SQLException {
-    String following =
-        (" where name = " + literal(name) + " and (kind > " + literal(kind))
-            + (" or kind = " + literal(kind) + " and id > " + literal(id))
-            + ") order by kind, id limit ";
-    int fitting = 0;
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select bytes" + FROM + following + records)) {
-      for (long bytes = 0; bytes < PAGE_BYTES && row.next(); fitting++) {
+    String after = "kind > " + literal(kind) + " or kind = " + literal(kind) + " and id > ";
+    String where = ours() + " and (" + after + literal(id) + ") order by kind, id limit ";
+    return select(connection, where + count(connection, where + records, PAGE_BYTES));
+  }
+
+  /** How many records it takes to reach so many bytes. Large values are not read for this. */
+  private static int count(Connection connection, String where, long limit) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      ResultSet row = statement.executeQuery("select bytes" + FROM + where);
+      int count = 0;
+      for (long bytes = 0; bytes < limit && row.next(); count++) {
         bytes += row.getLong(1);
       }
-    }
-    return fitting == 0 ? List.of() : select(connection, following + fitting);
-  }
-
-  long bytes(Connection connection, String where) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select sum(bytes)" + FROM + where)) {
-      return row.next() ? row.getLong(1) : 0;
+      return count;
     }
   }
 
-  List<StoredRecord> select(Connection connection, String where) throws SQLException {
-    List<StoredRecord> found = new ArrayList<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("select kind, id, value" + FROM + where)) {
+  private static List<StoredRecord> select(Connection connection, String where)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      ResultSet row = statement.executeQuery("select kind, id, value" + FROM + where);
+      List<StoredRecord> found = new ArrayList<>();
       while (row.next()) {
-        RecordKey key = new RecordKey(text(row.getBytes(1)), text(row.getBytes(2)));
+        RecordKey key = new RecordKey(row.getString(1), new String(row.getBytes(2), UTF_8));
         found.add(new StoredRecord(key, row.getBytes(3)));
       }
+      return found;
     }
-    return found;
-  }
-
-  static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   @Override
   public ChangeEvent changes(Handle handle, long after, @Nullable Header seen, long polled)
       throws SQLException {
     try {
-      beginSnapshot(handle);
-      Optional<ChangeEvent> step = new MySqlJournal(this).step(handle, after, seen);
-      SqlScripts.execute(handle.getConnection(), "commit");
-      return step.orElse(new ChangeEvent.StartFromSnapshot(polled));
+      handle.execute(MySqlStatements.of(Sql.BEGIN_SNAPSHOT));
+      Query read = handle.createQuery(MySqlStatements.of(Sql.READ_HEAD)).bind("name", name);
+      Optional<HeadRow> head = SqlScripts.row(read, HeadRow::of);
+      ChangeEvent step = head.isEmpty() ? null : step(handle, head.get(), after, seen);
+      handle.execute("commit");
+      return step == null ? new ChangeEvent.StartFromSnapshot(polled) : step;
     } catch (SQLException | RuntimeException e) {
       Watchdog.abort(handle.getConnection()); // or its next user would read this old state
       throw e;
     }
+  }
+
+  private @Nullable ChangeEvent step(Handle handle, HeadRow head, long after, @Nullable Header seen)
+      throws SQLException {
+    List<byte[]> entries =
+        handle
+            .createQuery(JOURNAL)
+            .bindMap(Map.of("name", name, "after", after, "head", head.version()))
+            .bind("seen", seen == null ? null : seen.bytes())
+            .mapTo(byte[].class)
+            .list();
+    Set<RecordKey> keys =
+        entries.stream()
+            .flatMap(entry -> Arrays.stream(new String(entry, UTF_8).split("\0")))
+            .filter(key -> !key.isEmpty())
+            .map(key -> key.split("/", 2))
+            .map(parts -> new RecordKey(parts[0], parts[1]))
+            .collect(Collectors.toCollection(HashSet::new));
+    Batch.Builder batch = Batch.of(head.header());
+    long left = STEP_BYTES;
+    for (String where : conditions(List.copyOf(keys))) {
+      String fitting = where + " order by kind, id";
+      fitting += " limit " + count(handle.getConnection(), fitting, left);
+      for (StoredRecord found : select(handle.getConnection(), fitting)) {
+        batch.put(found.key(), found.value());
+        keys.remove(found.key());
+        left -= found.value().length;
+      }
+    }
+    keys.forEach(batch::delete);
+    return entries.isEmpty() || left <= 0
+        ? null
+        : new ChangeEvent.Committed(head.version(), head.epoch(), batch.build());
   }
 }

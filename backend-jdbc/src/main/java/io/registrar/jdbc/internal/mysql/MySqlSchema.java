@@ -1,109 +1,49 @@
 package io.registrar.jdbc.internal.mysql;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
-import io.registrar.jdbc.internal.ServerState;
-import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlScripts;
-import io.registrar.jdbc.internal.TableShape;
 import io.registrar.spi.IncompatibleException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The tables and views. Each definition commits by itself here, so each can be repeated, and the
- * version is written last.
- */
-record MySqlSchema(Handle handle, DatabaseAddress address, ServerState server) {
+/** Each definition commits by itself, so each can be repeated, and the version is written last. */
+record MySqlSchema(Handle handle, DatabaseAddress address) {
   private static final Logger LOG = LoggerFactory.getLogger(MySqlSchema.class);
 
-  private static final TableShape SHAPE =
-      new TableShape(
-          Map.of(
-              "registrar_server",
-                  List.of("id int key", "system_id bigint", "timeline int", "server_id bigint"),
-              "registrar_head",
-                  List.of(
-                      "name varbinary key",
-                      "epoch bigint",
-                      "version bigint",
-                      "fence bigint",
-                      "header blob",
-                      "owner blob",
-                      "system_id bigint",
-                      "timeline int"),
-              "registrar_record",
-                  List.of(
-                      "name varbinary key",
-                      "kind varbinary key",
-                      "id varbinary key",
-                      "bytes int",
-                      "value mediumblob"),
-              "registrar_epoch",
-                  List.of(
-                      "name varbinary key",
-                      "epoch bigint key",
-                      "version bigint",
-                      "owner blob",
-                      "acquired_at datetime",
-                      "timeline int"),
-              "registrar_lease",
-                  List.of(
-                      "name varbinary key",
-                      "term bigint",
-                      "holder text",
-                      "address text",
-                      "expires_at datetime"),
-              "registrar_journal",
-                  List.of(
-                      "name varbinary key",
-                      "slot int key",
-                      "version bigint",
-                      "mark binary",
-                      "previous bigint",
-                      "previous_mark binary",
-                      "changed mediumblob")));
-
-  private static final String OURS =
-      " where table_schema = database() and table_name like 'registrar%'";
+  /** A star marks the primary key. */
+  private static final String EXPECTED =
+      """
+      registrar_server: *id int, system_id bigint, timeline int, server_id bigint
+      registrar_head: *name varbinary, epoch bigint, version bigint, fence bigint, header blob, \
+      owner blob, system_id bigint, timeline int
+      registrar_record: *name varbinary, *kind varbinary, *id varbinary, value mediumblob, bytes int
+      registrar_epoch: *name varbinary, *epoch bigint, version bigint, owner blob, \
+      acquired_at datetime, timeline int
+      registrar_lease: *name varbinary, term bigint, holder text, address text, expires_at datetime
+      registrar_journal: *name varbinary, *slot int, version bigint, previous_mark binary, \
+      changed mediumblob
+      """;
 
   private static final String COLUMNS =
-      "select table_name, concat(column_name, ' ', data_type, if(column_key = 'PRI', ' key', ''))"
-          + " from information_schema.columns"
-          + OURS;
+      "select concat(if(column_key = 'PRI', '*', ''), column_name, ' ', data_type) from information_schema.columns where table_schema = database() and table_name = ? order by ordinal_position";
+
+  private static final String ENGINE =
+      "select engine from information_schema.tables where table_schema = database() and table_name = ?";
 
   /** Creates what is missing, and validates what exists. */
   void ensure() throws SQLException, IncompatibleException {
-    int version = engines().containsKey("registrar_schema") ? version("tables") : 0;
+    int version = texts(ENGINE, "registrar_schema").isEmpty() ? 0 : version("tables");
     if (version > 1) {
-      throw new IncompatibleException(
-          "the tables at "
-              + address
-              + " are of version "
-              + version
-              + ", made by a newer program; this one knows version 1: use the newer program");
+      throw refusal("registrar_schema", "is of version " + version + ": use the newer program");
     } else if (version == 0) {
       SqlScripts.run(handle, "mysql-tables.sql");
     }
-    SHAPE.check(handle.createQuery(COLUMNS), address, "another database");
-    for (Map.Entry<String, String> table : engines().entrySet()) {
-      if (SHAPE.tables().containsKey(table.getKey()) && !table.getValue().equals("InnoDB")) {
-        throw new IncompatibleException(
-            "the table "
-                + table.getKey()
-                + " at "
-                + address
-                + " has the engine "
-                + table.getValue()
-                + ", which is not known to commit atomically: run ALTER TABLE "
-                + table.getKey()
-                + " ENGINE=InnoDB");
-      }
+    for (String[] table : EXPECTED.lines().map(line -> line.split(": ", 2)).toList()) {
+      check(table[0], table[1]);
     }
     if (version == 0) {
       handle.execute(
@@ -111,42 +51,41 @@ record MySqlSchema(Handle handle, DatabaseAddress address, ServerState server) {
           1 + new SecureRandom().nextLong(Long.MAX_VALUE));
       remember("tables");
     }
-    if (version("views") == 0) {
-      addViews();
-    }
-  }
-
-  /** A master that may not create the views still works. */
-  private void addViews() throws SQLException {
     try {
-      SqlScripts.run(handle, "mysql-views.sql");
-      remember("views");
-    } catch (SQLException e) {
-      if (SqlFailures.isOutage(address.dialect(), e)) {
-        throw e;
+      if (version("views") == 0) {
+        SqlScripts.run(handle, "mysql-views.sql");
+        remember("views");
       }
-      LOG.info("{} could not create the views at {}: {}", server.user(), address, e.getMessage());
+    } catch (SQLException e) {
+      // A master works without them, and a lost connection fails its next statement too.
+      LOG.info("The views at {} could not be created: {}", address, e.getMessage());
     }
   }
 
-  private Map<String, String> engines() {
-    return handle
-        .createQuery(
-            "select table_name, coalesce(engine, 'VIEW') from information_schema.tables" + OURS)
-        .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  private void check(String table, String expected) throws IncompatibleException {
+    String columns = String.join(", ", texts(COLUMNS, table));
+    if (!columns.equals(expected)) {
+      String found = "has the columns [" + columns + "], but should have [" + expected;
+      throw refusal(table, found + "]: give another database in --jdbc_url, or rename that table");
+    } else if (!texts(ENGINE, table).contains("InnoDB")) {
+      throw refusal(table, "may not commit atomically: ALTER TABLE " + table + " ENGINE=InnoDB");
+    }
+  }
+
+  private IncompatibleException refusal(String table, String why) {
+    return new IncompatibleException("the table " + table + " at " + address + " " + why);
+  }
+
+  private List<String> texts(String sql, String parameter) {
+    return handle.select(sql, parameter).mapTo(String.class).list();
   }
 
   private int version(String part) {
-    return handle
-        .select("select version from registrar_schema where part = ?", part)
-        .mapTo(Integer.class)
-        .findOne()
-        .orElse(0);
+    List<String> found = texts("select version from registrar_schema where part = ?", part);
+    return found.isEmpty() ? 0 : Integer.parseInt(found.get(0));
   }
 
   private void remember(String part) {
-    handle.execute(
-        "insert into registrar_schema values (?, 1) on duplicate key update part = part", part);
+    handle.execute("replace into registrar_schema values (?, 1)", part);
   }
 }

@@ -2,11 +2,9 @@ package io.registrar.jdbc.internal.mysql;
 
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.Limits;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Judges a server by its variables.
@@ -21,12 +19,9 @@ record MySqlSettings(Map<String, String> variables) {
         'wsrep_on', 'group_replication_group_name', 'max_allowed_packet', 'slaves_running')
       """;
 
-  /** An SQL condition. Administrators could write even if it is false. */
-  static final String WRITABLE = "concat(@@global.read_only) in ('0', 'OFF')";
-
   /** An SQL condition on what may change while a connection is open. */
   static final String STILL_FIT =
-      WRITABLE
+      MySqlStatements.WRITABLE
           + " and @@global.innodb_flush_log_at_trx_commit in (1, 3)"
           + " and (@@global.log_bin = 0 or @@global.sync_binlog = 1)";
 
@@ -42,14 +37,8 @@ record MySqlSettings(Map<String, String> variables) {
     if (version.contains("TiDB")) {
       throw UnfitServerException.untested("TiDB", version);
     }
-    int[] numbers =
-        Pattern.compile("\\d+")
-            .matcher(version)
-            .results()
-            .limit(3)
-            .mapToInt(it -> Integer.parseInt(it.group()))
-            .toArray();
-    if (Arrays.compare(numbers, isMariaDb() ? new int[] {10, 11} : new int[] {8, 0, 22}) < 0) {
+    if (version.matches(
+        isMariaDb() ? "(\\d|10\\.(\\d|10))\\..*" : "[1-7]\\..*|8\\.0\\.(1?\\d|2[01])\\b.*")) {
       throw new UnfitServerException(
           UnfitServerException.Reason.SETTINGS,
           "its version is " + version + "; the minimum is MariaDB 10.11 or MySQL 8.0.22");
@@ -64,41 +53,36 @@ record MySqlSettings(Map<String, String> variables) {
   }
 
   Optional<UnfitServerException> objection() {
-    String loss = ", so a power loss would lose what was acknowledged: ";
+    String semiSync = ", but clusters are refused: use one primary with semi-synchronous replicas";
     boolean logged = isOn("log_bin");
-    if (isOn("slaves_running")) {
-      return UnfitServerException.notPrimary(
-          "it is a replica: give the primary's address, or promote it with STOP REPLICA");
-    } else if (isOn("read_only") || isOn("innodb_read_only")) {
-      return UnfitServerException.notPrimary(
-          is(isOn("read_only") ? "read_only" : "innodb_read_only")
-              + ": give the primary's address, or turn it off");
+    if (isOn("read_only") || isOn("innodb_read_only")) {
+      String name = isOn("read_only") ? "read_only" : "innodb_read_only";
+      return UnfitServerException.notPrimary(is(name) + ": give the primary's address");
+    } else if (isOn("slaves_running")) {
+      return UnfitServerException.notPrimary("it is a replica: give the primary's address");
     } else if (isOn("wsrep_on")) {
-      return UnfitServerException.settings(
-          is("wsrep_on")
-              + ", and Galera's row locks do not span its nodes: use one primary with semi-synchronous replicas");
+      return UnfitServerException.settings(is("wsrep_on") + " (Galera)" + semiSync);
     } else if (isOn("group_replication_group_name")) {
-      return UnfitServerException.settings(
-          is("group_replication_group_name")
-              + ", and Group Replication is untested: use one primary with semi-synchronous replicas");
+      return UnfitServerException.settings(is("group_replication_group_name") + semiSync);
     } else if (!Set.of("1", "3").contains(get("innodb_flush_log_at_trx_commit"))) {
-      return UnfitServerException.settings(
-          is("innodb_flush_log_at_trx_commit") + loss + "set it to 1");
+      return lossy("innodb_flush_log_at_trx_commit", "set it to 1");
     } else if (Set.of("nosync", "littlesync").contains(get("innodb_flush_method"))) {
-      return UnfitServerException.settings(is("innodb_flush_method") + loss + "set it to O_DIRECT");
+      return lossy("innodb_flush_method", "set it to O_DIRECT");
     } else if (get("innodb_redo_log_enabled").equals("OFF")) {
-      return UnfitServerException.settings(
-          is("innodb_redo_log_enabled") + loss + "run ALTER INSTANCE ENABLE INNODB REDO_LOG");
+      return lossy("innodb_redo_log_enabled", "run ALTER INSTANCE ENABLE INNODB REDO_LOG");
     } else if (logged && !get("sync_binlog").equals("1")) {
-      return UnfitServerException.settings(is("sync_binlog") + loss + "set it to 1");
+      return lossy("sync_binlog", "set it to 1");
     } else if (logged && get("binlog_format").equals("STATEMENT")) {
-      return UnfitServerException.settings(
-          is("binlog_format") + ", which cannot log READ COMMITTED: set it to ROW");
+      return UnfitServerException.settings(is("binlog_format") + ": READ COMMITTED needs ROW");
     } else if (packet() < 4 * MIB) {
-      return UnfitServerException.settings(
-          is("max_allowed_packet") + ", too small for a batch: set it to 4M or more");
+      return UnfitServerException.settings(is("max_allowed_packet") + ": a batch needs 4M or more");
     }
     return Optional.empty();
+  }
+
+  private Optional<UnfitServerException> lossy(String name, String remedy) {
+    return UnfitServerException.settings(
+        is(name) + ", so a power loss would lose what was acknowledged: " + remedy);
   }
 
   private long packet() {

@@ -20,7 +20,7 @@ record MySqlUrl(List<String> hosts, String database, String parameters) {
   /** These reconnect without the checks of a login, or replace what the backend sets. */
   private static final Pattern REFUSED =
       Pattern.compile(
-          "(?i)[?&]((?:autoReconnect\\w*|transactionReplay|pool)(?!=false(?:&|$))|allowMultiQueries"
+          "(?i)[?&]((?:autoReconnect\\w*|transactionReplay|pool|useServerPrepStmts)(?!=false(?:&|$))|allowMultiQueries"
               + "|socketFactory|localSocket|pipe|password\\d)(?=[=&]|$)");
 
   static MySqlUrl parse(String url) {
@@ -36,7 +36,7 @@ record MySqlUrl(List<String> hosts, String database, String parameters) {
       throw new IllegalArgumentException(
           "leave out "
               + refused.group(1)
-              + ": the backend makes and replaces its connections itself, and checks each server");
+              + ": the backend must control connections and statements");
     }
     List<String> hosts =
         Arrays.stream(parts.group(1).split(","))

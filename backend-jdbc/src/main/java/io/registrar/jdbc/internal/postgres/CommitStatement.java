@@ -58,7 +58,7 @@ final class CommitStatement implements RecordTable.Commits {
       """;
 
   private static final String RESULT = "select count(*) from head";
-  static final String SQL = CHANGE + PostgresJournal.WRITE + RESULT;
+  static final String SQL = CHANGE + PostgresRecords.WRITE_JOURNAL + RESULT;
   private static final Logger LOG = LoggerFactory.getLogger(CommitStatement.class);
 
   private final Connection connection;

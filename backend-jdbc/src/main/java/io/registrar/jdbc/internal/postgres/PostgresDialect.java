@@ -2,10 +2,9 @@ package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
-import io.registrar.jdbc.internal.HeadTable;
-import io.registrar.jdbc.internal.LeaseTable;
 import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
@@ -15,8 +14,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -138,8 +135,8 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public HeadTable heads(RegistryName registry) {
-    return new PostgresHeads(registry);
+  public String sql(Sql which) {
+    return PostgresSql.of(which);
   }
 
   @Override
@@ -148,18 +145,8 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public LeaseTable leases(RegistryName registry, Duration lease) {
-    return new PostgresLeases(registry, lease);
-  }
-
-  @Override
   public Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {
     return Optional.of(new HeadLock(pool, watchdog));
-  }
-
-  @Override
-  public Optional<Instant> clock(Handle handle) {
-    return ServerClock.read(handle);
   }
 
   @Override

@@ -104,7 +104,7 @@ final class Schema {
   private void checkShape(Handle handle) throws IncompatibleException {
     int now = version(handle, "tables");
     try {
-      versions.get(now - 1).check(handle, address);
+      versions.get(now - 1).shape().check(handle, address);
     } catch (IncompatibleException e) {
       if (version(handle, "tables") == now) {
         throw e;
@@ -136,7 +136,7 @@ final class Schema {
               return;
             }
             SqlScripts.run(handle, next.script());
-            next.check(handle, address);
+            next.shape().check(handle, address);
             remember(handle, "tables", next.number());
           }
         });
@@ -194,7 +194,7 @@ final class Schema {
     TableVersion first = versions.get(0);
     SqlScripts.run(handle, first.script()); // skips existing tables
     if (version(handle, "tables") == 0) {
-      first.check(handle, address);
+      first.shape().check(handle, address);
       remember(handle, "tables", first.number());
     }
     createViews(handle);

@@ -3,10 +3,10 @@ package io.registrar.jdbc.internal.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.jdbc.TestDatabase;
+import io.registrar.jdbc.internal.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,14 +48,13 @@ class QueryPlansTest {
       assertThat(explain(connection, PostgresRecords.PAGE))
           .contains("registrar_record_pkey")
           .doesNotContain("Seq Scan", "Sort");
-      assertThat(explain(connection, PostgresJournal.READ.replaceAll("(?<!:):[a-z]+", "?")))
+      assertThat(explain(connection, PostgresRecords.READ_JOURNAL.replaceAll("(?<!:):[a-z]+", "?")))
           .contains("registrar_journal_pkey", "registrar_epoch_pkey")
           .containsPattern("Index Cond: .*slot = ANY")
           .containsPattern("Index Cond: .*name = .*kind = .*id = ")
           .doesNotContain("Seq Scan");
-      List<String> others = new ArrayList<>(PostgresHeads.statements());
-      others.addAll(PostgresLeases.statements());
-      for (String sql : others) {
+      for (Sql which : EnumSet.range(Sql.READ_HEAD, Sql.RELEASE_LEASE)) {
+        String sql = PostgresSql.of(which);
         assertThat(explain(connection, sql.replaceAll("(?<!:):[a-z]+", "?")))
             .containsAnyOf("registrar_head_pkey", "registrar_epoch_pkey", "registrar_lease_pkey")
             .doesNotContain("Seq Scan");

@@ -1,0 +1,38 @@
+package io.registrar.jdbc.internal;
+
+/**
+ * The statements of a dialect, with Jdbi's named parameters; {@code :name} is the registry's. Each
+ * may consist of several. Writes are atomic and durable, reads see all earlier writes or fail, and
+ * the server never waits for its client while it holds a lock. <i>The head</i> means the columns of
+ * {@link HeadRow#of}. Leases go by the server's clock.
+ */
+public enum Sql {
+  /** Gives the head, if there is one. */
+  READ_HEAD,
+  /**
+   * Inserts an empty head with {@code :system} and {@code :timeline}, unless it or records exist.
+   */
+  CREATE_HEAD,
+  /**
+   * If the epoch is {@code :seen}, sets {@code :epoch}, {@code :owner}, {@code :system} and {@code
+   * :timeline}, notes its version, and gives the head. Forgets epochs up to {@code :forgotten}. A
+   * failure closes the connection.
+   */
+  TAKE_HEAD,
+  /** In {@code :epoch}, raises the guard to at least {@code :fence}, and gives the head. */
+  RAISE_GUARD,
+  /** Gives the version at which the first epoch after {@code :epoch} began. */
+  NEXT_EPOCH,
+  /** Gives {@code holder}, {@code address} and the text {@code lease_end} of an unexpired lease. */
+  READ_LEASE,
+  /** If the lease has expired or ends at {@code :abandoned}, takes it and gives the new term. */
+  WIN_LEASE,
+  /** Updates one row if {@code :term} has not expired: it then ends {@code :millis} from now. */
+  RENEW_LEASE,
+  /** Has {@code :term} expire. */
+  RELEASE_LEASE,
+  /** Begins a read-only transaction that sees one state, until the statement {@code commit}. */
+  BEGIN_SNAPSHOT,
+  /** Gives the server's time in milliseconds since 1970, unless it runs on the client's machine. */
+  READ_CLOCK
+}

@@ -1,0 +1,75 @@
+package io.registrar.jdbc.internal.mysql;
+
+import io.registrar.jdbc.internal.Sql;
+
+/** Several statements go in one packet, which the server reads whole before it takes a lock. */
+final class MySqlStatements {
+  /** Administrators could write even if it is false. */
+  static final String WRITABLE = "concat(@@global.read_only) in ('0', 'OFF')";
+
+  /** A demoted server keeps its connections, but may be behind. */
+  private static final String ON_PRIMARY = require(WRITABLE, "THE_SERVER_BECAME_READ_ONLY");
+
+  private MySqlStatements() {}
+
+  /** Outside stored programs there is no {@code IF}, so a false condition sets an invalid mode. */
+  static String require(String condition, String otherwise) {
+    return "set sql_mode = if(" + condition + ", @@sql_mode, '" + otherwise + "');";
+  }
+
+  /** A statement's clock stops while it waits for a lock, but never before the request was sent. */
+  static String of(Sql which) {
+    return switch (which) {
+      case READ_HEAD -> ON_PRIMARY + "select * from registrar_head where name = :name";
+      case CREATE_HEAD ->
+          """
+          insert into registrar_head (name, epoch, version, fence, header, owner, system_id, timeline)
+          select :name, 0, 0, 0, '', '', :system, :timeline from dual
+          where not exists (select 1 from registrar_record where name = :name)
+          on duplicate key update fence = registrar_head.fence""";
+      case TAKE_HEAD ->
+          """
+          set wait_timeout = 2; start transaction;
+          update registrar_head set epoch = :epoch, owner = :owner, system_id = :system,
+            timeline = :timeline where name = :name and epoch = :seen;
+          set @taken = row_count();
+          insert into registrar_epoch (name, epoch, version, owner, acquired_at, timeline)
+            select name, epoch, version, owner, utc_timestamp(6), timeline from registrar_head
+            where name = :name and @taken;
+          delete from registrar_epoch where name = :name and epoch <= :forgotten and @taken;
+          select * from registrar_head where name = :name and @taken;
+          commit; set wait_timeout = 600""";
+      case RAISE_GUARD ->
+          """
+          update registrar_head set fence = greatest(fence, :fence), timeline = :timeline
+          where name = :name and epoch = :epoch;
+          select * from registrar_head where name = :name and epoch = :epoch""";
+      case NEXT_EPOCH ->
+          "select version from registrar_epoch where name = :name and epoch > :epoch order by epoch limit 1";
+      case READ_LEASE ->
+          ON_PRIMARY
+              + """
+          select holder, address, cast(expires_at as char) as lease_end from registrar_lease
+          where name = :name and expires_at > utc_timestamp(6)""";
+      case WIN_LEASE ->
+          """
+          insert into registrar_lease (name, term, holder, address, expires_at)
+          values (:name, 0, '', '', '1970-01-01') on duplicate key update term = term;
+          update registrar_lease set term = last_insert_id(term + 1), holder = :holder,
+            address = :address, expires_at = utc_timestamp(6) + interval :millis * 1000 microsecond
+          where name = :name
+            and (expires_at <= utc_timestamp(6) or cast(expires_at as binary) = :abandoned);
+          select last_insert_id() from dual where row_count() = 1""";
+      case RENEW_LEASE ->
+          """
+          update registrar_lease set expires_at = utc_timestamp(6) + interval :millis * 1000 microsecond
+          where name = :name and term = :term and expires_at > utc_timestamp(6) and\s"""
+              + WRITABLE;
+      case RELEASE_LEASE ->
+          "update registrar_lease set expires_at = '1970-01-01' where name = :name and term = :term";
+      case BEGIN_SNAPSHOT ->
+          "set transaction isolation level repeatable read; start transaction read only";
+      case READ_CLOCK -> "select floor(unix_timestamp(now(3)) * 1000) from dual where @elsewhere";
+    };
+  }
+}
