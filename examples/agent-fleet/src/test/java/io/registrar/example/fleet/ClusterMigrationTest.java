@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -134,29 +135,36 @@ class ClusterMigrationTest {
   }
 
   @Test
-  void aLeaderMovesFromPostgresToMariaDbAndBack() throws Exception {
+  void aRegistryMovesFromPostgresToMariaDbAndBack() throws Exception {
     MySqlServer maria = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
-    List<Map<String, String>> targets =
-        List.of(
-            maria.options(maria.url(maria.createDatabase())),
-            in(server.createDatabase()).options());
-    try (MasterCluster cluster = MasterCluster.on(server, directory)) {
-      Member leader = cluster.start("a");
-      cluster.awaitLeader();
+    MigrationEndpoint from = in(server.createDatabase());
+    Map<String, String> back = new HashMap<>(from.options());
+    back.put("jdbc_url", server.url(server.createDatabase()));
+    List<MasterCluster> clusters =
+        new ArrayList<>(List.of(new MasterCluster(from.flags(), directory)));
+    try {
+      Member leader = clusters.get(0).start("a");
       try (FleetProcess fleet =
-          FleetProcess.start(cluster.running(), AGENTS, directory.resolve("fleet.log"))) {
-        for (Map<String, String> options : targets) {
+          FleetProcess.start(List.of(leader.address()), AGENTS, directory.resolve("fleet.log"))) {
+        for (Map<String, String> options :
+            List.of(maria.options(maria.url(maria.createDatabase())), back)) {
           fleet.awaitAcknowledged(WORK);
-          LogMasters.Result moved =
-              new MigrationEndpoint("jdbc", "registry", options, directory.resolve("a"))
-                  .migrateTo("--master=" + leader.address(), "--keep_leading");
+          MigrationEndpoint to = new MigrationEndpoint("jdbc", "registry", options, from.work());
+          LogMasters.Result moved = to.migrateTo("--master=" + leader.address());
           assertThat(moved.status()).as(moved.text()).isZero();
-          assertThat(moved.text()).contains("digest");
-          System.out.println(moved.text());
+          assertThat(leader.process().awaitExit()).isEqualTo(MOVED);
+          assertThat(to.head().orElseThrow().digest())
+              .isEqualTo(from.head().orElseThrow().digest());
+          from = to;
+          clusters.add(0, new MasterCluster(to.flags(), directory));
+          clusters.get(0).reserve("a", leader.address().getPort());
+          leader = clusters.get(0).start("a");
           fleet.awaitAcknowledged(WORK);
           assertThat(fleet.check().problems()).isEmpty();
         }
       }
+    } finally {
+      clusters.forEach(MasterCluster::close);
     }
   }
 
