@@ -4,7 +4,7 @@ import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
@@ -22,7 +22,7 @@ final class Database implements AutoCloseable {
   private final Primary primary;
   private final ReadPool pool;
   private final HeadTable heads;
-  private final RecordTable records;
+  private final SqlRecords records;
   private final Optional<Dialect.HeadWatch> headWatch;
 
   Database(RegistryName registry, JdbcSettings settings) {
@@ -61,7 +61,7 @@ final class Database implements AutoCloseable {
     return heads;
   }
 
-  RecordTable records() {
+  SqlRecords records() {
     return records;
   }
 

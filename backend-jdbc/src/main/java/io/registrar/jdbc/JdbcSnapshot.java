@@ -4,8 +4,8 @@ import io.registrar.internal.AbstractSnapshot;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -32,7 +32,7 @@ final class JdbcSnapshot extends AbstractSnapshot implements SessionSnapshot, Jd
 
   private final DatabaseAddress address;
   private final Duration timeout;
-  private final RecordTable records;
+  private final SqlRecords records;
   private final int fetchSize;
   private final Consumer<JdbcSnapshot> onEnd;
   private final ReentrantLock reading = new ReentrantLock();

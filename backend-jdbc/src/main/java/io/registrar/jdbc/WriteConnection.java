@@ -2,8 +2,8 @@ package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.Batch;
 import io.registrar.spi.support.Deadline;
@@ -18,7 +18,7 @@ final class WriteConnection {
   private final BoundedConnection connection;
   private final ServerState server;
   private final ServerIdentityGuard system;
-  private final RecordTable.Commits commit;
+  private final SqlRecords.Commits commit;
   private final Database database;
 
   WriteConnection(HostConnector.Login login, Database database) throws SQLException {
@@ -57,7 +57,7 @@ final class WriteConnection {
   /** Closes the connection gracefully. Idempotent. */
   void close() {
     try (BoundedConnection ended = connection;
-        RecordTable.Commits statement = commit) {
+        SqlRecords.Commits statement = commit) {
       LOG.debug("closing a write connection");
     } catch (SQLException e) {
       LOG.debug("closing a write connection failed: {}", e.getMessage());

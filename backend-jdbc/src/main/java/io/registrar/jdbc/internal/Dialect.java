@@ -66,7 +66,7 @@ public interface Dialect {
 
   String sql(Sql which);
 
-  RecordTable records(RegistryName registry);
+  SqlRecords records(RegistryName registry);
 
   /** Empty where the server frees the head from a suspended holder by itself (rule 3.4). */
   default Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {

@@ -4,7 +4,7 @@ import static io.registrar.jdbc.internal.mysql.MySqlRecords.literal;
 
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.JournalRing;
-import io.registrar.jdbc.internal.RecordTable;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * 2.1). If the master is suspended just then, the short {@code wait_timeout} has the server do it.
  */
 record MySqlCommit(Connection connection, MySqlRecords records, int timeline)
-    implements RecordTable.Commits {
+    implements SqlRecords.Commits {
   private static final String MOVED = "THE_HEAD_HAS_MOVED";
   private static final AtomicLong NUMBERS = new AtomicLong();
 

@@ -2,9 +2,9 @@ package io.registrar.jdbc.internal.mysql;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
@@ -88,7 +88,7 @@ public final class MySqlDialect implements Dialect {
   }
 
   @Override
-  public RecordTable records(RegistryName registry) {
+  public SqlRecords records(RegistryName registry) {
     return new MySqlRecords(registry.text());
   }
 

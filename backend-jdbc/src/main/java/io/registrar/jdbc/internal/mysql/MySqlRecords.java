@@ -3,9 +3,9 @@ package io.registrar.jdbc.internal.mysql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.Batch;
@@ -31,7 +31,7 @@ import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
 /** The records of the registry of this name, with {@code varbinary} keys. */
-record MySqlRecords(String name) implements RecordTable {
+record MySqlRecords(String name) implements SqlRecords {
   /** More keys in one condition could exceed the optimiser's memory, and have it scan the table. */
   private static final int KEYS_PER_CONDITION = 500;
 

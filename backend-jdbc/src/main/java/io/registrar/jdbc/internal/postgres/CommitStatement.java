@@ -2,8 +2,8 @@ package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.JournalRing;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * scan every record. The ctids cannot be stale: any other writer of records also updates the head,
  * and then this statement matches no rows.
  */
-final class CommitStatement implements RecordTable.Commits {
+final class CommitStatement implements SqlRecords.Commits {
   /**
    * Rule 3.2, the fence, is {@code epoch = ?}. The column named {@code fence} serves rule 5.2:
    * raising it invalidates a late commit of the same epoch. One statement is atomic (rule 2.1).

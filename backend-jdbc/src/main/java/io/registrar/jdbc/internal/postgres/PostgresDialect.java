@@ -2,10 +2,10 @@ package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.Dialect;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.IncompatibleException;
@@ -140,7 +140,7 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public RecordTable records(RegistryName registry) {
+  public SqlRecords records(RegistryName registry) {
     return new PostgresRecords(registry);
   }
 

@@ -1,9 +1,9 @@
 package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.HeadRow;
-import io.registrar.jdbc.internal.RecordTable;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.Header;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records in {@code text collate "C"} keys and {@code bytea} values, and their {@link JournalRing}.
  */
-record PostgresRecords(RegistryName registry) implements RecordTable {
+record PostgresRecords(RegistryName registry) implements SqlRecords {
   /** Sizes are known without reading the values, so values beyond the limit are not fetched. */
   static final String PAGE =
       """

@@ -11,7 +11,7 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** One registry's records, whose keys compare as bytes, and the journal of their changes. */
-public interface RecordTable {
+public interface SqlRecords {
   /** A page ends with the record that reaches this size. */
   int PAGE_BYTES = 8 << 20;
 
