@@ -636,6 +636,14 @@
       </modules>
     </profile>
     <profile>
+      <!-- Registrar inside other products. No other build downloads their libraries. -->
+      <id>integrations</id>
+      <modules>
+        <module>integrations/spark/home</module>
+        <module>integrations/spark</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- Runs only the tests tagged "slow": .ci/run has run the ordinary ones before. -->
       <id>slow</id>
       <properties>

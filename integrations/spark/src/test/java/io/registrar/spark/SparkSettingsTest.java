@@ -1,0 +1,56 @@
+package io.registrar.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.apache.spark.SparkConf;
+import org.apache.spark.internal.config.Deploy;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SparkSettingsTest {
+  private final SparkConf conf =
+      new SparkConf(false)
+          .set("spark.registrar.storage", "replicated_log")
+          .set("spark.registrar.work-dir", "never-opened")
+          .set("spark.registrar.options.log_members", "1@127.0.0.1:1");
+
+  @ParameterizedTest
+  @CsvSource({
+    "spark.registrar.storage, , spark.registrar.storage is missing",
+    "spark.registrar.work-dir, , spark.registrar.work_dir is missing",
+    "spark.registrar.options.log_members, , spark.registrar.options.log_members is missing",
+    "spark.registrar.work_dir, other, is given in two spellings",
+    "spark.registrar.storge, jdbc, there is no setting spark.registrar.storge",
+    "spark.registrar.log_replica_id, 1, there is no setting spark.registrar.log_replica_id",
+    "spark.registrar.storage, log, replicated_log",
+    "spark.registrar.options.log_replica, 1, log_replica_id",
+    "spark.registrar.options.log_replica_id, one, log_replica_id",
+    "spark.registrar.name, a/b, a/b",
+    "spark.deploy.recoverySerializationFilter, '', recoverySerializationFilter: it is empty",
+  })
+  void wrongSettingIsNamed(String key, String value, String message) {
+    SparkConf wrong = value == null ? conf.remove(key) : conf.set(key, value);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SparkSettings.read(wrong))
+        .withMessageContaining(message);
+  }
+
+  @Test
+  void loginsMakeApplicationsAndDriversPrivateUnlessToldOtherwise() {
+    assertThat(SparkSettings.read(conf).admin()).isEmpty();
+    conf.set("spark.registrar.admin.credentials", "file");
+    assertThat(SparkSettings.read(conf).admin())
+        .containsEntry("private_kinds", "spark-app,spark-driver");
+    conf.set("spark.registrar.admin.private-kinds", "");
+    assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "");
+  }
+
+  @Test
+  void filterIsSparksOwn() {
+    assertThat(Deploy.RECOVERY_SERIALIZATION_FILTER().key()).isEqualTo(SparkSettings.FILTER);
+    assertThat(Deploy.RECOVERY_SERIALIZATION_FILTER().defaultValueString())
+        .isEqualTo(SparkSettings.DEFAULT_FILTER);
+  }
+}
