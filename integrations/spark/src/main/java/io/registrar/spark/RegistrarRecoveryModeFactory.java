@@ -12,50 +12,39 @@ import org.slf4j.LoggerFactory;
 /**
  * [For embedders] Elects Spark's standalone master and keeps its state in a registry. Name this
  * class in {@code spark.deploy.recoveryMode.factory}; {@code docs/spark.md} lists the settings.
- *
- * <p>A wrong setting, or a storage that needs repair, ends the process with status 1. Spark would
- * only log an exception, and leave a master running that can never lead.
  */
 public final class RegistrarRecoveryModeFactory extends StandaloneRecoveryModeFactory {
   private final SparkElection election;
-  private final SparkPersistence persistence;
+  private final Serializer serializer;
 
-  /** Called by Spark. Reads the settings, and opens nothing. */
+  /** Called by Spark. A wrong setting ends the process with status 1. */
   public RegistrarRecoveryModeFactory(SparkConf conf, Serializer serializer) {
     super(conf, serializer);
+    this.serializer = serializer;
     try {
-      SparkSettings settings = SparkSettings.read(conf);
-      election = new SparkElection(settings, RegistrarRecoveryModeFactory::exit);
-      persistence = new SparkPersistence(election, serializer, settings);
-    } catch (IllegalArgumentException e) {
-      throw cannotStart(e);
+      election = new SparkElection(SparkSettings.read(conf), RegistrarRecoveryModeFactory::exit);
+    } catch (IOException | IllegalArgumentException e) {
+      throw exit("check spark.registrar.* in Spark's configuration: " + e);
     }
   }
 
   @Override
   public PersistenceEngine createPersistenceEngine() {
-    return persistence;
+    return new SparkPersistence(election, serializer);
   }
 
   @Override
   public LeaderElectionAgent createLeaderElectionAgent(LeaderElectable master) {
-    try {
-      LeaderElectionAgent agent = election.start(master);
-      // Spark does not stop its agent on SIGTERM, nor when it exits after a revocation.
-      Runtime.getRuntime().addShutdownHook(new Thread(agent::stop, "registrar-shutdown"));
-      return agent;
-    } catch (IOException | IllegalArgumentException e) {
-      throw cannotStart(e);
-    }
+    // Spark does not stop its agent on SIGTERM, nor when it exits after a revocation.
+    Runtime.getRuntime().addShutdownHook(new Thread(election::stop, "registrar-shutdown"));
+    election.start(master);
+    return election;
   }
 
-  private static IllegalStateException cannotStart(Exception cause) {
-    exit("check spark.registrar.* in Spark's configuration: " + cause.getMessage());
-    return new IllegalStateException(cause);
-  }
-
-  private static void exit(String why) {
+  /** Spark would only log an exception, and leave a master running that can never lead. */
+  private static IllegalStateException exit(String why) {
     LoggerFactory.getLogger(RegistrarRecoveryModeFactory.class).error("the master stops: {}", why);
     System.exit(1);
+    return new IllegalStateException(why);
   }
 }

@@ -9,6 +9,7 @@ import io.registrar.leader.LeaderListener;
 import io.registrar.leader.LeaderOptions;
 import io.registrar.record.MasterInfo;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.spark.deploy.master.LeaderElectable;
 import org.apache.spark.deploy.master.LeaderElectionAgent;
-import org.apache.spark.rpc.RpcEndpoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,63 +24,40 @@ import org.slf4j.LoggerFactory;
 final class SparkElection implements LeaderElectionAgent, LeaderListener {
   private static final Logger LOG = LoggerFactory.getLogger(SparkElection.class);
 
-  private final SparkSettings settings;
+  final SparkSettings settings;
   private final Consumer<String> exit;
-
-  // Spark creates its engine, which needs this object, before it names the master.
   private final CompletableFuture<LeaderElectable> master = new CompletableFuture<>();
   private final CompletableFuture<LeaderElector> elector = new CompletableFuture<>();
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile Optional<Registrar> term = Optional.empty();
 
-  /**
-   * @param exit is told why this master can never lead
-   */
   SparkElection(SparkSettings settings, Consumer<String> exit) {
     this.settings = settings;
     this.exit = exit;
   }
 
-  LeaderElectionAgent start(LeaderElectable candidate) throws IOException {
+  void start(LeaderElectable candidate) {
     master.complete(candidate);
-    RegistrarOptions options =
-        RegistrarOptions.leading(describe(candidate))
-            .types(SparkEntry.TYPES)
-            .witness(settings.witness())
-            .build();
-    LeaderElector started =
-        LeaderElector.start(settings.storage(), LeaderOptions.of(options), this);
+    var me = RegistrarOptions.leading(new MasterInfo(UUID.randomUUID().toString(), "", "", ""));
+    me.types(List.of(SparkPersistence.TYPE)).witness(settings.witness());
+    var started = LeaderElector.start(settings.storage(), LeaderOptions.of(me.build()), this);
     elector.complete(started);
+    started.ended().thenAccept(end -> finish(() -> exit.accept(end.explanation())));
     try {
       if (!settings.admin().isEmpty()) {
         LOG.info("the admin port is at {}", AdminServer.start(started, settings.admin()).address());
       }
     } catch (IOException | RuntimeException e) {
-      stop();
-      throw e;
+      finish(() -> exit.accept("check spark.registrar.admin.*: " + e.getMessage()));
     }
-    started.ended().thenAccept(this::ended);
-    return this;
   }
 
-  private static MasterInfo describe(LeaderElectable candidate) {
-    String id = UUID.randomUUID().toString();
-    if (candidate instanceof RpcEndpoint endpoint) {
-      var address = endpoint.rpcEnv().address();
-      return new MasterInfo(id, address.host(), address.toSparkURL(), "");
-    }
-    return new MasterInfo(id, "", "", "");
-  }
-
-  private void ended(LeaderEnd end) {
+  private void finish(Runnable how) {
     if (!over.getAndSet(true)) {
-      exit.accept(end.explanation());
+      how.run();
     }
   }
 
-  /**
-   * @throws IllegalStateException unless this master leads
-   */
   Registrar registrar() {
     return term.filter(leading -> !over.get())
         .orElseThrow(() -> new IllegalStateException("this master does not lead"));
@@ -88,24 +65,25 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
 
   /** Makes Spark exit, unless it is doing so already, and leaves the election for good. */
   void stepDown(String why) {
-    if (!over.getAndSet(true)) {
-      LOG.error("this master steps down, and must be started again: {}", why);
-      master.join().revokedLeadership();
-      elector.join().standDown();
-    }
+    LOG.warn("this master stops leading: {}", why);
+    finish(master.join()::revokedLeadership);
+    elector.join().standDown();
   }
 
+  /**
+   * Workers register with every master as soon as theirs dies. A recovering master counts that as
+   * their answer, and drops their executors and drivers; so Spark stands by until they are done.
+   */
   @Override
-  public void startLeading(Registrar registrar) {
+  public void startLeading(Registrar registrar) throws InterruptedException {
+    Thread.sleep(settings.pause().toMillis());
     term = Optional.of(registrar);
-    if (!over.get()) {
-      master.join().electedLeader();
-    }
+    master.join().electedLeader();
   }
 
   @Override
   public void stopLeading(LeaderEnd why) {
-    stepDown(why.explanation());
+    term.ifPresent(announced -> stepDown(why.explanation()));
   }
 
   @Override
@@ -117,6 +95,6 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
   @Override
   public void stop() {
     over.set(true);
-    elector.join().close();
+    elector.thenAccept(LeaderElector::close);
   }
 }

@@ -7,6 +7,7 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.UnreachableException;
+import io.registrar.record.RecordType;
 import io.registrar.spi.support.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,23 +25,22 @@ import scala.jdk.javaapi.CollectionConverters;
 import scala.reflect.ClassTag;
 
 /**
- * Keeps Spark's applications, drivers and workers in the registry.
- *
- * <p>Spark only logs what is thrown here, drops the request, and goes on leading. So a master whose
- * memory may differ from the registry steps down.
+ * Keeps Spark's applications, drivers and workers. Spark only logs what is thrown here and goes on
+ * leading, so a master whose memory may differ from the registry steps down.
  */
 final class SparkPersistence extends PersistenceEngine {
+  /** Stays serialized, because only Spark's thread can bind the RPC references in it. */
+  record Stored(String name, String base64) {}
+
+  static final RecordType<Stored> TYPE = RecordType.json("spark", Stored.class, Stored::name);
   private static final Logger LOG = LoggerFactory.getLogger(SparkPersistence.class);
-  private static final long RETRY_MILLIS = 100;
 
   private final SparkElection election;
   private final Serializer serializer;
-  private final SparkSettings settings;
 
-  SparkPersistence(SparkElection election, Serializer serializer, SparkSettings settings) {
+  SparkPersistence(SparkElection election, Serializer serializer) {
     this.election = election;
     this.serializer = serializer;
-    this.settings = settings;
   }
 
   @Override
@@ -48,11 +48,11 @@ final class SparkPersistence extends PersistenceEngine {
     ByteBuffer buffer = serializer.newInstance().serialize(value, ClassTag.AnyRef());
     byte[] bytes = new byte[buffer.remaining()];
     buffer.get(bytes);
-    SparkEntry entry = new SparkEntry(name, Base64.getEncoder().encodeToString(bytes));
+    Stored stored = new Stored(name, Base64.getEncoder().encodeToString(bytes));
     write(
         "storing " + name,
         edit -> {
-          edit.put(SparkEntry.typeOf(name), entry);
+          edit.put(TYPE, stored);
           return name;
         });
   }
@@ -62,7 +62,7 @@ final class SparkPersistence extends PersistenceEngine {
     write(
         "removing " + name,
         edit -> {
-          edit.remove(SparkEntry.typeOf(name), name);
+          edit.remove(TYPE, name);
           return name;
         });
   }
@@ -73,23 +73,18 @@ final class SparkPersistence extends PersistenceEngine {
     try {
       outcome = retrying(registrar, change);
     } catch (RegistrarException | InterruptedException | RuntimeException e) {
-      String why = what + " failed: " + e.getMessage();
-      election.stepDown(why);
-      if (e instanceof InterruptedException) {
-        Thread.currentThread().interrupt();
-      }
-      throw new IllegalStateException(why, e);
+      election.stepDown(what + " failed: " + e.getMessage());
+      throw new IllegalStateException(what + " failed: " + e.getMessage(), e);
     }
     // No step down: one oversized application would end each master in turn.
     if (outcome instanceof Outcome.Refused<String> refused) {
-      throw new IllegalArgumentException(
-          what + " is refused, so Spark does not accept it: " + refused.reason());
+      throw new IllegalArgumentException(what + " is refused: " + refused.reason());
     }
   }
 
   private Outcome<String> retrying(Registrar registrar, Operation<String> change)
       throws RegistrarException, InterruptedException {
-    Deadline deadline = Deadline.after(settings.retryFor());
+    Deadline deadline = Deadline.after(election.settings.retryFor());
     while (true) {
       try {
         return registrar.applyAndWait(change, Principal.MASTER);
@@ -97,7 +92,7 @@ final class SparkPersistence extends PersistenceEngine {
         if (deadline.hasPassed()) {
           throw withoutEffect;
         }
-        Thread.sleep(RETRY_MILLIS);
+        Thread.sleep(100);
       }
     }
   }
@@ -105,35 +100,17 @@ final class SparkPersistence extends PersistenceEngine {
   /** Throws on a standby: with an empty answer, Spark would lead a cluster without records. */
   @Override
   public <T> Seq<T> read(String prefix, ClassTag<T> tag) {
-    Registrar registrar = election.registrar();
     List<T> values = new ArrayList<>();
-    try {
-      for (SparkEntry entry :
-          registrar.registry().withPrefix(SparkEntry.typeOf(prefix), prefix).toList()) {
-        try {
-          values.add(deserialize(entry, tag));
-        } catch (IOException | ClassNotFoundException | RuntimeException e) {
-          // As in Spark's own modes; otherwise one record would keep every master from leading.
-          LOG.error(
-              "{} is skipped: unreadable, or barred by {}", entry.name(), SparkSettings.FILTER, e);
-        }
+    for (Stored stored : election.registrar().registry().withPrefix(TYPE, prefix).toList()) {
+      byte[] bytes = Base64.getDecoder().decode(stored.base64());
+      try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
+        in.setObjectInputFilter(election.settings.filter());
+        values.add(tag.unapply(in.readObject()).get());
+      } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
+        // As in Spark's own modes; otherwise one record would keep every master from leading.
+        LOG.error("{} is skipped: unreadable, or barred by the filter", stored.name(), e);
       }
-    } catch (RuntimeException | Error e) {
-      election.stepDown(
-          "reading the records failed: " + e); // or it would hold the lease as a standby
-      throw e;
     }
     return CollectionConverters.asScala(values).toList();
-  }
-
-  private <T> T deserialize(SparkEntry entry, ClassTag<T> tag)
-      throws IOException, ClassNotFoundException {
-    byte[] bytes = Base64.getDecoder().decode(entry.serialized());
-    try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
-      in.setObjectInputFilter(settings.filter());
-      @SuppressWarnings("unchecked") // the tag's class is T's
-      T value = (T) tag.runtimeClass().cast(in.readObject());
-      return value;
-    }
   }
 }

@@ -3,99 +3,78 @@ package io.registrar.spark;
 import io.registrar.Witness;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.RegistryName;
+import java.io.IOException;
 import java.io.ObjectInputFilter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.spark.SparkConf;
-import scala.Tuple2;
 
-/**
- * What Spark's configuration says under {@code spark.registrar.}.
- *
- * @param admin the admin port's options; empty for no port
- * @param filter the classes that a record may hold
- * @param retryFor how long a write without effect is retried
- */
+/** What Spark's configuration says. No {@code admin} options mean no admin port. */
 record SparkSettings(
     StorageSource storage,
     Witness witness,
     Map<String, String> admin,
     ObjectInputFilter filter,
+    Duration pause,
     Duration retryFor) {
   static final String FILTER = "spark.deploy.recoverySerializationFilter";
   static final String DEFAULT_FILTER = "java.**;scala.**;org.apache.spark.**;!*";
   private static final String PREFIX = "spark.registrar.";
+  private static final String KNOWN = "storage|work_dir|name|options[.].+|admin[.].+";
 
-  /** Spark hears no heartbeats meanwhile, and gives a worker up after a minute. */
-  private static final Duration RETRY_FOR = Duration.ofSeconds(20);
-
-  /**
-   * @throws IllegalArgumentException naming the setting that is missing, unknown or malformed
-   */
-  static SparkSettings read(SparkConf conf) {
+  /** Also creates the work directory, for its owner alone, since records may hold secrets. */
+  static SparkSettings read(SparkConf conf) throws IOException {
     Map<String, String> own = under(conf, PREFIX);
-    for (String name : own.keySet()) {
-      if (!name.matches("storage|work_dir|name|(options|admin)\\..+")) {
-        throw new IllegalArgumentException(
-            "there is no setting "
-                + PREFIX
-                + name
-                + "; there are storage, work_dir, name, options.* and admin.*");
-      }
+    for (String key : own.keySet()) {
+      require(key.matches(KNOWN), key + " is not storage, work_dir, name, options.* or admin.*");
     }
-    String storage = required(own, "storage", "replicated_log, jdbc, zookeeper or leveldb");
-    Path work = Path.of(required(own, "work_dir", "a directory of this master's own"));
+    String storage = own.getOrDefault("storage", "");
+    require(!storage.isBlank(), "storage is missing; set it to replicated_log, for example");
+    require(!own.getOrDefault("work_dir", "").isBlank(), "work_dir is missing; name a directory");
+    Path work = Path.of(own.getOrDefault("work_dir", ""));
     RegistryName name = new RegistryName(own.getOrDefault("name", RegistryName.DEFAULT.text()));
     Map<String, String> options = under(conf, PREFIX + "options.");
     StorageSource source = StorageSource.named(storage, name, work, options);
-    if (storage.equals("replicated_log") && !options.containsKey("log_listen")) {
-      required(own, "options.log_members", "all masters, or each would lead a log of its own");
+    boolean shared = options.containsKey("log_members") || options.containsKey("log_listen");
+    require(
+        shared || !storage.equals("replicated_log"),
+        "options.log_members is missing; without it each master would lead a log of its own");
+    Map<String, String> admin = under(conf, PREFIX + "admin.");
+    if ((admin.containsKey("credentials") || admin.containsKey("tls_ca"))
+        && !"false".equalsIgnoreCase(admin.get("authenticate_http_readwrite"))) {
+      admin.putIfAbsent("private_kinds", SparkPersistence.TYPE.kind());
     }
-    return new SparkSettings(
-        source, Witness.in(work, storage, name), admin(conf), filter(conf), RETRY_FOR);
+    var filter = ObjectInputFilter.Config.createFilter(conf.get(FILTER, DEFAULT_FILTER));
+    if (filter == null) {
+      throw new IllegalArgumentException(FILTER + " is empty; '*' allows every class");
+    }
+    // A stream's filter would replace jdk.serialFilter.
+    filter = ObjectInputFilter.merge(filter, ObjectInputFilter.Config.getSerialFilter());
+    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+    if (!Files.isDirectory(work)) {
+      Files.createDirectories(work, owner);
+    }
+    Witness witness = Witness.in(work, storage, name);
+    Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
+    return new SparkSettings(source, witness, admin, filter, Duration.ofSeconds(2), retryFor);
   }
 
   private static Map<String, String> under(SparkConf conf, String prefix) {
     Map<String, String> found = new TreeMap<>();
-    for (Tuple2<String, String> setting : conf.getAllWithPrefix(prefix)) {
-      if (found.put(setting._1().replace('-', '_'), setting._2()) != null) {
-        throw new IllegalArgumentException(prefix + setting._1() + " is given in two spellings");
-      }
+    for (var setting : conf.getAllWithPrefix(prefix)) {
+      String key = setting._1().replace('-', '_');
+      require(found.put(key, setting._2()) == null, key + " is given in two spellings");
     }
     return found;
   }
 
-  private static String required(Map<String, String> own, String name, String what) {
-    String value = own.getOrDefault(name, "");
-    if (value.isBlank()) {
-      throw new IllegalArgumentException(PREFIX + name + " is missing; set it to " + what);
-    }
-    return value;
-  }
-
-  /** Applications and drivers are stored with their environment, which may hold secrets. */
-  private static Map<String, String> admin(SparkConf conf) {
-    Map<String, String> admin = under(conf, PREFIX + "admin.");
-    if ((admin.containsKey("credentials") || admin.containsKey("tls_ca"))
-        && !"false".equalsIgnoreCase(admin.get("authenticate_http_readwrite"))) {
-      admin.putIfAbsent("private_kinds", SparkEntry.APP.kind() + "," + SparkEntry.DRIVER.kind());
-    }
-    return admin;
-  }
-
-  /** A stream's filter replaces {@code jdk.serialFilter}, so that is merged in. */
-  private static ObjectInputFilter filter(SparkConf conf) {
-    try {
-      ObjectInputFilter own =
-          ObjectInputFilter.Config.createFilter(conf.get(FILTER, DEFAULT_FILTER));
-      if (own == null) {
-        throw new IllegalArgumentException("it is empty; '*' allows every class");
-      }
-      return ObjectInputFilter.merge(own, ObjectInputFilter.Config.getSerialFilter());
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(FILTER + ": " + e.getMessage(), e);
+  private static void require(boolean condition, String fault) {
+    if (!condition) {
+      throw new IllegalArgumentException(PREFIX + fault);
     }
   }
 }

@@ -1,5 +1,2 @@
-/**
- * High availability for Apache Spark's standalone master; see {@link
- * io.registrar.spark.RegistrarRecoveryModeFactory}.
- */
+/** High availability for the standalone master of Apache Spark. */
 package io.registrar.spark;

@@ -40,16 +40,18 @@ final class RecordingMaster implements LeaderElectable, AutoCloseable {
   final SparkElection election;
   final SparkPersistence engine;
 
-  RecordingMaster(StorageSource source, Path parent, Duration retryFor) throws IOException {
+  RecordingMaster(StorageSource source, Path parent, Duration pause, Duration retryFor)
+      throws IOException {
     SparkSettings settings =
         new SparkSettings(
             () -> disturbed(source),
             Witness.in(Files.createTempDirectory(parent, "master"), "memory"),
             Map.of(),
             ObjectInputFilter.Config.createFilter(SparkSettings.DEFAULT_FILTER),
+            pause,
             retryFor);
     election = new SparkElection(settings, why -> told.add("exit: " + why));
-    engine = new SparkPersistence(election, new JavaSerializer(new SparkConf(false)), settings);
+    engine = new SparkPersistence(election, new JavaSerializer(new SparkConf(false)));
     election.start(this);
   }
 

@@ -78,6 +78,7 @@ class SparkFailoverTest {
     return place ->
         storage("replicated_log", place)
             + option("log_members", members)
+            + option("log_election_timeout", "3secs")
             + option("log_replica_id", place + 1);
   }
 
@@ -139,12 +140,12 @@ class SparkFailoverTest {
                 "spark.cores.max " + executors,
                 "spark.executor.cores 1",
                 "spark.testing.reservedMemory 0",
-                "spark.driver.supervise true",
                 "spark.driver.memory 256m",
                 "spark.executor.memory 256m",
                 "spark.driver.extraJavaOptions " + SparkHome.SMALL,
                 "spark.executor.extraJavaOptions " + SparkHome.SMALL));
     Object[] arguments = {
+      "--supervise",
       "--properties-file",
       settings,
       "--class",

@@ -79,8 +79,8 @@ class SparkJarTest {
       for (String path : List.of("/status", "/metrics", "/openapi.json")) {
         assertThat(status(admin + path, "rob")).as(path).isEqualTo(200);
       }
-      assertThat(status(admin + "/snapshot?kind=spark-app", "rob")).isEqualTo(403);
-      assertThat(status(admin + "/snapshot?kind=spark-app", "ann")).isEqualTo(200);
+      assertThat(status(admin + "/snapshot?kind=spark", "rob")).isEqualTo(403);
+      assertThat(status(admin + "/snapshot?kind=spark", "ann")).isEqualTo(200);
       assertThat(status(admin + "/logging", "ann")).as("without Logback").isEqualTo(501);
       master.signal("TERM");
       assertThat(master.awaitExit()).isEqualTo(143);

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,10 +31,11 @@ class SparkPersistenceTest {
   private final SharedMemory memory = new SharedMemory();
   private final List<RecordingMaster> masters = new ArrayList<>();
   private StorageSource storage = memory::open;
+  private Duration pause = Duration.ZERO;
   private Duration retryFor = Duration.ofSeconds(30);
 
   private RecordingMaster start() throws IOException {
-    masters.add(new RecordingMaster(storage, directory, retryFor));
+    masters.add(new RecordingMaster(storage, directory, pause, retryFor));
     return masters.get(masters.size() - 1);
   }
 
@@ -138,6 +141,24 @@ class SparkPersistenceTest {
   }
 
   @Test
+  void termThatEndsBeforeSparkIsToldLeavesAStandby() throws Exception {
+    pause = Duration.ofMinutes(1);
+    RecordingMaster master = start();
+    CountDownLatch recovering = new CountDownLatch(2);
+    for (int i = 0; i < 2; i++) {
+      master.nextCommits.add(
+          commit -> {
+            recovering.countDown();
+            return commit.run();
+          });
+    }
+    while (!recovering.await(50, TimeUnit.MILLISECONDS)) {
+      memory.depose();
+    }
+    assertThat(master.told).isEmpty();
+  }
+
+  @Test
   void oversizedRecordIsRefusedAndTheMasterGoesOn() throws IOException {
     storage = StorageSource.named("replicated_log", directory.resolve("log"), Map.of());
     RecordingMaster master = leader();
@@ -155,7 +176,7 @@ class SparkPersistenceTest {
     master.engine.persist("app_1", new NotOfSpark());
     master.engine.persist("app_2", "b");
     assertThat(master.read("app_")).containsExactly("b");
-    assertThat(master.election.registrar().registry().count(SparkEntry.APP)).isEqualTo(2);
+    assertThat(master.election.registrar().registry().count(SparkPersistence.TYPE)).isEqualTo(2);
   }
 
   @Test

@@ -3,18 +3,34 @@ package io.registrar.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.spark.SparkConf;
 import org.apache.spark.internal.config.Deploy;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SparkSettingsTest {
-  private final SparkConf conf =
-      new SparkConf(false)
-          .set("spark.registrar.storage", "replicated_log")
-          .set("spark.registrar.work-dir", "never-opened")
-          .set("spark.registrar.options.log_members", "1@127.0.0.1:1");
+  private final SparkConf conf = new SparkConf(false);
+  @TempDir private Path directory;
+
+  @BeforeEach
+  void configure() {
+    conf.set("spark.registrar.storage", "replicated_log")
+        .set("spark.registrar.work-dir", directory.resolve("work").toString())
+        .set("spark.registrar.options.log_members", "1@127.0.0.1:1");
+  }
+
+  @Test
+  void newWorkDirectoryIsPrivate() throws IOException {
+    SparkSettings.read(conf);
+    assertThat(Files.getPosixFilePermissions(directory.resolve("work")))
+        .allMatch(it -> it.name().startsWith("OWNER"));
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -22,13 +38,13 @@ class SparkSettingsTest {
     "spark.registrar.work-dir, , spark.registrar.work_dir is missing",
     "spark.registrar.options.log_members, , spark.registrar.options.log_members is missing",
     "spark.registrar.work_dir, other, is given in two spellings",
-    "spark.registrar.storge, jdbc, there is no setting spark.registrar.storge",
-    "spark.registrar.log_replica_id, 1, there is no setting spark.registrar.log_replica_id",
+    "spark.registrar.storge, jdbc, spark.registrar.storge is not",
+    "spark.registrar.log_replica_id, 1, spark.registrar.log_replica_id is not",
     "spark.registrar.storage, log, replicated_log",
     "spark.registrar.options.log_replica, 1, log_replica_id",
     "spark.registrar.options.log_replica_id, one, log_replica_id",
     "spark.registrar.name, a/b, a/b",
-    "spark.deploy.recoverySerializationFilter, '', recoverySerializationFilter: it is empty",
+    "spark.deploy.recoverySerializationFilter, '', recoverySerializationFilter is empty",
   })
   void wrongSettingIsNamed(String key, String value, String message) {
     SparkConf wrong = value == null ? conf.remove(key) : conf.set(key, value);
@@ -38,11 +54,10 @@ class SparkSettingsTest {
   }
 
   @Test
-  void loginsMakeApplicationsAndDriversPrivateUnlessToldOtherwise() {
+  void loginsMakeRecordsPrivateUnlessToldOtherwise() throws IOException {
     assertThat(SparkSettings.read(conf).admin()).isEmpty();
     conf.set("spark.registrar.admin.credentials", "file");
-    assertThat(SparkSettings.read(conf).admin())
-        .containsEntry("private_kinds", "spark-app,spark-driver");
+    assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "spark");
     conf.set("spark.registrar.admin.private-kinds", "");
     assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "");
   }
