@@ -74,6 +74,9 @@ final class SparkPersistence extends PersistenceEngine {
       outcome = retrying(registrar, change);
     } catch (RegistrarException | InterruptedException | RuntimeException e) {
       election.stepDown(what + " failed: " + e.getMessage());
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
       throw new IllegalStateException(what + " failed: " + e.getMessage(), e);
     }
     // No step down: one oversized application would end each master in turn.

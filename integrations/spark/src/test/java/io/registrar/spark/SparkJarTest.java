@@ -76,7 +76,7 @@ class SparkJarTest {
       SparkProcess master = home.master("master", 0, MODE + settings);
       String admin = master.await("the admin port is at ");
       master.await("New state: ALIVE");
-      for (String path : List.of("/status", "/metrics", "/openapi.json")) {
+      for (String path : List.of("/", "/status", "/metrics", "/openapi.json")) {
         assertThat(status(admin + path, "rob")).as(path).isEqualTo(200);
       }
       assertThat(status(admin + "/snapshot?kind=spark", "rob")).isEqualTo(403);
