@@ -40,6 +40,7 @@ launch() {
   # zone, and PostgreSQL refuses a login from one that it does not know.
   # shellcheck disable=SC2086 # options are words
   exec "$java" --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Duser.timezone=UTC \
+    "-Djava.security.properties=$root/bin/lib/names.security" \
     ${archive:+"-XX:SharedArchiveFile=$archive" "-Xlog:cds*=off"} \
     ${farewell:+-XX:+ExitOnOutOfMemoryError "-XX:OnOutOfMemoryError=$farewell"} \
     $java_options ${REGISTRAR_JAVA_OPTS:-} -cp "$class_path" "$main_class" "$@"
