@@ -641,6 +641,7 @@
       <modules>
         <module>integrations/spark/home</module>
         <module>integrations/spark</module>
+        <module>integrations/kubernetes</module>
       </modules>
     </profile>
     <profile>

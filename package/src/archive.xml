@@ -91,6 +91,16 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
+      <directory>${project.basedir}/../integrations/kubernetes</directory>
+      <outputDirectory>share/kubernetes</outputDirectory>
+      <includes>
+        <include>Dockerfile</include>
+        <include>registrar.yaml</include>
+      </includes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>licences</outputDirectory>
       <fileMode>0644</fileMode>
