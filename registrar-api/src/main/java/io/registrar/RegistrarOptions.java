@@ -110,6 +110,13 @@ public final class RegistrarOptions {
     return moved.build();
   }
 
+  /** Internal, and not promised: these options for a master that has learnt its address. */
+  public RegistrarOptions listeningAt(String address) {
+    Builder there = settings.copy();
+    there.master = new MasterInfo(master().id(), master().hostname(), address, master().version());
+    return there.build();
+  }
+
   /** Internal, and not promised: how an elector learns of each state that this process sees. */
   public RegistrarOptions publishingTo(LatestRegistry latest, RegistrarObserver observer) {
     Builder publishing = settings.copy();
@@ -145,7 +152,7 @@ public final class RegistrarOptions {
 
   /** Collects options. Not thread-safe. */
   public static final class Builder {
-    private final MasterInfo master;
+    private MasterInfo master;
     private final Map<String, RecordType<?>> types = new LinkedHashMap<>();
     private Set<RecordKey> setAside = Set.of();
     private Duration fetchTimeout = Duration.ofMinutes(1);

@@ -152,6 +152,8 @@ final class ElectorLoop {
   }
 
   private TermEnd loop() throws InterruptedException {
+    standby.listensAt(stepDownSignal.await(options.address()));
+    registrarOptions = standby.options();
     while (true) {
       TermEnd why = tryToLead();
       if (stepDownSignal.isSet()) {

@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * [For embedders] How a master stands by and leads; see {@link #of} for the defaults. Immutable.
@@ -11,16 +12,19 @@ public final class LeaderOptions {
   private final AfterLostLead afterLostLead;
   private final Duration copyAge;
   private final Duration patience;
+  private final CompletableFuture<String> address;
 
   private LeaderOptions(
       RegistrarOptions registrar,
       AfterLostLead afterLostLead,
       Duration copyAge,
-      Duration patience) {
+      Duration patience,
+      CompletableFuture<String> address) {
     this.registrar = registrar;
     this.afterLostLead = afterLostLead;
     this.copyAge = copyAge;
     this.patience = patience;
+    this.address = address;
   }
 
   /**
@@ -33,17 +37,19 @@ public final class LeaderOptions {
    */
   public static LeaderOptions of(RegistrarOptions registrar) {
     Duration five = Duration.ofSeconds(5);
-    return new LeaderOptions(registrar, AfterLostLead.STANDBY, five, five);
+    var address = CompletableFuture.completedFuture(registrar.master().address());
+    return new LeaderOptions(registrar, AfterLostLead.STANDBY, five, five, address);
   }
 
   /** What this master does after losing leadership. */
   public LeaderOptions afterLostLead(AfterLostLead choice) {
-    return new LeaderOptions(registrar, choice, copyAge, patience);
+    return new LeaderOptions(registrar, choice, copyAge, patience, address);
   }
 
   /** The maximum age of a standby's copy of the records; zero or more. */
   public LeaderOptions copyAge(Duration most) {
-    return new LeaderOptions(registrar, afterLostLead, notNegative(most, "copy's age"), patience);
+    return new LeaderOptions(
+        registrar, afterLostLead, notNegative(most, "copy's age"), patience, address);
   }
 
   /**
@@ -53,7 +59,16 @@ public final class LeaderOptions {
    * period is a second or more, a standby waits as long for a silent leader. Fencing is unaffected.
    */
   public LeaderOptions patience(Duration most) {
-    return new LeaderOptions(registrar, afterLostLead, copyAge, notNegative(most, "patience"));
+    return new LeaderOptions(
+        registrar, afterLostLead, copyAge, notNegative(most, "patience"), address);
+  }
+
+  /**
+   * Internal, and not promised: the elector opens nothing until it has the master's address. For a
+   * framework that needs the elector before its server has a port.
+   */
+  public LeaderOptions awaiting(CompletableFuture<String> listening) {
+    return new LeaderOptions(registrar, afterLostLead, copyAge, patience, listening);
   }
 
   private static Duration notNegative(Duration length, String name) {
@@ -73,6 +88,10 @@ public final class LeaderOptions {
 
   Duration copyAge() {
     return copyAge;
+  }
+
+  CompletableFuture<String> address() {
+    return address;
   }
 
   Duration patience() {

@@ -30,10 +30,10 @@ final class StandbyState {
 
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
 
-  private final Candidate self;
+  private volatile Candidate self;
   private final CachedValue<Optional<Candidate>> leader;
   private final LatestRegistry latest = new LatestRegistry();
-  private final RegistrarOptions options;
+  private volatile RegistrarOptions options;
   private final ElectorTap tap;
   private final Duration copyAge;
 
@@ -50,6 +50,13 @@ final class StandbyState {
     this.options = registrar.publishingTo(latest, tap.observers());
     this.copyAge = options.copyAge();
     this.versionRead = new CachedValue<>(this::read, copyAge);
+  }
+
+  /** Sets this master's address, before the storage is first opened. */
+  void listensAt(String address) {
+    self = new Candidate(self.id(), address);
+    options = options.listeningAt(address);
+    tap.listensAt(address);
   }
 
   /** The options with which everything that is read or committed becomes this master's copy. */

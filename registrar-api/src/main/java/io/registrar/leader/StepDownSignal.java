@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.spi.StorageException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepDownSignal {
   private final CountDownLatch signal = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> whenSet = new CompletableFuture<>();
   private @Nullable Thread waiting;
 
   /** A call that is safe to interrupt. */
@@ -21,6 +23,7 @@ final class StepDownSignal {
 
   synchronized void set() {
     signal.countDown();
+    whenSet.complete(true);
     if (waiting != null) {
       waiting.interrupt();
     }
@@ -39,6 +42,19 @@ final class StepDownSignal {
     if (signal.await(millis, TimeUnit.MILLISECONDS)) {
       throw new InterruptedException("standing down");
     }
+  }
+
+  /**
+   * Waits for a value.
+   *
+   * @throws InterruptedException if the signal is set first
+   */
+  <T> T await(CompletableFuture<T> value) throws InterruptedException {
+    CompletableFuture.anyOf(value, whenSet).join();
+    if (isSet()) {
+      throw new InterruptedException("standing down");
+    }
+    return value.join();
   }
 
   /** Makes a call that the signal interrupts. If it still returns, the caller owns the result. */

@@ -87,6 +87,14 @@ public final class ElectorTap {
     return storage;
   }
 
+  /** Sets the master's address, which operators see unless they were given another. */
+  public synchronized void listensAt(String address) {
+    if (shown.address().equals(options.master().address())) {
+      showAs(address);
+    }
+    options = options.listeningAt(address);
+  }
+
   /** Shows this master to operators under another address than to its clients. */
   public synchronized void showAs(String address) {
     shown = new Candidate(shown.id(), address);
