@@ -642,6 +642,7 @@
         <module>integrations/spark/home</module>
         <module>integrations/spark</module>
         <module>integrations/kubernetes</module>
+        <module>integrations/spring-boot</module>
       </modules>
     </profile>
     <profile>

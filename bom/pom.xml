@@ -60,6 +60,11 @@
         <artifactId>backend-replicated-log</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
+        <artifactId>registrar-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 </project>
