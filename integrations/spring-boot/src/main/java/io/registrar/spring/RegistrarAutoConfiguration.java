@@ -14,7 +14,6 @@ import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.RegistryName;
-import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -148,18 +147,18 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     @Bean
     @ConditionalOnEnabledHealthIndicator("registrar")
     HealthIndicator registrarHealthIndicator(LeaderElector elector) {
+      elector.watch(MasterInfo.TYPE, update -> {}); // keeps the copy fresh, so no probe must read
+      var oldest = elector.tap().copyAge().multipliedBy(3);
       return () -> {
         LeaderHealth now = elector.health();
         var health = Health.up().withDetail("state", now.state());
         if (!now.explanation().isEmpty()) {
           health.status(now.state() == LeaderHealth.State.ENDED ? "DOWN" : "OUT_OF_SERVICE");
-          return health.withDetail("problem", now.explanation()).build();
+          health.withDetail("problem", now.explanation());
+        } else if (elector.lastCopy().filter(it -> it.age().compareTo(oldest) < 0).isEmpty()) {
+          health.outOfService().withDetail("problem", "it has no current copy of the records");
         }
-        try {
-          return health.withDetail("version", elector.copy().registry().version()).build();
-        } catch (UnavailableException e) {
-          return health.outOfService().withException(e).build();
-        }
+        return health.build();
       };
     }
   }

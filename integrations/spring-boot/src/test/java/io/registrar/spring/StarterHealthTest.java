@@ -1,0 +1,45 @@
+package io.registrar.spring;
+
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderOptions;
+import io.registrar.memory.SharedMemory;
+import io.registrar.record.MasterInfo;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
+/** What Actuator says of a standby. */
+class StarterHealthTest {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private final SharedMemory memory = new SharedMemory();
+
+  @Test
+  void aStandbyIsUpWhileItReachesTheStorage() {
+    try (LeaderElector leader = start("leader")) {
+      await().atMost(PATIENCE).until(() -> leader.registrar().isPresent());
+      try (LeaderElector standby = start("standby")) {
+        HealthIndicator health =
+            new RegistrarAutoConfiguration.ActuatorHealth().registrarHealthIndicator(standby);
+        awaitStatus(health, Status.UP);
+        memory.cutOff();
+        awaitStatus(health, Status.OUT_OF_SERVICE);
+        memory.reconnect();
+        awaitStatus(health, Status.UP);
+      }
+    }
+  }
+
+  private static void awaitStatus(HealthIndicator health, Status status) {
+    await().atMost(PATIENCE).until(() -> health.health().getStatus(), status::equals);
+  }
+
+  private LeaderElector start(String id) {
+    RegistrarOptions options = RegistrarOptions.leading(new MasterInfo(id, "", "", "")).build();
+    return LeaderElector.start(
+        memory::open, LeaderOptions.of(options).copyAge(Duration.ofSeconds(1)), registrar -> {});
+  }
+}
