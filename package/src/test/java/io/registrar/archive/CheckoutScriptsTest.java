@@ -36,7 +36,7 @@ class CheckoutScriptsTest {
     }
     Files.writeString(root.resolve("pom.xml"), "<project>\n  <version>0.2.0</version>\n</project>");
     make(root.resolve("examples/reference-master/src/main/Main.java"));
-    for (String part : new String[] {"registrar-api", "tck", "backend-leveldb"}) {
+    for (String part : new String[] {"registrar-api", "admin", "tck", "backend-leveldb"}) {
       make(root.resolve(part).resolve("src/main/Part.java"));
     }
 
