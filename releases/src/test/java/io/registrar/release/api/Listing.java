@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** The promised signatures of all releases, sorted, one a line. It only grows. */
 final class Listing {
   private static final Pattern INTERNAL =
-      Pattern.compile("io\\.registrar\\.((disk|watch|leader|micrometer|admin)\\.)?internal\\.");
+      Pattern.compile(
+          "io\\.registrar\\.((disk|watch|leader|micrometer|admin)\\.)?internal\\.|Options method (awaiting|listeningAt)\\(");
 
   private final Set<String> lines;
 
