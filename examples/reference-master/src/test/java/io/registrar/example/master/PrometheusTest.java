@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class PrometheusTest {
   private static final Pattern SAMPLE =
-      Pattern.compile("([a-z_]+)(\\{([a-z_]+=\"[-a-z_.0-9+Inf]*\",?)+})? (NaN|[-+.0-9E]+)");
+      Pattern.compile("([a-z_]+)(\\{([a-z_]+=\"[-a-zA-Z_.0-9+]*\",?)+})? (NaN|[-+.0-9E]+)");
 
   /** What the package has for Prometheus and Grafana. */
   private static final List<Path> QUESTIONS =
