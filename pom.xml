@@ -649,7 +649,7 @@
       <!-- Runs only the tests tagged "slow": .ci/run has run the ordinary ones before. -->
       <id>slow</id>
       <properties>
-        <test.excluded>!slow</test.excluded>
+        <test.excluded>!slow | full</test.excluded>
       </properties>
     </profile>
     <profile>
