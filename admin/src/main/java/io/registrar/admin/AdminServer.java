@@ -23,8 +23,8 @@ import java.util.Map;
  *
  * <p>The options are those of the reference master's flags that concern its port, its logins and
  * its backups, with {@code -} or {@code _} between words; {@code docs/admin.md} lists them. The
- * port is 5050 on loopback by default. With {@code credentials}, every request but the probes needs
- * a login. Thread-safe.
+ * port is 5050 on loopback by default. With {@code credentials}, reads and changes need a login.
+ * Thread-safe.
  */
 public final class AdminServer implements AutoCloseable {
   private final AdminPort port;

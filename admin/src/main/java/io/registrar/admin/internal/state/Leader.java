@@ -35,7 +35,8 @@ public final class Leader implements AutoCloseable {
   private final Optional<AccessHistory> access;
   private volatile Optional<LeaderElector> elector = Optional.empty();
   private volatile Optional<URI> address = Optional.empty();
-  private volatile Optional<Registrar> latest = Optional.empty();
+  private final AtomicReference<@Nullable Registrar> serving = new AtomicReference<>();
+  private volatile boolean led;
   private final AtomicReference<@Nullable FutureTask<RegistryCopy>> refresh =
       new AtomicReference<>();
   private volatile boolean ownPort;
@@ -59,13 +60,16 @@ public final class Leader implements AutoCloseable {
 
   /** Serves as leader, and runs backups and auditing until the registrar ends. Idempotent. */
   public synchronized void leads(Registrar registrar) {
-    if (closed || latest.equals(Optional.of(registrar))) {
+    if (closed || serving.get() == registrar || registrar.terminated().isDone()) {
       return;
     }
-    latest = Optional.of(registrar);
+    serving.set(registrar);
+    led = true;
     CompletableFuture<Void> over = new CompletableFuture<>();
     termOver = over;
     registrar.terminated().thenRun(() -> over.complete(null));
+    // A standby must not keep the records of its last term beside its copy.
+    registrar.terminated().thenRun(() -> serving.compareAndSet(registrar, null));
     if (ownPort) {
       AdminAddress.publish(registrar, address.orElseThrow(), over);
     }
@@ -93,13 +97,12 @@ public final class Leader implements AutoCloseable {
 
   /** The registrar, if this master is in the leader role. It may already have terminated. */
   public Optional<Registrar> registrar() {
-    Optional<Registrar> known = latest;
+    Optional<Registrar> known = Optional.ofNullable(serving.get());
     return elector.isEmpty() || elector.get().registrar().equals(known) ? known : Optional.empty();
   }
 
   /** The elector, if this master is a standby. */
   public Optional<LeaderElector> standby() {
-    boolean led = latest.isPresent();
     return elector.filter(it -> (led || !it.tap().terms().isStarting()) && registrar().isEmpty());
   }
 
