@@ -3,6 +3,7 @@ package io.registrar.benchmark;
 import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -50,6 +51,10 @@ public final class BenchmarkMain {
       throw new IllegalArgumentException(
           "--records must be at least 10, --starts and --seconds positive");
     }
+    if (options.slowSyncMicros < 0 || options.pacedSeconds <= 0) {
+      throw new IllegalArgumentException(
+          "--slow_sync_micros must be at least 0, --paced_seconds positive");
+    }
     if (!Files.isDirectory(options.directory)) {
       throw new IllegalArgumentException(options.directory + " is not a directory");
     }
@@ -86,6 +91,7 @@ public final class BenchmarkMain {
     for (String scenario : table.scenarios(options.names)) {
       runner.run(scenario);
     }
+    RateChart.write(runner.figures(), Trial.checkout().resolve("benchmarks/target/rates.svg"));
     return runner.failures().keySet().stream().allMatch(ScenarioRunner::isPeer) ? 0 : 1;
   }
 }

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 final class ScenarioRunner {
   private static final String PEERS_MAIN = "io.registrar.benchmark.peer.PeerScenarios";
 
+  /** Begins the name of any scenario that is to run on a slow disk. */
+  private static final String SLOW = "slow-";
+
   private final BenchmarkOptions options;
   private final List<String> arguments;
   private final Map<String, Double> figures = new ConcurrentHashMap<>();
@@ -44,7 +47,11 @@ final class ScenarioRunner {
   }
 
   static boolean isPeer(String scenario) {
-    return !Scenarios.BY_NAME.containsKey(scenario);
+    return !Scenarios.BY_NAME.containsKey(plain(scenario));
+  }
+
+  static String plain(String scenario) {
+    return scenario.replaceFirst("^" + SLOW, "");
   }
 
   Map<String, Double> figures() {
@@ -95,13 +102,17 @@ final class ScenarioRunner {
         command,
         "-Dbenchmark.checkout=" + Trial.checkout(),
         isPeer(scenario) ? PEERS_MAIN : Scenarios.class.getName(),
-        scenario,
+        plain(scenario),
         directory.toString());
     command.addAll(arguments);
     String log = "benchmarks/target/" + scenario + ".log";
     try {
+      ProcessBuilder builder = new ProcessBuilder(command);
+      if (scenario.startsWith(SLOW)) {
+        builder.environment().put("LD_PRELOAD", compileSlowSync(directory));
+      }
       Process process =
-          new ProcessBuilder(command)
+          builder
               .redirectErrorStream(true)
               .redirectOutput(Trial.checkout().resolve(log).toFile())
               .start();
@@ -126,6 +137,17 @@ final class ScenarioRunner {
       }
       delete(directory);
     }
+  }
+
+  private String compileSlowSync(Path directory) throws IOException, InterruptedException {
+    String library = directory.resolve("slow-sync.so").toString();
+    String source = Trial.checkout().resolve("benchmarks/src/main/c/slow-sync.c").toString();
+    String delay = "-DMICROS=" + options.slowSyncMicros;
+    if (Subprocess.server(List.of("cc", "-shared", "-fPIC", delay, "-o", library, source)).waitFor()
+        != 0) {
+      throw new IOException("cc cannot compile " + source);
+    }
+    return library;
   }
 
   /** The peers' libraries stay off Registrar's class path, where they would slow its start. */

@@ -39,7 +39,9 @@ class ResultTableTest {
   @Test
   void templateNamesExactlyTheScenariosThatExist() throws IOException {
     List<String> existing = new ArrayList<>(Scenarios.BY_NAME.keySet());
-    existing.addAll(List.of("etcd", "jraft"));
-    assertThat(ResultTable.load().scenarios(List.of())).hasSameElementsAs(existing);
+    existing.addAll(List.of("etcd", "jraft", "paced-jraft"));
+    assertThat(ResultTable.load().scenarios(List.of()))
+        .map(ScenarioRunner::plain)
+        .hasSameElementsAs(existing);
   }
 }

@@ -37,6 +37,14 @@ public final class BenchmarkOptions {
   @Option(names = "--disk_seconds", description = "Duration of the disk row.")
   public double diskSeconds = 45;
 
+  @Option(names = "--paced_seconds", description = "Duration of each fixed offered rate.")
+  public double pacedSeconds = 20;
+
+  @Option(
+      names = "--slow_sync_micros",
+      description = "What each sync takes longer in the scenarios slow-NAME, which need cc.")
+  public int slowSyncMicros = 2000;
+
   @Option(names = "--starts", description = "Process starts of which the median is taken.")
   public int starts = 3;
 

@@ -14,6 +14,9 @@ import java.util.Random;
  * Any {@code count} consecutive writes change each agent once, in scattered order.
  */
 public record SampleAgents(int count) {
+  /** So few that snapshots and truncation go on at a low rate of writes. */
+  public static final int FEW = 5_000;
+
   /** A prime greater than any count, and so coprime to it. */
   private static final long STRIDE = 2_654_435_761L;
 

@@ -1,14 +1,21 @@
 package io.registrar.benchmark.harness;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Callers that each have one write outstanding. A failed write fails the measurement. */
 public final class WriteLoad {
+  /** Below the capacity of a registrar's queue. A write that waits for room is late. */
+  private static final int MOST_OUTSTANDING = 5_000;
+
   private final WriteTarget target;
   private final AtomicLong next;
 
@@ -45,6 +52,34 @@ public final class WriteLoad {
       ProcessorUse use = ProcessorUse.now();
       trial.report("rate" + count, rate(count, trial.options().seconds));
       trial.report("busy" + count, use.shareSince());
+    }
+  }
+
+  /**
+   * Reports the median and the 99th percentile at fixed offered rates, in milliseconds. A write is
+   * timed from when it was due, so a stall counts against every write that it holds up.
+   */
+  public void reportLatencies(Trial trial) throws Exception {
+    for (int rate : List.of(1_000, 10_000)) {
+      double[] millis = new double[(int) Math.ceil(rate * trial.options().pacedSeconds)];
+      AtomicInteger started = new AtomicInteger();
+      long start = System.nanoTime();
+      WriteTarget paced =
+          number -> {
+            int index = started.getAndIncrement();
+            long due = start + index * 1_000_000_000L / rate;
+            while (due - System.nanoTime() > 0) {
+              LockSupport.parkNanos(due - System.nanoTime());
+            }
+            return target
+                .write(number)
+                .thenRun(() -> millis[index] = (System.nanoTime() - due) / 1e6);
+          };
+      new WriteLoad(paced, next.getAndAdd(millis.length))
+          .submit(MOST_OUTSTANDING, () -> started.get() < millis.length);
+      Arrays.sort(millis);
+      trial.report("median" + rate, millis[millis.length / 2]);
+      trial.report("tail" + rate, millis[(int) (millis.length * 0.99)]);
     }
   }
 

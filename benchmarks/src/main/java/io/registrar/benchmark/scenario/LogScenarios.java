@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Callers in the leader of a replicated log. Each follower is a process that only replicates. */
 final class LogScenarios {
-  private static final int DISK_AGENTS = 5000;
   private static final int DISK_RATE = 6300;
   private static final int DISK_CALLERS = 63;
 
@@ -52,6 +51,12 @@ final class LogScenarios {
     }
   }
 
+  static void paced(Trial trial) throws Exception {
+    WriteLoad load = new LogScenarios(trial, 3, SampleAgents.FEW).load;
+    load.warmUp(2 * trial.options().warmUpSeconds);
+    load.reportLatencies(trial);
+  }
+
   /** Measured at a follower, because the leader's counter includes the entries that it sends. */
   static void bytesWritten(Trial trial, int agents) throws Exception {
     LogScenarios log = new LogScenarios(trial, 3, agents);
@@ -65,13 +70,13 @@ final class LogScenarios {
   }
 
   static void diskUse(Trial trial) throws Exception {
-    LogScenarios log = new LogScenarios(trial, 3, DISK_AGENTS);
+    LogScenarios log = new LogScenarios(trial, 3, SampleAgents.FEW);
     long peak = 0;
     long writes = 0;
     long start = System.nanoTime();
     while (Measurements.secondsSince(start) < trial.options().diskSeconds) {
       writes += DISK_CALLERS;
-      long end = DISK_AGENTS + writes;
+      long end = SampleAgents.FEW + writes;
       log.load.submit(DISK_CALLERS, () -> log.load.position() < end);
       for (StoreLocation member : log.members) {
         peak = Math.max(peak, size(member.directory().toFile()));

@@ -40,6 +40,15 @@ public final class Scenarios {
           Map.entry("large-bare-file", trial -> BareSize.run(trial, BareSize.Engine.FILE)),
           Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),
           Map.entry("log3", trial -> LogScenarios.callers(trial, 3)),
+          Map.entry("paced-log3", LogScenarios::paced),
+          Map.entry(
+              "use-leveldb",
+              trial -> UseScenario.run(trial, StoreLocation.levelDb(trial.directory()))),
+          Map.entry(
+              "use-log", trial -> UseScenario.run(trial, StoreLocation.log(trial.directory()))),
+          Map.entry("use-jdbc", trial -> UseScenario.run(trial, StoreLocation.jdbc(trial))),
+          Map.entry(
+              "use-zookeeper", trial -> UseScenario.run(trial, StoreLocation.zooKeeper(trial))),
           Map.entry("written-small", trial -> LogScenarios.bytesWritten(trial, 2000)),
           Map.entry(
               "written-full", trial -> LogScenarios.bytesWritten(trial, trial.options().records)),

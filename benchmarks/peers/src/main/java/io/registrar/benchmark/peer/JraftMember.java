@@ -3,6 +3,7 @@ package io.registrar.benchmark.peer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.alipay.remoting.rpc.RpcServer;
+import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.Node;
@@ -11,25 +12,31 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 
-/** A SOFAJRaft node with its default, synced log. Its state is a sorted map, without snapshots. */
+/** A SOFAJRaft node with its default, synced log. Its state is a sorted map. */
 final class JraftMember extends StateMachineAdapter implements RpcProcessor<JraftMember.Put> {
   private final Map<String, byte[]> records = new ConcurrentSkipListMap<>();
   private final CountDownLatch leading = new CountDownLatch(1);
@@ -40,7 +47,8 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
     byte[] entry = new byte[0];
   }
 
-  JraftMember(String self, String members, Path directory) throws IOException {
+  /** Takes no snapshots if the interval is 0. */
+  JraftMember(String self, String members, Path directory, int snapshotSeconds) throws IOException {
     PeerId id = PeerId.parsePeer(self);
     Path data = Files.createDirectories(directory.resolve("member-" + id.getPort()));
     NodeOptions options = new NodeOptions();
@@ -49,6 +57,10 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
     options.setLogUri(data.resolve("log").toString());
     options.setRaftMetaUri(data.resolve("meta").toString());
     options.setFsm(this);
+    if (snapshotSeconds > 0) {
+      options.setSnapshotUri(data.resolve("snapshot").toString());
+      options.setSnapshotIntervalSecs(snapshotSeconds);
+    }
     // The library's factory would listen on every address.
     BoltRpcServer server = new BoltRpcServer(new RpcServer(Loopback.HOST, id.getPort(), true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);
@@ -58,7 +70,8 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
 
   /** A follower. */
   public static void main(String[] arguments) throws IOException {
-    new JraftMember(arguments[0], arguments[1], Path.of(arguments[2]));
+    new JraftMember(
+        arguments[0], arguments[1], Path.of(arguments[2]), Integer.parseInt(arguments[3]));
     Subprocess.exitWithParent();
   }
 
@@ -108,6 +121,25 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
         entries.done().run(Status.OK());
       }
     }
+  }
+
+  /** Copies the map, and writes it on another thread, as the library's examples advise. */
+  @Override
+  public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+    Map<String, byte[]> copy = new HashMap<>(records);
+    CompletableFuture.runAsync(
+        () -> {
+          try (FileOutputStream file = new FileOutputStream(writer.getPath() + "/records");
+              ObjectOutputStream out = new ObjectOutputStream(new BufferedOutputStream(file))) {
+            out.writeObject(copy);
+            out.flush();
+            file.getFD().sync();
+            writer.addFile("records");
+            done.run(Status.OK());
+          } catch (IOException e) {
+            done.run(new Status(RaftError.EIO, "%s", e));
+          }
+        });
   }
 
   @Override

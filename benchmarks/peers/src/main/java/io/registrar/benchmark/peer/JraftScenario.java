@@ -19,17 +19,18 @@ import java.util.stream.Stream;
 /** Three members of SOFAJRaft: callers in the leader's process, then one in another process. */
 final class JraftScenario {
   private static final int CALL_MILLIS = 10_000;
+  private static final int SNAPSHOT_SECONDS = 10;
   private static final String RATE = "rate ";
 
   private JraftScenario() {}
 
-  static void run(Trial trial) throws Exception {
-    BenchmarkOptions options = trial.options();
+  /** Starts three members, and returns the load on their leader, which has the first port. */
+  private static WriteLoad start(Trial trial, List<Integer> ports, int records, int snapshotSeconds)
+      throws Exception {
     String directory = trial.directory().toString();
     // Its RPC library would log into the user's home directory.
     System.setProperty("logging.path", directory);
     List<String> logging = List.of("-Dlogging.path=" + directory);
-    List<Integer> ports = Loopback.freePorts(3);
     // A member with priority 0 never stands for election.
     List<String> members =
         ports.stream()
@@ -37,21 +38,33 @@ final class JraftScenario {
             .toList();
     String all = String.join(",", members);
     for (String follower : members.subList(1, 3)) {
-      Subprocess.java(logging, JraftMember.class, List.of(follower, all, directory));
+      Subprocess.java(
+          logging, JraftMember.class, List.of(follower, all, directory, "" + snapshotSeconds));
     }
-    JraftMember leader = new JraftMember(members.get(0), all, trial.directory());
+    JraftMember leader = new JraftMember(members.get(0), all, trial.directory(), snapshotSeconds);
     leader.awaitLeading();
 
-    SampleAgents agents = new SampleAgents(options.records);
+    SampleAgents agents = new SampleAgents(records);
     WriteLoad load = new WriteLoad(number -> leader.append(JraftMember.entry(agents, number)), 0);
     load.fill(agents);
-    load.warmUp(2 * options.warmUpSeconds);
+    load.warmUp(2 * trial.options().warmUpSeconds);
+    return load;
+  }
+
+  static void paced(Trial trial) throws Exception {
+    start(trial, Loopback.freePorts(3), SampleAgents.FEW, SNAPSHOT_SECONDS).reportLatencies(trial);
+  }
+
+  static void run(Trial trial) throws Exception {
+    BenchmarkOptions options = trial.options();
+    List<Integer> ports = Loopback.freePorts(3);
+    WriteLoad load = start(trial, ports, options.records, 0);
     SyncBaseline.compare(trial, load);
     load.reportRates(trial, 64, 1000);
 
     Subprocess client =
         Subprocess.java(
-            logging,
+            List.of("-Dlogging.path=" + trial.directory()),
             JraftScenario.class,
             Stream.of(ports.get(0), options.records, options.warmUpSeconds, options.seconds)
                 .map(String::valueOf)

@@ -9,6 +9,14 @@ public final class PeerScenarios {
   private PeerScenarios() {}
 
   public static void main(String[] arguments) throws IOException {
-    Trial.runAndExit(Map.of("etcd", EtcdScenario::run, "jraft", JraftScenario::run), arguments);
+    Trial.runAndExit(
+        Map.of(
+            "etcd",
+            EtcdScenario::run,
+            "jraft",
+            JraftScenario::run,
+            "paced-jraft",
+            JraftScenario::paced),
+        arguments);
   }
 }
