@@ -27,6 +27,7 @@ final class SegmentWriter implements Closeable {
   private ByteBuffer batch = ByteBuffer.allocateDirect(16 << 10);
   private long written;
   private long size;
+  private long syncedSize;
   private int largestRecentBatch;
 
   private SegmentWriter(
@@ -95,13 +96,13 @@ final class SegmentWriter implements Closeable {
   void flush() throws IOException {
     largestRecentBatch = Math.max(largestRecentBatch, batch.position());
     long next = Frame.nextOffset(end());
-    if (next + MARGIN > size) {
-      long wanted = Math.min(next + sizes.aheadBytes(), sizes.segmentBytes());
-      long larger = (Math.max(wanted, next + 2 * MARGIN) + PAGE - 1) / PAGE * PAGE;
-      Zeros.write(file, size, larger, largestRecentBatch);
-      largestRecentBatch = 0;
-      file.sync();
-      size = larger;
+    // Growing before it is necessary lets the batch's own sync make the new size durable.
+    long soon = Math.min(next + 2L * largestRecentBatch, sizes.segmentBytes() - MARGIN);
+    if (Math.max(next, soon) + MARGIN > size) {
+      grow(next);
+    }
+    if (next + MARGIN > syncedSize) {
+      sync();
     }
     batch.flip();
     file.write(batch, written);
@@ -109,8 +110,18 @@ final class SegmentWriter implements Closeable {
     batch.clear();
   }
 
+  private void grow(long next) throws IOException {
+    long ahead = Math.max(sizes.aheadBytes(), 4L * largestRecentBatch);
+    long wanted = Math.max(Math.min(next + ahead, sizes.segmentBytes()), next + 2 * MARGIN);
+    long larger = Math.max(size, (wanted + PAGE - 1) / PAGE * PAGE);
+    Zeros.write(file, size, larger, largestRecentBatch);
+    largestRecentBatch = 0;
+    size = larger;
+  }
+
   void sync() throws IOException {
     file.sync();
+    syncedSize = size;
   }
 
   /**
@@ -124,13 +135,13 @@ final class SegmentWriter implements Closeable {
       file.read(bytes, at);
       file.write(bytes.flip(), at);
     }
-    file.sync();
+    sync();
   }
 
   /** Zeroes everything after the last frame, and syncs. */
   void clearBeyond() throws IOException {
     Zeros.write(file, written, size, 0);
-    file.sync();
+    sync();
   }
 
   /** Writes and syncs the end frame, which records that this segment has a successor. */

@@ -36,6 +36,21 @@ class DiskUseTest {
     }
   }
 
+  @Test
+  void aSegmentGrowsWithoutSyncsOfItsOwn() throws IOException {
+    MemoryDisk disk = new MemoryDisk();
+    SegmentSizes sizes = new SegmentSizes(1 << 20, 4096);
+    try (SegmentedStore store = SegmentedStore.open(disk, SampleRecords.ID, sizes)) {
+      store.append(SampleRecords.founded(), List::of);
+      long before = disk.syncs();
+      for (long position = 1; position <= 200; position++) {
+        store.append(List.of(SampleRecords.learned(position, 1000)), List::of);
+        store.sync();
+      }
+      assertThat(disk.syncs() - before).isEqualTo(200);
+    }
+  }
+
   private static long bytes(MemoryDisk disk) {
     return disk.names().stream().mapToLong(name -> disk.content(name).length).sum();
   }

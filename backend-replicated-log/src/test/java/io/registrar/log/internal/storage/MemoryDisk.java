@@ -28,6 +28,7 @@ final class MemoryDisk implements ReplicaDirectory, Directory {
   private final Map<String, MemoryFile> syncedNames = new HashMap<>();
   private final List<Renaming> waiting = new ArrayList<>();
   private long steps;
+  private long syncs;
   private long powerLossAt = Long.MAX_VALUE;
   private long failureAt = Long.MAX_VALUE;
   private int opened;
@@ -41,6 +42,10 @@ final class MemoryDisk implements ReplicaDirectory, Directory {
   /** This step fails, and changes nothing. */
   void failAt(long step) {
     failureAt = step;
+  }
+
+  long syncs() {
+    return syncs;
   }
 
   long steps() {
@@ -67,6 +72,7 @@ final class MemoryDisk implements ReplicaDirectory, Directory {
 
   void step(String what) throws IOException {
     steps++;
+    syncs += what.equals("sync") ? 1 : 0;
     if (steps >= powerLossAt) {
       throw new PowerLoss();
     }
