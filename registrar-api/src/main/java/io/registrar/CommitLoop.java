@@ -98,7 +98,7 @@ final class CommitLoop implements Runnable {
     lock.lock();
     try {
       while (!isStopped()) { // checked first: every dequeued submission must be answered
-        pending.dequeue(session.shortWait());
+        committer.dequeue();
         if (pending.isEmpty()) {
           return true;
         }

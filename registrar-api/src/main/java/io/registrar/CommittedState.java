@@ -45,7 +45,7 @@ final class CommittedState {
 
   /** An empty batch on top of this state. */
   PendingBatch newBatch() {
-    return new PendingBatch(registry, ring, limits, preferredSize);
+    return new PendingBatch(registry.records(), ring, limits, preferredSize);
   }
 
   /** What the storage has to write for a batch. */

@@ -41,6 +41,7 @@ final class Committer {
   private final CommittedState state;
   private final WatchedSession session;
   private final PendingOperations pending;
+  private final BatchFiller filler;
   private final OutcomeNotifier notifier;
   private final Owner owner;
 
@@ -61,6 +62,7 @@ final class Committer {
     this.state = state;
     this.session = session;
     this.pending = pending;
+    this.filler = new BatchFiller(state, pending, session);
     this.notifier = notifier;
     this.owner = owner;
   }
@@ -69,15 +71,18 @@ final class Committer {
     return termination != null;
   }
 
+  /** Takes the queued submissions for the next round. */
+  void dequeue() {
+    filler.dequeue();
+  }
+
   /** Commits one batch, or confirms leadership if no operation is pending. */
   void round(Clock clock) throws Abandoned {
     if (pending.operations() == 0) {
       confirm();
     } else {
-      commit(clock);
+      commit(clock, true);
     }
-    taken = List.of();
-    sent = false;
   }
 
   /** As {@link #round}, for one operation whose caller is this thread. */
@@ -85,19 +90,19 @@ final class Committer {
     pending.add(List.of(operation));
     notifier.notifyInline(); // the future is unpublished, so it has no callbacks
     try {
-      round(clock);
+      commit(clock, false);
     } finally {
       notifier.notifyAsync();
     }
   }
 
-  private void commit(Clock clock) throws Abandoned {
-    PendingBatch batch = state.newBatch();
+  private void commit(Clock clock, boolean open) throws Abandoned {
+    PendingBatch batch = filler.begin();
     taken = batch.taken();
-    pending.fill(batch, clock);
+    filler.fill(batch, clock, open);
     if (batch.keys() == 0) {
       notifier.answered(batch, state.version(), Optional.empty());
-      taken = List.of();
+      endRound();
       if (pending.hasConfirmations()) { // a steady stream of no-ops must not starve them
         confirm();
       }
@@ -106,12 +111,35 @@ final class Committer {
     Batch changes = state.toCommit(batch);
     sent = true;
     try {
-      committed(batch, session.commit(changes));
+      if (taken.size() < BatchFiller.LARGE || batch.moveCommit() != null) {
+        committed(batch, session.commit(changes));
+      } else {
+        commitAndDecideNext(batch, changes, clock);
+      }
     } catch (LimitExceededException e) {
       splitOrRefuse(e);
     } catch (StorageException e) {
       failed(taken, e);
     }
+    endRound();
+  }
+
+  private void commitAndDecideNext(PendingBatch batch, Batch changes, Clock clock)
+      throws StorageException, Abandoned {
+    BackgroundCommit commit = session.beginCommit(changes);
+    PendingBatch next;
+    try {
+      next = filler.decideDuring(commit, batch, clock);
+    } finally { // an error in a later operation does not make this commit's outcome unknown
+      committed(batch, session.await(commit));
+      endRound();
+    }
+    filler.goOnWith(next);
+  }
+
+  private void endRound() {
+    taken = List.of();
+    sent = false;
   }
 
   private void committed(PendingBatch batch, WatchedSession.Durable commit) {

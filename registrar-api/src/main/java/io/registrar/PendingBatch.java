@@ -2,7 +2,6 @@ package io.registrar;
 
 import io.registrar.record.Agent;
 import io.registrar.record.Records;
-import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.Header;
@@ -38,16 +37,22 @@ final class PendingBatch {
   private final Map<RecordKey, Optional<byte[]>> values = new LinkedHashMap<>();
   private Records records;
   private long countedBytes;
+  private long decidingNanos;
   private int unchanged;
   private int refused;
   private int level;
   private @Nullable MoveCommit moveCommit;
 
-  PendingBatch(Registry base, AuditRing ring, Limits limits, BatchSize usual) {
+  PendingBatch(Records base, AuditRing ring, Limits limits, BatchSize usual) {
     this.limits = limits;
     this.usual = usual;
     this.ring = ring;
-    this.records = base.records();
+    this.records = base;
+  }
+
+  /** An empty batch on top of this one, which is valid only if this one is committed. */
+  PendingBatch following() {
+    return new PendingBatch(records, ring, limits, usual);
   }
 
   /** Whether an operation was added to this batch. */
@@ -59,6 +64,13 @@ final class PendingBatch {
 
   /** Decides an operation on the state so far, and takes it into the batch if it fits. */
   Fit offer(Submission.OfOperation<?> submission, Instant now) {
+    long start = System.nanoTime();
+    Fit fit = moveCommit == null ? decide(submission, now) : Fit.FULL; // a move is the last commit
+    decidingNanos += System.nanoTime() - start;
+    return fit;
+  }
+
+  private Fit decide(Submission.OfOperation<?> submission, Instant now) {
     RegistryEdit edit = new RegistryEdit(records, submission.principal(), now, ring.ages());
     Submission.Decision decision = submission.decide(edit);
     if (decision != Submission.Decision.WRITE) {
@@ -184,6 +196,11 @@ final class PendingBatch {
   /** The history after the batch. */
   AuditRing ring() {
     return ring;
+  }
+
+  /** How long its operations took to decide. */
+  long decidingNanos() {
+    return decidingNanos;
   }
 
   /** How many operations in it change nothing. */

@@ -15,8 +15,7 @@ final class PendingOperations {
   private final List<Submission.OfConfirmation> confirmations = new ArrayList<>();
   private final SubmissionQueue queue;
   private final int capacity;
-  private boolean oneByOne;
-  private int lastBatchSize;
+  private int oneByOne;
   private volatile int leftOver;
 
   PendingOperations(SubmissionQueue queue, int capacity) {
@@ -30,14 +29,25 @@ final class PendingOperations {
   }
 
   /**
-   * Takes what is queued. The callers of one batch submit again almost simultaneously, so it waits
-   * briefly for them: committing the first alone would make every round cost two commits.
+   * Takes what is queued.
+   *
+   * @param held how many unanswered operations are in a batch, which count against the capacity
    */
-  void dequeue(long waitNanos) {
-    if (lastBatchSize > 1 && operations.isEmpty()) {
-      queue.awaitAtLeast(lastBatchSize, waitNanos);
+  void dequeue(int held) {
+    add(queue.drain(capacity - held - operations.size()));
+  }
+
+  /**
+   * Takes the next submission if it is an operation. For use during a commit, which proves nothing
+   * to a confirmation that is asked for after it began.
+   */
+  boolean dequeueOperation(int held) {
+    boolean taken = held + operations.size() < capacity && queue.beginsWithOperation();
+    if (taken) {
+      add(queue.drain(1));
+      leftOver++;
     }
-    add(queue.drain(capacity - operations.size()));
+    return taken;
   }
 
   void add(List<Submission> waiting) {
@@ -63,32 +73,49 @@ final class PendingOperations {
     return operations.size();
   }
 
-  /** How many operations the latest batch had no room for; 0 once the registrar has ended. */
+  /** How many operations wait here for a later commit than the current one. */
   int leftOver() {
     return leftOver;
   }
 
-  /** Moves operations into a batch until it is full; just one after {@link #putBack}. */
-  void fill(PendingBatch batch, Clock clock) {
-    boolean full = false;
-    while (!full && !operations.isEmpty() && !(oneByOne && !batch.taken().isEmpty())) {
-      full = batch.offer(operations.getFirst(), clock.instant()) == PendingBatch.Fit.FULL;
-      if (!full) {
-        operations.removeFirst();
-        full = batch.moveCommit() != null; // a move is the final commit
-      }
+  /**
+   * Moves the first operation into a batch. Returns false if there is none or it does not fit;
+   * after {@link #putBack}, only one fits.
+   */
+  boolean moveFirst(PendingBatch batch, Clock clock) {
+    if (operations.isEmpty()
+        || (oneByOne > 0 && !batch.taken().isEmpty())
+        || batch.offer(operations.getFirst(), clock.instant()) == PendingBatch.Fit.FULL) {
+      return false;
     }
-    oneByOne = oneByOne && !operations.isEmpty();
-    lastBatchSize = batch.taken().size();
+    operations.removeFirst();
+    return true;
+  }
+
+  /** Notes that the batch for the next commit has all its operations. */
+  void filled() {
+    oneByOne = Math.max(0, oneByOne - 1);
     leftOver = operations.size();
   }
 
-  /** Requeues operations at the front, and commits one at a time until none is pending. */
-  void putBack(List<Submission.OfOperation<?>> taken) {
+  /** Removes the first operations, which a batch has already. */
+  void remove(int count) {
+    for (int i = 0; i < count; i++) {
+      operations.removeFirst();
+    }
+  }
+
+  /** Requeues operations at the front. */
+  void restore(List<Submission.OfOperation<?>> taken) {
     for (int i = taken.size() - 1; i >= 0; i--) {
       operations.addFirst(taken.get(i));
     }
-    oneByOne = true;
+  }
+
+  /** Requeues operations at the front, to be committed one at a time. */
+  void putBack(List<Submission.OfOperation<?>> taken) {
+    restore(taken);
+    oneByOne = taken.size();
   }
 
   List<Submission.OfConfirmation> takeConfirmations() {

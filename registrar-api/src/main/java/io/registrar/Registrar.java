@@ -43,7 +43,7 @@ import java.util.function.Consumer;
  * #terminated} completes, and the master should restart.
  *
  * <p>Operations wait in a bounded queue while a commit is in flight; all of them go into the next
- * commit (group commit), which is split only where the storage's limits demand it. A commit carries
+ * commit (group commit), unless they are hundreds or exceed the storage's limits. A commit carries
  * the records that changed, so its size does not grow with the registry.
  *
  * <p>All methods may be called by any thread. Callbacks on the returned futures run on the

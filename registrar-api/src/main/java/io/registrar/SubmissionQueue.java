@@ -74,6 +74,11 @@ final class SubmissionQueue {
     }
   }
 
+  /** Whether the first submission is an operation. */
+  boolean beginsWithOperation() {
+    return waiting.peek() instanceof Submission.OfOperation<?>;
+  }
+
   /** Removes all submissions, in order. */
   List<Submission> drain() {
     return drain(Integer.MAX_VALUE);

@@ -1,11 +1,14 @@
 package io.registrar;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Patience;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ final class WatchedSession implements AutoCloseable {
   private final Duration overdueAfter;
   private final Patience patience;
   private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
+  private final ExecutorService background =
+      Executors.newSingleThreadExecutor(Daemons.named("registrar-commit"));
+  private volatile long lastCommitNanos;
 
   /** The timer has given up on the call, and answers all callers itself. */
   static final class Abandoned extends Exception {
@@ -49,19 +55,42 @@ final class WatchedSession implements AutoCloseable {
     this.timeout = timeout;
     this.overdueAfter = timeout.plus(GRACE);
     this.patience = patience;
+    background.execute(() -> {}); // starts it now: later the system may have no thread to give
   }
 
   Durable commit(Batch batch) throws StorageException, Abandoned {
     Call call = begin(true);
-    long version;
     try {
-      version = SharedArrays.commit(session, batch, timeout);
+      return timed(batch);
     } finally {
       end(call);
     }
-    Duration took = call.age();
-    patience.took(took.toNanos());
-    return new Durable(version, took);
+  }
+
+  /** Begins a commit on another thread. The timer can abandon it only during {@link #await}. */
+  BackgroundCommit beginCommit(Batch batch) {
+    BackgroundCommit commit = new BackgroundCommit(() -> timed(batch), timeout);
+    background.execute(commit);
+    return commit;
+  }
+
+  Durable await(BackgroundCommit commit) throws StorageException, Abandoned {
+    Call call = new Call(true, commit.startNanos());
+    inFlight.set(call);
+    try {
+      return commit.await();
+    } finally {
+      end(call);
+    }
+  }
+
+  private Durable timed(Batch batch) throws StorageException {
+    long start = System.nanoTime();
+    long version = SharedArrays.commit(session, batch, timeout);
+    long took = System.nanoTime() - start;
+    patience.took(took);
+    lastCommitNanos = took;
+    return new Durable(version, Duration.ofNanos(took));
   }
 
   void confirm() throws StorageException, Abandoned {
@@ -99,8 +128,14 @@ final class WatchedSession implements AutoCloseable {
     return patience.moment();
   }
 
+  /** How long the latest successful commit took; 0 before the first. */
+  long lastCommitNanos() {
+    return lastCommitNanos;
+  }
+
   @Override
   public void close() {
+    background.shutdown();
     session.close();
   }
 
