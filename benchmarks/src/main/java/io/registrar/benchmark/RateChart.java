@@ -16,7 +16,7 @@ final class RateChart {
           new Bar("log3", "Registrar", "#1f5fc4"),
           new Bar("jraft", "SOFAJRaft", "#7d8590"),
           new Bar("etcd", "etcd, over gRPC", "#b7bec7"));
-  private static final double PIXELS_PER_WRITE = 0.005;
+  private static final int LONGEST_BAR = 500;
 
   private record Bar(String scenario, String label, String colour) {}
 
@@ -24,6 +24,12 @@ final class RateChart {
 
   static void write(Map<String, Double> figures, Path file) throws IOException {
     StringBuilder body = new StringBuilder();
+    double most =
+        figures.entrySet().stream()
+            .filter(it -> it.getKey().matches("(slow-)?(log3|jraft|etcd)\\.rate\\d+"))
+            .mapToDouble(Map.Entry::getValue)
+            .max()
+            .orElse(1);
     int y = 4;
     for (String disk : List.of("", "slow-")) {
       for (int callers : List.of(64, 1000)) {
@@ -37,7 +43,7 @@ final class RateChart {
           Double rate = figures.get(disk + bar.scenario + ".rate" + callers);
           if (rate != null) {
             y += 20;
-            double width = rate * PIXELS_PER_WRITE;
+            double width = LONGEST_BAR * rate / most;
             body.append(svg("<text x='10' y='%d'>%s</text>", y, bar.label));
             body.append(
                 svg(

@@ -42,7 +42,7 @@ public final class BenchmarkOptions {
 
   @Option(
       names = "--slow_sync_micros",
-      description = "What each sync takes longer in the scenarios slow-NAME, which need cc.")
+      description = "The delay added to each sync in the scenarios slow-*, which need cc.")
   public int slowSyncMicros = 2000;
 
   @Option(names = "--starts", description = "Process starts of which the median is taken.")

@@ -49,6 +49,7 @@ final class LogScenarios {
       load.reportRates(trial, callers);
       trial.report("chained" + callers, load.chainedRate(callers, options.seconds));
     }
+    UseScenario.reportHeap(trial);
   }
 
   static void paced(Trial trial) throws Exception {

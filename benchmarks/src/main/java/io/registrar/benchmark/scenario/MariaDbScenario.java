@@ -5,7 +5,6 @@ import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.benchmark.harness.WriteLoad;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -13,7 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,12 +24,10 @@ final class MariaDbScenario {
   private MariaDbScenario() {}
 
   static void run(Trial trial) throws Exception {
-    String url = startServer(trial);
+    StoreLocation location = StoreLocation.mariaDb(trial);
+    UseScenario.run(trial, location);
+    String url = Objects.requireNonNull(location.options().get("jdbc_url"));
     SampleAgents agents = new SampleAgents(trial.options().records);
-    StoreLocation location = new StoreLocation("jdbc", trial.directory(), Map.of("jdbc_url", url));
-    WriteLoad load = new RegistrarTarget(RegistrarTarget.recover(location), agents).filled();
-    load.warmUp(trial.options().warmUpSeconds);
-    load.reportRates(trial, 1, 64);
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute("create table bare (id varbinary(64) primary key, value blob)");
@@ -70,7 +67,7 @@ final class MariaDbScenario {
   }
 
   /** Starts the installed MariaDB with fresh data and default settings; returns its URL. */
-  private static String startServer(Trial trial) throws Exception {
+  static String startServer(Trial trial) throws Exception {
     String data = "--datadir=" + trial.directory().resolve("mariadb");
     String user = "--user=" + System.getProperty("user.name");
     int status =

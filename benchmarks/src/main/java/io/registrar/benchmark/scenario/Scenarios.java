@@ -44,8 +44,6 @@ public final class Scenarios {
           Map.entry(
               "use-leveldb",
               trial -> UseScenario.run(trial, StoreLocation.levelDb(trial.directory()))),
-          Map.entry(
-              "use-log", trial -> UseScenario.run(trial, StoreLocation.log(trial.directory()))),
           Map.entry("use-jdbc", trial -> UseScenario.run(trial, StoreLocation.jdbc(trial))),
           Map.entry(
               "use-zookeeper", trial -> UseScenario.run(trial, StoreLocation.zooKeeper(trial))),
@@ -63,6 +61,11 @@ public final class Scenarios {
           Map.entry(
               "standby-zookeeper",
               trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.zooKeeper(trial)))),
+          Map.entry(
+              "start-mariadb", trial -> StartScenario.run(trial, StoreLocation.mariaDb(trial))),
+          Map.entry(
+              "standby-mariadb",
+              trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.mariaDb(trial)))),
           Map.entry("mariadb", MariaDbScenario::run),
           Map.entry("socket", SocketScenario::run),
           Map.entry("masters", HttpScenario::run));

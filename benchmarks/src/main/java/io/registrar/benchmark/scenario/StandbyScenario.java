@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** How soon a standby's listener sees a change, and how soon a standby takes over. */
 final class StandbyScenario {
@@ -31,7 +32,8 @@ final class StandbyScenario {
       scenario.masters.add(scenario.start(location));
     }
     scenario.measureLag();
-    scenario.measureTakeover();
+    scenario.measureTakeover("takeover", ProcessHandle::destroy);
+    scenario.measureTakeover("failover", ProcessHandle::destroyForcibly);
   }
 
   private void measureLag() throws Exception {
@@ -49,18 +51,18 @@ final class StandbyScenario {
     trial.report("lag", ask(standby, "lag 0.5"));
   }
 
-  private void measureTakeover() throws Exception {
+  private void measureTakeover(String figure, Consumer<ProcessHandle> signal) throws Exception {
     Measurements takeovers = new Measurements();
     for (int round = 0; round < trial.options().starts; round++) {
       int leader = awaitLeader(-1);
       change(leader, RATE, RATE);
       long signalled = System.nanoTime();
-      masters.get(leader).process().toHandle().destroy();
+      signal.accept(masters.get(leader).process().toHandle());
       takeovers.add((ask(masters.get(awaitLeader(leader)), "led") - signalled) / 1e9);
       masters.get(leader).process().waitFor();
       masters.set(leader, start(locations.get(leader)));
     }
-    trial.report("takeover", takeovers.median());
+    trial.report(figure, takeovers.median());
   }
 
   /** Has the leader make changes, and waits until every listener has seen them. */

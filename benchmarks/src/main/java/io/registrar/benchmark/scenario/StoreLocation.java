@@ -36,6 +36,12 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
     return new StoreLocation("zookeeper", trial.directory(), Map.of("zk", url));
   }
 
+  /** Starts a server for it. */
+  static StoreLocation mariaDb(Trial trial) throws Exception {
+    return new StoreLocation(
+        "jdbc", trial.directory(), Map.of("jdbc_url", MariaDbScenario.startServer(trial)));
+  }
+
   /** The members of one log, one for each port. */
   static List<StoreLocation> members(Trial trial, List<Integer> ports) {
     StringJoiner all = new StringJoiner(",");

@@ -4,6 +4,7 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
 /** What an embedder can expect of one storage: latency, rate and heap. */
@@ -15,7 +16,11 @@ final class UseScenario {
     WriteLoad load = new RegistrarTarget(RegistrarTarget.recover(location), agents).filled();
     load.warmUp(trial.options().warmUpSeconds);
     SyncBaseline.compare(trial, load);
-    load.reportRates(trial, 64);
+    load.reportRates(trial, 1, 64);
+    reportHeap(trial);
+  }
+
+  static void reportHeap(Trial trial) throws IOException {
     System.gc();
     trial.report("heap", ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6);
   }
