@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * Draws the write rates of three members beside those of the peers, as far as they were measured.
@@ -18,18 +19,20 @@ final class RateChart {
           new Bar("etcd", "etcd, over gRPC", "#b7bec7"));
   private static final int LONGEST_BAR = 500;
 
-  private record Bar(String scenario, String label, String colour) {}
+  private record Bar(String system, String label, String colour) {}
 
   private RateChart() {}
 
   static void write(Map<String, Double> figures, Path file) throws IOException {
-    StringBuilder body = new StringBuilder();
-    double most =
+    OptionalDouble most =
         figures.entrySet().stream()
-            .filter(it -> it.getKey().matches("(slow-)?(log3|jraft|etcd)\\.rate\\d+"))
+            .filter(it -> it.getKey().contains("turns."))
             .mapToDouble(Map.Entry::getValue)
-            .max()
-            .orElse(1);
+            .max();
+    if (most.isEmpty()) {
+      return;
+    }
+    StringBuilder body = new StringBuilder();
     int y = 4;
     for (String disk : List.of("", "slow-")) {
       for (int callers : List.of(64, 1000)) {
@@ -40,10 +43,10 @@ final class RateChart {
                 "<text x='10' y='%d' font-weight='bold'>%s sync, %,d callers: writes a second</text>",
                 y, title, callers));
         for (Bar bar : BARS) {
-          Double rate = figures.get(disk + bar.scenario + ".rate" + callers);
+          Double rate = figures.get(disk + "turns." + bar.system + "-rate" + callers);
           if (rate != null) {
             y += 20;
-            double width = LONGEST_BAR * rate / most;
+            double width = LONGEST_BAR * rate / most.getAsDouble();
             body.append(svg("<text x='10' y='%d'>%s</text>", y, bar.label));
             body.append(
                 svg(

@@ -108,7 +108,7 @@ final class ScenarioRunner {
     String log = "benchmarks/target/" + scenario + ".log";
     try {
       ProcessBuilder builder = new ProcessBuilder(command);
-      if (scenario.startsWith(SLOW)) {
+      if (options.slowSync || scenario.startsWith(SLOW)) {
         builder.environment().put("LD_PRELOAD", compileSlowSync(directory));
       }
       Process process =

@@ -41,8 +41,11 @@ public final class BenchmarkOptions {
   public double pacedSeconds = 20;
 
   @Option(
-      names = "--slow_sync_micros",
-      description = "The delay added to each sync in the scenarios slow-*, which need cc.")
+      names = "--slow_sync",
+      description = "Delays the syncs of every scenario but etcd's, not only of slow-*.")
+  public boolean slowSync;
+
+  @Option(names = "--slow_sync_micros", description = "What a slow sync takes longer; needs cc.")
   public int slowSyncMicros = 2000;
 
   @Option(names = "--starts", description = "Process starts of which the median is taken.")
@@ -51,7 +54,7 @@ public final class BenchmarkOptions {
   @Option(
       names = "--timeout_seconds",
       description = "Limit for one scenario, on top of --disk_seconds.")
-  public int timeoutSeconds = 240;
+  public int timeoutSeconds = 400;
 
   @Option(names = "--directory", description = "A directory on the disk to measure.")
   public Path directory = Path.of(System.getProperty("java.io.tmpdir"));

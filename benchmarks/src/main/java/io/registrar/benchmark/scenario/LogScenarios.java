@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Callers in the leader of a replicated log. Each follower is a process that only replicates. */
-final class LogScenarios {
+public final class LogScenarios {
   private static final int DISK_RATE = 6300;
   private static final int DISK_CALLERS = 63;
 
@@ -39,10 +39,16 @@ final class LogScenarios {
     load = new RegistrarTarget(registrar, new SampleAgents(agents)).filled();
   }
 
+  /** Starts the members, and returns the load on their leader after its warm-up. */
+  public static WriteLoad start(Trial trial, int size, int agents) throws Exception {
+    WriteLoad load = new LogScenarios(trial, size, agents).load;
+    load.warmUp(trial.options().warmUpSeconds * (size == 1 ? 1 : 2));
+    return load;
+  }
+
   static void callers(Trial trial, int size) throws Exception {
     BenchmarkOptions options = trial.options();
-    WriteLoad load = new LogScenarios(trial, size, options.records).load;
-    load.warmUp(options.warmUpSeconds * (size == 1 ? 1 : 2));
+    WriteLoad load = start(trial, size, options.records);
     SyncBaseline.compare(trial, load);
     load.reportRates(trial, 1);
     for (int callers : List.of(64, 1000)) {
@@ -53,9 +59,7 @@ final class LogScenarios {
   }
 
   static void paced(Trial trial) throws Exception {
-    WriteLoad load = new LogScenarios(trial, 3, SampleAgents.FEW).load;
-    load.warmUp(2 * trial.options().warmUpSeconds);
-    load.reportLatencies(trial);
+    start(trial, 3, SampleAgents.FEW).reportLatencies(trial);
   }
 
   /** Measured at a follower, because the leader's counter includes the entries that it sends. */

@@ -4,8 +4,8 @@ package io.registrar.log.internal.storage;
  * The sizes of segment files.
  *
  * @param segmentBytes the size at which a new file is started; one batch may exceed it
- * @param aheadBytes how far a file is pre-filled with zeros; syncing existing blocks costs about
- *     half as much as syncing a growing file
+ * @param aheadBytes how far a file is pre-filled with zeros, at least; syncing existing blocks
+ *     costs about half as much as syncing a growing file
  */
 public record SegmentSizes(int segmentBytes, int aheadBytes) {
   /** Files of 16 MiB, pre-filled 1 MiB at a time. */

@@ -23,22 +23,26 @@ final class EtcdScenario {
   private EtcdScenario() {}
 
   static void run(Trial trial) throws Exception {
+    WriteLoad load = start(trial);
+    SyncBaseline.compare(trial, load);
+    load.reportRates(trial, 1, 64, 1000);
+  }
+
+  /** Returns the load after its warm-up. The client stays open until the process ends. */
+  static WriteLoad start(Trial trial) throws Exception {
     int leader = Loopback.awaitAny(startMembers(trial), EtcdScenario::requireLeader);
     SampleAgents agents = new SampleAgents(trial.options().records);
-    try (Client client = Client.builder().endpoints(url(leader)).build()) {
-      KV store = client.getKVClient();
-      WriteLoad load =
-          new WriteLoad(
-              number ->
-                  store.put(
-                      ByteSequence.from(agents.id(number), UTF_8),
-                      ByteSequence.from(agents.value(number))),
-              0);
-      load.fill(agents);
-      load.warmUp(2 * trial.options().warmUpSeconds);
-      SyncBaseline.compare(trial, load);
-      load.reportRates(trial, 1, 64, 1000);
-    }
+    KV store = Client.builder().endpoints(url(leader)).build().getKVClient();
+    WriteLoad load =
+        new WriteLoad(
+            number ->
+                store.put(
+                    ByteSequence.from(agents.id(number), UTF_8),
+                    ByteSequence.from(agents.value(number))),
+            0);
+    load.fill(agents);
+    load.warmUp(2 * trial.options().warmUpSeconds);
+    return load;
   }
 
   /** Returns the ports for clients. */

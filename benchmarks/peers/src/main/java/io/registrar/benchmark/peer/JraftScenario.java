@@ -25,7 +25,7 @@ final class JraftScenario {
   private JraftScenario() {}
 
   /** Starts three members, and returns the load on their leader, which has the first port. */
-  private static WriteLoad start(Trial trial, List<Integer> ports, int records, int snapshotSeconds)
+  static WriteLoad start(Trial trial, List<Integer> ports, int records, int snapshotSeconds)
       throws Exception {
     String directory = trial.directory().toString();
     // Its RPC library would log into the user's home directory.

@@ -16,7 +16,9 @@ public final class PeerScenarios {
             "jraft",
             JraftScenario::run,
             "paced-jraft",
-            JraftScenario::paced),
+            JraftScenario::paced,
+            "turns",
+            TurnsScenario::run),
         arguments);
   }
 }
