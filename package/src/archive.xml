@@ -80,6 +80,7 @@
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
         <include>docs/*.md</include>
+        <include>docs/*.svg</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
