@@ -93,6 +93,11 @@ final class RehearsalCluster {
     assertThat(command.exitValue()).as("%s%n%s", line, Files.readString(pod.log())).isZero();
   }
 
+  /** Whether the pod's name resolves to it; it can be ready before that. */
+  boolean isPublished(RehearsalPod pod) {
+    return pod.sandbox.address().equals(addresses.get(pod.name));
+  }
+
   void untilAllAreReady() {
     until("all pods are ready", () -> pods.values().stream().allMatch(RehearsalPod::isReady));
   }
