@@ -103,6 +103,7 @@ class KubernetesRehearsalTest {
       }
     }
     cluster.until("the restored master is ready", cluster.pod(1)::isReady);
+    cluster.until("it leads", () -> Files.readString(cluster.pod(1).log()).contains(" leads at "));
     cluster.until("its name resolves", () -> cluster.isPublished(cluster.pod(1)));
     for (int n : List.of(2, 3)) {
       administer("member add " + n + "@registrar-" + n + ".registrar-pods:5051");
