@@ -46,9 +46,18 @@ final class Campaign implements AutoCloseable {
   private final Random random;
   private Duration longestWait = Duration.ZERO;
 
-  /** In the lists, what is named twice comes twice as often. */
+  /**
+   * In the lists, what is named twice comes twice as often.
+   *
+   * @param pace multiplies the clients' bursts and the operator's commands
+   */
   record Plan(
-      Engine engine, long seed, Duration length, List<Fault> faults, List<Operator.Act> acts) {}
+      Engine engine,
+      long seed,
+      Duration length,
+      List<Fault> faults,
+      List<Operator.Act> acts,
+      int pace) {}
 
   Campaign(Plan plan, Path home) throws IOException, SQLException {
     this.plan = plan;
@@ -58,7 +67,7 @@ final class Campaign implements AutoCloseable {
     cluster = new Cluster(plan.engine(), home, history, this::hear);
     moves = new Moves(cluster, home, schedule);
     operator = new Operator(cluster, home, history, schedule, moves);
-    clients = new Clients(cluster, random.nextLong());
+    clients = new Clients(cluster, random.nextLong(), plan.pace());
   }
 
   private void hear(String event) {
@@ -135,9 +144,19 @@ final class Campaign implements AutoCloseable {
       // Of three, not the first, whose process may have to live on.
       Master any =
           cluster.masters().get(Math.max(0, cluster.masters().size() - 1 - random.nextInt(2)));
-      CompletableFuture<Void> acted =
-          schedule.after(random.nextInt(4_000), () -> operator.act(act, any));
-      nemesis.storm().join();
+      CompletableFuture<Void> storm = nemesis.storm();
+      Schedule.Task first = () -> operator.act(act, any);
+      Schedule.Task again =
+          () -> {
+            if (!storm.isDone()) {
+              first.run();
+            }
+          };
+      CompletableFuture<Void> acted = schedule.after(random.nextInt(4_000), first);
+      for (int i = 1; i < plan.pace(); i++) {
+        acted = acted.thenCompose(done -> schedule.after(storm.isDone() ? 0 : 300, again));
+      }
+      storm.join();
       await("the operator's command ends", acted::isDone);
       schedule.note("a master must lead now");
       long healed = System.nanoTime();

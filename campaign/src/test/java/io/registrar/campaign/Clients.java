@@ -19,11 +19,13 @@ final class Clients {
 
   private final Cluster cluster;
   private final Random random;
+  private final int pace;
   private final long[] lastSent = new long[CELLS];
   private long number;
   private boolean resting;
 
-  Clients(Cluster cluster, long seed) {
+  Clients(Cluster cluster, long seed, int pace) {
+    this.pace = pace;
     this.cluster = cluster;
     this.random = new Random(seed);
   }
@@ -34,7 +36,7 @@ final class Clients {
       if (random.nextInt(10) == 0) {
         master.conversation().ifPresent(Conversation::read);
       }
-      if (master.leads() && random.nextInt(150) == 0) {
+      if (master.leads() && random.nextInt(150) < pace) {
         burst(master);
       } else if (!resting && (master.leads() || random.nextInt(20) == 0)) {
         send(master, 1, 100);

@@ -34,7 +34,8 @@ class FaultCampaignTest {
             Long.getLong("campaign.seed", new Random().nextInt(1_000_000_000)),
             Duration.ofSeconds(Long.getLong("campaign.seconds", 60)),
             chosen("campaign.faults", Fault.class),
-            chosen("campaign.acts", Operator.Act.class));
+            chosen("campaign.acts", Operator.Act.class),
+            Integer.getInteger("campaign.pace", 1));
     Path home = Files.createTempDirectory("registrar-campaign-").toRealPath();
     // A server may run as another user.
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));

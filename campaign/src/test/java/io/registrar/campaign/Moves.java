@@ -50,6 +50,9 @@ final class Moves {
   }
 
   synchronized void begin(Master leader, String port) throws IOException {
+    if (hasLeft) {
+      return; // the last move must be finished first
+    }
     mover = Optional.of(leader);
     attempts++;
     if (migrate(port, "--keep_leading")) {

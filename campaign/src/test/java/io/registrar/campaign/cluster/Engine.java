@@ -14,7 +14,8 @@ public enum Engine {
   MARIADB(3, 1200),
   MYSQL(3, 600),
   ZOOKEEPER(3, 300),
-  LEVELDB(1, 1200);
+  LEVELDB(1, 1200),
+  IMPATIENT(1, 50);
 
   private final int masters;
   private final int bearableSyncMillis;
@@ -40,6 +41,7 @@ public enum Engine {
       case MARIADB, MYSQL ->
           new SqlSite(home, masters, MySqlServer.startNew(MySqlServer.Flavour.valueOf(name())));
       case ZOOKEEPER -> new ZooKeeperSite(home, masters);
+      case IMPATIENT -> new ImpatientSite(masters);
       case LEVELDB ->
           new Site() {
             @Override

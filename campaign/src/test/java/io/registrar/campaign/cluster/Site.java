@@ -42,7 +42,11 @@ public abstract class Site implements AutoCloseable {
         .toList();
   }
 
-  /** Gives each of the other masters a link of its own to a machine's port. */
+  /**
+   * Gives each of the other masters a link of its own to a port.
+   *
+   * @param to whose port it is; null for the campaign's own
+   */
   void link(List<Master> masters, Machine to, int port) {
     try {
       for (Machine from : masters.stream().map(Master::machine).filter(it -> it != to).toList()) {
