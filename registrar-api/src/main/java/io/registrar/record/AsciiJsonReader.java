@@ -1,6 +1,5 @@
 package io.registrar.record;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -102,12 +101,8 @@ final class AsciiJsonReader {
     }
     expect('Z');
     expect('"');
-    try {
-      return LocalDateTime.of(year, month, day, hour, minute, second, nanos)
-          .toInstant(ZoneOffset.UTC);
-    } catch (DateTimeException e) {
-      throw new UnusualJsonException();
-    }
+    return LocalDateTime.of(year, month, day, hour, minute, second, nanos)
+        .toInstant(ZoneOffset.UTC);
   }
 
   private int digitsAfter(char separator, int count) throws UnusualJsonException {

@@ -14,33 +14,35 @@ import org.jspecify.annotations.Nullable;
  * The keys on which two sets of records differ, in order. Walks both side by side, and skips the
  * nodes that they share.
  */
-final class DifferingKeys implements Iterator<RecordKey> {
+final class DifferingKeys<E extends TreeEntry> implements Iterator<RecordKey> {
   // The nodes and entries that are still to be compared, in order.
   private final Deque<Object> left = new ArrayDeque<>();
   private final Deque<Object> right = new ArrayDeque<>();
-  private final BiPredicate<RecordEntry, RecordEntry> same;
+  private final BiPredicate<E, E> same;
   private @Nullable RecordKey found;
 
-  /** Takes the trees of each side in the order of their kinds. None may be empty. */
-  DifferingKeys(Collection<EntryTree> leftKinds, Collection<EntryTree> rightKinds) {
-    this.same = RecordEntry::isSame;
-    leftKinds.forEach(tree -> left.add(tree.root()));
-    rightKinds.forEach(tree -> right.add(tree.root()));
-  }
-
   /**
-   * Compares two trees of one kind, which may be empty.
+   * Takes the trees of each side in the order of their kinds.
    *
    * @param same judges two distinct entries of one key
    */
   DifferingKeys(
-      EntryNode leftRoot, EntryNode rightRoot, BiPredicate<RecordEntry, RecordEntry> same) {
+      Collection<EntryTree<E>> ours, Collection<EntryTree<E>> theirs, BiPredicate<E, E> same) {
     this.same = same;
-    if (leftRoot.width() > 0) {
-      left.add(leftRoot);
-    }
-    if (rightRoot.width() > 0) {
-      right.add(rightRoot);
+    ours.forEach(tree -> add(left, tree.root()));
+    theirs.forEach(tree -> add(right, tree.root()));
+  }
+
+  /** Compares two trees of one kind, in which distinct entries always differ. */
+  DifferingKeys(EntryNode leftRoot, EntryNode rightRoot) {
+    this.same = (one, other) -> false;
+    add(left, leftRoot);
+    add(right, rightRoot);
+  }
+
+  private static void add(Deque<Object> side, EntryNode root) {
+    if (root.width() > 0) {
+      side.add(root);
     }
   }
 
@@ -91,11 +93,12 @@ final class DifferingKeys implements Iterator<RecordKey> {
       }
       return null;
     }
-    return ((RecordEntry) next).key();
+    return ((TreeEntry) next).key();
   }
 
-  private static RecordEntry first(Object slot) {
-    return slot instanceof EntryNode node ? first(node.slot(0)) : (RecordEntry) slot;
+  @SuppressWarnings("unchecked") // a tree holds entries of one class
+  private E first(Object slot) {
+    return slot instanceof EntryNode node ? first(node.slot(0)) : (E) slot;
   }
 
   private static int height(Object slot) {

@@ -5,17 +5,17 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /** The entries below a node whose ids come after a text, in order. */
-final class EntryCursor implements Iterator<RecordEntry> {
+final class EntryCursor<E extends TreeEntry> implements Iterator<E> {
   private final EntryNode node;
   private int index;
-  private Iterator<RecordEntry> below = Collections.emptyIterator();
+  private Iterator<E> below = Collections.emptyIterator();
 
   EntryCursor(EntryNode node, String after) {
     this.node = node;
     if (node.width() > 0) {
       index = node.floor(after);
       if (node.slot(index) instanceof EntryNode child) {
-        below = new EntryCursor(child, after);
+        below = new EntryCursor<>(child, after);
         index++;
       } else if (node.compare(after, index) >= 0) {
         index++;
@@ -29,7 +29,8 @@ final class EntryCursor implements Iterator<RecordEntry> {
   }
 
   @Override
-  public RecordEntry next() {
+  @SuppressWarnings("unchecked") // a tree holds entries of one class
+  public E next() {
     if (below.hasNext()) {
       return below.next();
     }
@@ -38,9 +39,9 @@ final class EntryCursor implements Iterator<RecordEntry> {
     }
     Object slot = node.slot(index++);
     if (slot instanceof EntryNode child) {
-      below = new EntryCursor(child, "");
+      below = new EntryCursor<>(child, "");
       return below.next();
     }
-    return (RecordEntry) slot;
+    return (E) slot;
   }
 }

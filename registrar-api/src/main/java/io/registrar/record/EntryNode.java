@@ -124,7 +124,7 @@ final class EntryNode {
   private static String idOf(Object slot) {
     return slot instanceof EntryNode node
         ? node.ids.substring(0, node.starts[1])
-        : ((RecordEntry) slot).key().id();
+        : ((TreeEntry) slot).key().id();
   }
 
   /** Surrogates stand for code points above all other characters. */

@@ -20,7 +20,7 @@ final class EntryOrder {
    *
    * @throws IllegalArgumentException if an id occurs twice
    */
-  static void sort(List<RecordEntry> entries) {
+  static void sort(List<? extends TreeEntry> entries) {
     if (firstOutOfOrder(entries) == null) {
       return;
     }
@@ -41,8 +41,9 @@ final class EntryOrder {
   }
 
   /** Returns the ranks in the entries' new order. */
-  private static long[] sortByRank(List<RecordEntry> entries) {
-    RecordEntry[] unsorted = entries.toArray(new RecordEntry[0]);
+  private static <E extends TreeEntry> long[] sortByRank(List<E> entries) {
+    @SuppressWarnings("unchecked") // the array does not leave this class
+    E[] unsorted = (E[]) entries.toArray(new TreeEntry[0]);
     int indexBits = Integer.SIZE - Integer.numberOfLeadingZeros(unsorted.length);
     int from = commonPrefix(unsorted);
     int to = from + (Long.SIZE - 1 - indexBits) / CHARACTER_BITS;
@@ -58,15 +59,15 @@ final class EntryOrder {
     return numbers;
   }
 
-  private static void sortByComparing(List<RecordEntry> entries) {
+  private static void sortByComparing(List<? extends TreeEntry> entries) {
     entries.sort(EntryOrder::compare);
-    RecordEntry repeated = firstOutOfOrder(entries);
+    TreeEntry repeated = firstOutOfOrder(entries);
     if (repeated != null) {
       throw new IllegalArgumentException("the record " + repeated.key() + " occurs twice");
     }
   }
 
-  private static @Nullable RecordEntry firstOutOfOrder(List<RecordEntry> entries) {
+  private static @Nullable TreeEntry firstOutOfOrder(List<? extends TreeEntry> entries) {
     for (int i = 1; i < entries.size(); i++) {
       if (compare(entries.get(i - 1), entries.get(i)) >= 0) {
         return entries.get(i);
@@ -75,13 +76,13 @@ final class EntryOrder {
     return null;
   }
 
-  private static int compare(RecordEntry left, RecordEntry right) {
+  private static int compare(TreeEntry left, TreeEntry right) {
     return RecordKey.compareIds(left.key().id(), right.key().id());
   }
 
-  private static int commonPrefix(RecordEntry[] entries) {
+  private static int commonPrefix(TreeEntry[] entries) {
     String prefix = entries[0].key().id();
-    for (RecordEntry entry : entries) {
+    for (TreeEntry entry : entries) {
       while (!entry.key().id().startsWith(prefix)) {
         prefix = prefix.substring(0, prefix.length() - 1);
       }

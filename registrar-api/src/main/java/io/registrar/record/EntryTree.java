@@ -1,6 +1,7 @@
 package io.registrar.record;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Spliterator;
@@ -16,17 +17,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Empty nodes are removed, and sparse ones are not merged. Only a split adds a level, so the
  * height stays logarithmic in the number of insertions since the tree was loaded.
  */
-final class EntryTree implements Iterable<RecordEntry> {
-  static final EntryTree EMPTY = new EntryTree(EntryNode.of(List.of()), 0, new IndexTables());
-
+final class EntryTree<E extends TreeEntry> implements Iterable<E> {
   private static final int MAX_WIDTH = 32;
 
   private final EntryNode root;
   private final int size;
-  private final IndexTables relatedTables;
-  private volatile @Nullable IndexTables ownTables;
+  private final TreeIndex.Tables<E> relatedTables;
+  private volatile TreeIndex.@Nullable Tables<E> ownTables;
 
-  private EntryTree(EntryNode root, int size, IndexTables relatedTables) {
+  private EntryTree(EntryNode root, int size, TreeIndex.Tables<E> relatedTables) {
     this.relatedTables = relatedTables;
     this.root = root;
     this.size = size;
@@ -37,7 +36,7 @@ final class EntryTree implements Iterable<RecordEntry> {
    *
    * @throws IllegalArgumentException if an id comes twice
    */
-  static EntryTree of(List<RecordEntry> entries) {
+  static <E extends TreeEntry> EntryTree<E> of(List<E> entries) {
     EntryOrder.sort(entries);
     List<?> level = entries;
     while (level.size() > MAX_WIDTH) {
@@ -47,7 +46,7 @@ final class EntryTree implements Iterable<RecordEntry> {
       }
       level = above;
     }
-    return new EntryTree(EntryNode.of(level), entries.size(), new IndexTables());
+    return new EntryTree<>(EntryNode.of(level), entries.size(), new TreeIndex.Tables<>());
   }
 
   int size() {
@@ -59,49 +58,50 @@ final class EntryTree implements Iterable<RecordEntry> {
   }
 
   /** The tables of exactly this tree. A race may lose one, which is then derived again. */
-  IndexTables ownTables() {
-    IndexTables own = ownTables;
+  TreeIndex.Tables<E> ownTables() {
+    TreeIndex.Tables<E> own = ownTables;
     if (own == null) {
-      own = new IndexTables();
+      own = new TreeIndex.Tables<>();
       ownTables = own;
     }
     return own;
   }
 
   /** The latest tables of any tree that shares nodes with this one. */
-  IndexTables relatedTables() {
+  TreeIndex.Tables<E> relatedTables() {
     return relatedTables;
   }
 
-  @Nullable RecordEntry get(String id) {
+  @Nullable E get(String id) {
     return size == 0 ? null : find(root, id);
   }
 
   /** The entry below a node that is not empty. */
-  static @Nullable RecordEntry find(EntryNode root, String id) {
+  @SuppressWarnings("unchecked") // a tree holds entries of one class
+  static <E extends TreeEntry> @Nullable E find(EntryNode root, String id) {
     EntryNode node = root;
     int index = node.floor(id);
     while (node.slot(index) instanceof EntryNode child) {
       node = child;
       index = node.floor(id);
     }
-    return node.compare(id, index) == 0 ? (RecordEntry) node.slot(index) : null;
+    return node.compare(id, index) == 0 ? (E) node.slot(index) : null;
   }
 
   /** With this entry, in place of the one with its id if there is one. */
-  EntryTree with(RecordEntry entry) {
+  EntryTree<E> with(E entry) {
     if (size == 0) {
-      return new EntryTree(EntryNode.of(List.of(entry)), 1, new IndexTables());
+      return new EntryTree<>(EntryNode.of(List.of(entry)), 1, new TreeIndex.Tables<>());
     }
     Insertion insertion = new Insertion(entry);
     EntryNode top = insertion.into(root);
     if (top.width() > MAX_WIDTH) {
       top = EntryNode.of(List.of(top.lowerHalf(), top.upperHalf()));
     }
-    return new EntryTree(top, insertion.replaced ? size : size + 1, relatedTables);
+    return new EntryTree<>(top, insertion.replaced ? size : size + 1, relatedTables);
   }
 
-  EntryTree without(String id) {
+  EntryTree<E> without(String id) {
     if (get(id) == null) {
       return this;
     }
@@ -109,23 +109,33 @@ final class EntryTree implements Iterable<RecordEntry> {
     while (top.width() == 1 && top.slot(0) instanceof EntryNode only) {
       top = only;
     }
-    return new EntryTree(top, size - 1, relatedTables);
+    return new EntryTree<>(top, size - 1, relatedTables);
   }
 
   @Override
-  public Iterator<RecordEntry> iterator() {
-    return new EntryCursor(root, ""); // no id is empty
+  public Iterator<E> iterator() {
+    return new EntryCursor<>(root, ""); // no id is empty
   }
 
-  Stream<RecordEntry> stream() {
+  Stream<E> stream() {
+    return stream(root, size);
+  }
+
+  /** The entries of trees that are not empty, lazily: a flat map would hold a whole tree's. */
+  static <E extends TreeEntry> Stream<E> concat(Collection<EntryTree<E>> trees, int size) {
+    return stream(EntryNode.of(trees.stream().map(EntryTree::root).toList()), size);
+  }
+
+  private static <E extends TreeEntry> Stream<E> stream(EntryNode top, int size) {
     return StreamSupport.stream(
-        Spliterators.spliterator(iterator(), size, Spliterator.ORDERED), false);
+        Spliterators.spliterator(new EntryCursor<E>(top, ""), size, Spliterator.ORDERED), false);
   }
 
   /** The entries whose ids come after this text. */
-  Stream<RecordEntry> after(String id) {
+  Stream<E> after(String id) {
     return StreamSupport.stream(
-        Spliterators.spliteratorUnknownSize(new EntryCursor(root, id), Spliterator.ORDERED), false);
+        Spliterators.spliteratorUnknownSize(new EntryCursor<E>(root, id), Spliterator.ORDERED),
+        false);
   }
 
   private static EntryNode remove(EntryNode node, String id) {
@@ -140,10 +150,10 @@ final class EntryTree implements Iterable<RecordEntry> {
   }
 
   private static final class Insertion {
-    private final RecordEntry entry;
+    private final TreeEntry entry;
     private boolean replaced;
 
-    Insertion(RecordEntry entry) {
+    Insertion(TreeEntry entry) {
       this.entry = entry;
     }
 

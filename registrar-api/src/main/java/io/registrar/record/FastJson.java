@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class FastJson<V> {
   /**
    * The classes that {@code FastJsonTest} compares with Jackson. Others may use any of Jackson's
-   * features. By name, because some are not visible from this package.
+   * features. By name, because this package must not depend on them.
    */
   static final Set<String> CLASSES =
       Set.of(
@@ -31,12 +31,14 @@ final class FastJson<V> {
           "io.registrar.record.Weight");
 
   private final Class<V> type;
+  private final TextBinding text;
 
   // Built on first use: most registries hold only some of the kinds.
   private volatile @Nullable JsonBinding binding;
 
-  FastJson(Class<V> type) {
+  FastJson(Class<V> type, TextBinding text) {
     this.type = type;
+    this.text = text;
   }
 
   /** The value, or null if Jackson has to read these bytes. */
@@ -67,7 +69,7 @@ final class FastJson<V> {
   private JsonBinding binding() {
     JsonBinding known = binding;
     if (known == null) {
-      known = JsonBinding.of(type);
+      known = JsonBinding.of(type, text);
       binding = known;
     }
     return known;

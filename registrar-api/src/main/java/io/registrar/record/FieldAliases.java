@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -59,7 +58,8 @@ final class FieldAliases {
           @Override
           public List<BeanPropertyWriter> changeProperties(
               SerializationConfig config, BeanDescription type, List<BeanPropertyWriter> usual) {
-            Map<String, String> table = table(propertiesRead(reader, type.getType()));
+            BeanDescription read = reader.getDeserializationConfig().introspect(type.getType());
+            Map<String, String> table = table(read.findProperties());
             if (!table.isEmpty() && !usual.isEmpty()) {
               usual.add(new TableWriter(usual.get(0), table));
             }
@@ -103,12 +103,6 @@ final class FieldAliases {
     }
     table.fieldNames().forEachRemaining(object::remove);
     object.setAll(renamed);
-  }
-
-  private static List<BeanPropertyDefinition> propertiesRead(ObjectMapper reader, JavaType type) {
-    DeserializationConfig config = reader.getDeserializationConfig();
-    BeanDescription description = config.introspect(type);
-    return description.findProperties();
   }
 
   private static Map<String, String> table(List<BeanPropertyDefinition> properties) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -29,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The definition of what {@link JsonCodec} reads and writes, for any class and any text. */
-final class JacksonCodec<V> implements Codec<V> {
+/** The definition of what {@code JsonCodec} reads and writes, for any class and any text. */
+final class JacksonCodec<V> {
   /** Only the storage limits the length of strings and names. */
   private static final StreamReadConstraints ANY_LENGTH =
       StreamReadConstraints.builder()
@@ -62,7 +64,6 @@ final class JacksonCodec<V> implements Codec<V> {
     roundTripCheck = new RoundTripCheck(type);
   }
 
-  @Override
   public V decode(byte[] bytes) {
     try {
       V value = reader.readValue(bytes);
@@ -70,22 +71,17 @@ final class JacksonCodec<V> implements Codec<V> {
         throw new IllegalArgumentException("null is not a record");
       }
       return value;
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
     } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw new IllegalArgumentException(explain(e), e);
     }
   }
 
-  @Override
   public byte[] encode(V value, byte @Nullable [] previous) {
     try {
       byte[] known = writer.writeValueAsBytes(value);
-      return previous == null ? known : addUnknown(known, previous);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
+      return previous == null ? known : keepUnknown(known, previous);
     } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw new IllegalArgumentException(explain(e), e);
     }
   }
 
@@ -96,23 +92,17 @@ final class JacksonCodec<V> implements Codec<V> {
    */
   byte[] keepUnknown(byte[] known, byte[] previous) {
     try {
-      return addUnknown(known, previous);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(JsonText.explain(e), e);
+      byte[] knownBefore = listing.writeValueAsBytes(reader.readValue(previous));
+      if (Arrays.equals(knownBefore, previous)) {
+        return known;
+      }
+      JsonNode before = MAPPER.readTree(previous);
+      JsonNode read = MAPPER.readTree(knownBefore);
+      FieldAliases.resolve(before, read);
+      return MAPPER.writeValueAsBytes(UnknownFields.keep(MAPPER.readTree(known), before, read));
     } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+      throw new IllegalArgumentException(explain(e), e);
     }
-  }
-
-  private byte[] addUnknown(byte[] known, byte[] previous) throws IOException {
-    byte[] knownBefore = listing.writeValueAsBytes(reader.readValue(previous));
-    if (Arrays.equals(knownBefore, previous)) {
-      return known;
-    }
-    JsonNode before = MAPPER.readTree(previous);
-    JsonNode read = MAPPER.readTree(knownBefore);
-    FieldAliases.resolve(before, read);
-    return MAPPER.writeValueAsBytes(UnknownFields.keep(MAPPER.readTree(known), before, read));
   }
 
   /**
@@ -150,6 +140,29 @@ final class JacksonCodec<V> implements Codec<V> {
           "hundreds of its names have the same hash, so a rollback could not read it; use fewer",
           e);
     }
+  }
+
+  /** A sentence without the source text: where in the value, and what is wrong there. */
+  static String explain(IOException failure) {
+    if (!(failure instanceof JsonProcessingException e)) {
+      return String.valueOf(failure.getMessage());
+    }
+    String what =
+        e instanceof ValueInstantiationException && e.getCause() != null
+            ? String.valueOf(e.getCause().getMessage())
+            : e.getOriginalMessage();
+    if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
+      return mapping.getPath().stream().map(JacksonCodec::step).collect(Collectors.joining("."))
+          + ": "
+          + what;
+    }
+    return what;
+  }
+
+  private static String step(JsonMappingException.Reference reference) {
+    return reference.getFieldName() != null
+        ? reference.getFieldName()
+        : "[" + reference.getIndex() + "]";
   }
 
   private static ObjectMapper strict() {

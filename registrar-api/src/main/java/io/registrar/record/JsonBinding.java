@@ -14,21 +14,21 @@ interface JsonBinding {
   /**
    * @throws IllegalStateException if there is no binding for the type
    */
-  static JsonBinding of(Type type) {
-    ScalarBinding scalar = ScalarBinding.BY_TYPE.get(type);
+  static JsonBinding of(Type type, TextBinding text) {
+    JsonBinding scalar = type == text.type() ? text : ScalarBinding.BY_TYPE.get(type);
     if (scalar != null) {
       return scalar;
     }
     if (type instanceof Class<?> plain && (plain.isEnum() || plain.isRecord())) {
-      return plain.isEnum() ? new EnumBinding(plain) : new RecordBinding(plain);
+      return plain.isEnum() ? new EnumBinding(plain) : new RecordBinding(plain, text);
     }
     if (type instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();
       if (generic.getRawType() == List.class) {
-        return new ListBinding(of(arguments[0]));
+        return new ListBinding(of(arguments[0], text));
       }
       if (generic.getRawType() == Map.class && arguments[0] == String.class) {
-        return new MapBinding(of(arguments[1]));
+        return new MapBinding(of(arguments[1], text));
       }
     }
     throw new IllegalStateException(

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param <V> a {@code record}
  */
 public final class JsonCodec<V> implements Codec<V> {
+  private static final TextBinding DIGEST = new TextBinding(Digest.class, Digest::parse);
+
   private final Class<V> type;
   private final @Nullable FastJson<V> fast;
   private final RoundTripCheck roundTripCheck;
@@ -24,7 +26,7 @@ public final class JsonCodec<V> implements Codec<V> {
 
   private JsonCodec(Class<V> type) {
     this.type = type;
-    fast = FastJson.CLASSES.contains(type.getName()) ? new FastJson<>(type) : null;
+    fast = FastJson.CLASSES.contains(type.getName()) ? new FastJson<>(type, DIGEST) : null;
     roundTripCheck = new RoundTripCheck(type);
     // Where Jackson is sure to be needed, the first operation should not wait for it to load.
     general = fast == null ? new JacksonCodec<>(type) : null;

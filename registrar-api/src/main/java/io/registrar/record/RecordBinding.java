@@ -17,14 +17,14 @@ final class RecordBinding implements JsonBinding {
   private final Constructor<?> constructor;
   private final Property[] properties;
 
-  RecordBinding(Class<?> type) {
+  RecordBinding(Class<?> type, TextBinding text) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     properties = new Property[components.length];
     try {
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
-        properties[i] = new Property(type.getDeclaredField(components[i].getName()));
+        properties[i] = new Property(type.getDeclaredField(components[i].getName()), text);
       }
       constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
@@ -83,7 +83,7 @@ final class RecordBinding implements JsonBinding {
     final boolean omittedIfEmpty;
     final JsonBinding binding;
 
-    Property(Field field) {
+    Property(Field field, TextBinding text) {
       this.field = field;
       field.setAccessible(true);
       commaAndName = (",\"" + field.getName() + "\":").getBytes(StandardCharsets.UTF_8);
@@ -92,8 +92,8 @@ final class RecordBinding implements JsonBinding {
       JsonInclude include = field.getAnnotation(JsonInclude.class);
       omittedIfEmpty = include != null && include.value() == JsonInclude.Include.NON_EMPTY;
       Type type = field.getGenericType();
-      binding =
-          JsonBinding.of(optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type);
+      Type content = optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
+      binding = JsonBinding.of(content, text);
     }
 
     /** Null if it is left out. */

@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** One record in memory: its bytes as they are stored, its share of the digest, and its value. */
-final class RecordEntry {
+final class RecordEntry extends TreeEntry {
   /** Whether the bytes may contain unknown fields or values. */
   private enum Unknown {
     NONE,
@@ -18,7 +18,6 @@ final class RecordEntry {
   private static final int SHOWN_BYTES = 120;
   private static final int FEW_NAMES_BYTES = 2048;
 
-  private final RecordKey key;
   private final byte[] bytes;
   // The halves of the digest: an object of its own would cost heap and a cache miss.
   private final long digestHigh;
@@ -36,7 +35,7 @@ final class RecordEntry {
 
   private RecordEntry(
       RecordKey key, byte[] bytes, @Nullable Object value, Unknown unknown, Digest digest) {
-    this.key = key;
+    super(key);
     this.bytes = bytes;
     this.digestHigh = digest.high();
     this.digestLow = digest.low();
@@ -90,11 +89,7 @@ final class RecordEntry {
 
   /** A copy that reuses the replaced entry's key object, which a storage may share. */
   RecordEntry withKeyOf(RecordEntry before) {
-    return new RecordEntry(before.key, bytes, value, unknown, digest());
-  }
-
-  RecordKey key() {
-    return key;
+    return new RecordEntry(before.key(), bytes, value, unknown, digest());
   }
 
   /** The stored bytes; not copied, and never changed. */
@@ -141,12 +136,12 @@ final class RecordEntry {
   /** An odd number derived from the key's FNV-1a hash. */
   long weight() {
     long hash = 0xcbf29ce484222325L;
-    for (int i = 0; i < key.kind().length(); i++) {
-      hash = (hash ^ key.kind().charAt(i)) * 0x100000001b3L;
+    for (int i = 0; i < key().kind().length(); i++) {
+      hash = (hash ^ key().kind().charAt(i)) * 0x100000001b3L;
     }
     hash = (hash ^ '/') * 0x100000001b3L;
-    for (int i = 0; i < key.id().length(); i++) {
-      hash = (hash ^ key.id().charAt(i)) * 0x100000001b3L;
+    for (int i = 0; i < key().id().length(); i++) {
+      hash = (hash ^ key().id().charAt(i)) * 0x100000001b3L;
     }
     return hash | 1;
   }
@@ -164,7 +159,7 @@ final class RecordEntry {
       } else {
         unknown = Unknown.NONE;
       }
-      if (!type.isKeyOf(decoded, key)) {
+      if (!type.isKeyOf(decoded, key())) {
         throw new IllegalArgumentException("it contains the value for " + type.keyOf(decoded));
       }
       if (type.retainsValues() && type.isShareable(decoded)) {

@@ -13,19 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The shape of a record whose components survive a round trip. Its constructor may still change or
  * reject the values that its accessors return, so the check invokes it.
  */
-final class RecordShape implements RoundTripShape {
+record RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTripShape[] parts)
+    implements RoundTripShape {
   private static final MethodType ACCESSOR = MethodType.methodType(Object.class, Object.class);
   private static final MethodType CONSTRUCTOR = MethodType.methodType(Object.class, Object[].class);
-
-  private final MethodHandle constructor;
-  private final MethodHandle[] accessors;
-  private final RoundTripShape[] parts;
-
-  private RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTripShape[] parts) {
-    this.constructor = constructor;
-    this.accessors = accessors;
-    this.parts = parts;
-  }
 
   /** Null if the class is not accessible by reflection. */
   static @Nullable RoundTripShape of(Class<?> type, RoundTripShape[] parts) {

@@ -4,17 +4,12 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -31,7 +26,9 @@ public final class Records {
   public static final Records EMPTY =
       new Records(TreePMap.empty(), 0, 0, Digest.EMPTY, Digest.EMPTY);
 
-  private final TreePMap<String, EntryTree> kinds;
+  private static final EntryTree<RecordEntry> NONE = EntryTree.of(List.of());
+
+  private final TreePMap<String, EntryTree<RecordEntry>> kinds;
   private final int size;
   private final long sizeBytes;
   private final Digest digest;
@@ -44,7 +41,11 @@ public final class Records {
   private record Decoded(RecordEntry entry, RecordType<?> type, Object value) {}
 
   private Records(
-      TreePMap<String, EntryTree> kinds, int size, long sizeBytes, Digest digest, Digest locator) {
+      TreePMap<String, EntryTree<RecordEntry>> kinds,
+      int size,
+      long sizeBytes,
+      Digest digest,
+      Digest locator) {
     this.kinds = kinds;
     this.size = size;
     this.sizeBytes = sizeBytes;
@@ -73,13 +74,12 @@ public final class Records {
     Digest digest = Digest.EMPTY;
     Digest locator = Digest.EMPTY;
     for (RecordEntry entry : entries) {
-
       loaded.computeIfAbsent(entry.key().kind(), kind -> new ArrayList<>()).add(entry);
       sizeBytes += entry.bytes().length;
       digest = digest.plus(entry.digest());
       locator = locator.plus(entry.located());
     }
-    TreePMap<String, EntryTree> kinds = TreePMap.empty();
+    TreePMap<String, EntryTree<RecordEntry>> kinds = TreePMap.empty();
     for (Map.Entry<String, List<RecordEntry>> kind : loaded.entrySet()) {
       kinds = kinds.plus(kind.getKey(), EntryTree.of(kind.getValue()));
     }
@@ -143,7 +143,7 @@ public final class Records {
 
   /** The values of a type whose ids begin with this text, in the order of their ids' bytes. */
   public <V> Stream<V> withPrefix(RecordType<V> type, String prefix) {
-    EntryTree tree = ofKind(type.kind());
+    EntryTree<RecordEntry> tree = ofKind(type.kind());
     return Stream.concat(Stream.ofNullable(tree.get(prefix)), tree.after(prefix))
         .takeWhile(entry -> entry.key().id().startsWith(prefix))
         .map(entry -> valueOf(entry, type));
@@ -175,12 +175,13 @@ public final class Records {
    * records.
    */
   public Iterator<RecordKey> differences(Records others) {
-    return new DifferingKeys(kinds.values(), others.kinds.values());
+    return new DifferingKeys<>(kinds.values(), others.kinds.values(), RecordEntry::isSame);
   }
 
   /** As {@link #differences(Records)}, for the records of one kind. */
   public Iterator<RecordKey> differences(Records others, String kind) {
-    return new DifferingKeys(ofKind(kind).root(), others.ofKind(kind).root(), RecordEntry::isSame);
+    return new DifferingKeys<>(
+        List.of(ofKind(kind)), List.of(others.ofKind(kind)), RecordEntry::isSame);
   }
 
   /**
@@ -188,50 +189,19 @@ public final class Records {
    * their bytes are the same, as when they differ in a component that is not stored.
    */
   public Iterator<RecordKey> differingValues(Records others, RecordType<?> type) {
-    return new DifferingKeys(
-        ofKind(type.kind()).root(),
-        others.ofKind(type.kind()).root(),
+    return new DifferingKeys<>(
+        List.of(ofKind(type.kind())),
+        List.of(others.ofKind(type.kind())),
         (one, other) -> one.hasSameValue(other, type));
   }
 
   private Stream<RecordEntry> entries() {
-    return StreamSupport.stream(
-        Spliterators.spliterator(
-            new EntriesInOrder(kinds.values().iterator()),
-            size,
-            Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL),
-        false);
+    return EntryTree.concat(kinds.values(), size);
   }
 
   /** The stored records of one kind, by id; each array is copied lazily. */
   public Stream<StoredRecord> stored(String kind) {
     return ofKind(kind).stream().map(entry -> new StoredRecord(entry.key(), entry.bytes().clone()));
-  }
-
-  /** One by one: the iterator of a flat map would hold all records of a kind at once. */
-  private static final class EntriesInOrder implements Iterator<RecordEntry> {
-    private final Iterator<EntryTree> kinds;
-    private Iterator<RecordEntry> ofKind = Collections.emptyIterator();
-
-    EntriesInOrder(Iterator<EntryTree> kinds) {
-      this.kinds = kinds;
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (!ofKind.hasNext() && kinds.hasNext()) {
-        ofKind = kinds.next().iterator();
-      }
-      return ofKind.hasNext();
-    }
-
-    @Override
-    public RecordEntry next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException("there are no more records");
-      }
-      return ofKind.next();
-    }
   }
 
   /** How many records there are, of all kinds. */
@@ -331,7 +301,7 @@ public final class Records {
 
   private Records replace(
       RecordKey key, @Nullable RecordEntry before, @Nullable RecordEntry after) {
-    EntryTree ofKind = ofKind(key.kind());
+    EntryTree<RecordEntry> ofKind = ofKind(key.kind());
     ofKind = after == null ? ofKind.without(key.id()) : ofKind.with(after);
     int newSize = size;
     long newBytes = sizeBytes;
@@ -375,12 +345,11 @@ public final class Records {
     if (known != null && known.entry.key().equals(key)) {
       return known.entry;
     }
-    EntryTree ofKind = kinds.get(key.kind());
-    return ofKind == null ? null : ofKind.get(key.id());
+    return ofKind(key.kind()).get(key.id());
   }
 
-  private EntryTree ofKind(String kind) {
-    EntryTree ofKind = kinds.get(kind);
-    return ofKind == null ? EntryTree.EMPTY : ofKind;
+  private EntryTree<RecordEntry> ofKind(String kind) {
+    EntryTree<RecordEntry> ofKind = kinds.get(kind);
+    return ofKind == null ? NONE : ofKind;
   }
 }

@@ -82,11 +82,7 @@ public final class RecordsLoader {
   private void decodeChunk() {
     List<StoredRecord> full = chunk;
     chunk = new ArrayList<>(CHUNK);
-    decoding.add(ForkJoinPool.commonPool().submit(() -> decode(full)));
-  }
-
-  private List<RecordEntry> decode(List<StoredRecord> records) {
-    return records.stream().map(this::decode).toList();
+    decoding.add(ForkJoinPool.commonPool().submit(() -> full.stream().map(this::decode).toList()));
   }
 
   private RecordEntry decode(StoredRecord record) {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that the values of one class survive a JSON round trip, and suggests a fix if not. */
 final class RoundTripCheck {
-
   private final Class<?> type;
 
   // Computed on first use, because it inspects every class that a value may contain.
@@ -46,36 +45,37 @@ final class RoundTripCheck {
     String what = "it could not be read back: ";
     if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
       return what
-          + JsonText.explain(e)
+          + JacksonCodec.explain(e)
           + "; have "
-          + name(type)
+          + type.getSimpleName()
           + " accept the values that its accessors return";
     }
     Class<?> culprit = definition.getType().getRawClass();
     Use use = find(JacksonCodec.MAPPER.constructType(type), culprit, "", new HashSet<>());
     String component =
         use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
+    String name = culprit.getSimpleName();
     String remedy;
     if (use != null && use.as == Role.KEY) {
       remedy =
           "a map key cannot be converted to a "
-              + name(culprit)
+              + name
               + "; use strings as keys, or give "
-              + name(culprit)
+              + name
               + " a static method with @JsonCreator that takes the text, and one with"
               + " @JsonValue that returns it";
     } else if (definition.getType().isAbstract()) {
       remedy =
           "the subtype of "
-              + name(culprit)
+              + name
               + " is not stored; annotate "
-              + name(culprit)
+              + name
               + " with @JsonTypeInfo and @JsonSubTypes";
     } else {
       remedy =
-          JsonText.explain(e)
+          JacksonCodec.explain(e)
               + "; make "
-              + name(culprit)
+              + name
               + " a record, or annotate its constructor or factory with @JsonCreator";
     }
     return what + component + remedy;
@@ -113,9 +113,5 @@ final class RoundTripCheck {
       }
     }
     return null;
-  }
-
-  private static String name(Class<?> type) {
-    return type.getSimpleName();
   }
 }

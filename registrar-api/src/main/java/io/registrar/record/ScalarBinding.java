@@ -15,8 +15,7 @@ enum ScalarBinding implements JsonBinding {
   LONG,
   DOUBLE,
   INSTANT,
-  DURATION,
-  DIGEST;
+  DURATION;
 
   static final Map<Type, ScalarBinding> BY_TYPE =
       Map.of(
@@ -28,8 +27,7 @@ enum ScalarBinding implements JsonBinding {
           double.class, DOUBLE,
           Double.class, DOUBLE,
           Instant.class, INSTANT,
-          Duration.class, DURATION,
-          Digest.class, DIGEST);
+          Duration.class, DURATION);
 
   private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
@@ -45,7 +43,6 @@ enum ScalarBinding implements JsonBinding {
         case DOUBLE -> in.readDouble();
         case INSTANT -> in.readInstant();
         case DURATION -> Duration.parse(in.readString());
-        case DIGEST -> Digest.parse(in.readString());
       };
     } catch (ArithmeticException | DateTimeException | IllegalArgumentException e) {
       throw new UnusualJsonException();
@@ -62,7 +59,6 @@ enum ScalarBinding implements JsonBinding {
       case STRING, INSTANT, DURATION -> out.writeString(value.toString());
       case BOOLEAN, INT, LONG -> out.writeUnquoted(value.toString());
       case DOUBLE -> out.writeDouble((Double) value);
-      case DIGEST -> out.writeString(((Digest) value).hex());
     }
   }
 

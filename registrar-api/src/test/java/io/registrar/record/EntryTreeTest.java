@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.RecordKey;
-import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -22,8 +21,8 @@ class EntryTreeTest {
   private static final String[] LETTERS = {"a", "b", "c", "\1", "é", "\ud7ff", "\uffff", "😀"};
 
   private final Random random = new Random(Long.getLong("registrar.fuzz.seed", 1));
-  private final TreeMap<String, RecordEntry> model = new TreeMap<>(RecordKey::compareIds);
-  private EntryTree tree = EntryTree.EMPTY;
+  private final TreeMap<String, Note> model = new TreeMap<>(RecordKey::compareIds);
+  private EntryTree<Note> tree = EntryTree.of(List.of());
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 32, 33, 1024, 1025, 33_000})
@@ -31,10 +30,10 @@ class EntryTreeTest {
     while (model.size() < loaded) {
       model.computeIfAbsent(randomId(), EntryTreeTest::entry);
     }
-    List<RecordEntry> shuffled = new ArrayList<>(model.values());
+    List<Note> shuffled = new ArrayList<>(model.values());
     Collections.shuffle(shuffled, random);
     tree = EntryTree.of(shuffled);
-    Map<EntryTree, List<RecordEntry>> versions = new IdentityHashMap<>();
+    Map<EntryTree<Note>, List<Note>> versions = new IdentityHashMap<>();
     for (int round = 0; round < 4; round++) {
       versions.put(tree, List.copyOf(model.values()));
       for (int i = 0; i < 2_000; i++) {
@@ -71,7 +70,7 @@ class EntryTreeTest {
   @ParameterizedTest
   @ValueSource(strings = {"a b b", "b a b"})
   void refusesAnIdThatComesTwice(String ids) {
-    List<RecordEntry> entries =
+    List<Note> entries =
         new ArrayList<>(Stream.of(ids.split(" ")).map(EntryTreeTest::entry).toList());
     assertThatThrownBy(() -> EntryTree.of(entries)).hasMessage("the record note/b occurs twice");
   }
@@ -83,13 +82,13 @@ class EntryTreeTest {
     while (model.size() < 2_000) {
       model.computeIfAbsent(prefix + randomId(), EntryTreeTest::entry);
     }
-    List<RecordEntry> shuffled = new ArrayList<>(model.values());
+    List<Note> shuffled = new ArrayList<>(model.values());
     Collections.shuffle(shuffled, random);
     assertThat(EntryTree.of(shuffled).stream().toList()).isEqualTo(List.copyOf(model.values()));
   }
 
   private void put(String id) {
-    RecordEntry entry = entry(id);
+    Note entry = entry(id);
     assertThat(tree.get(id)).isSameAs(model.put(id, entry));
     tree = tree.with(entry);
     assertSameAround(id);
@@ -105,8 +104,8 @@ class EntryTreeTest {
     assertThat(tree.size()).isEqualTo(model.size());
     assertThat(tree.get(id)).isSameAs(model.get(id));
     String from = id.substring(0, id.length() - random.nextInt(2)); // may cut a surrogate pair
-    Iterator<RecordEntry> expected = model.tailMap(from, false).values().iterator();
-    List<RecordEntry> page = new ArrayList<>();
+    Iterator<Note> expected = model.tailMap(from, false).values().iterator();
+    List<Note> page = new ArrayList<>();
     while (page.size() < 3 && expected.hasNext()) {
       page.add(expected.next());
     }
@@ -121,7 +120,13 @@ class EntryTreeTest {
     return id.toString();
   }
 
-  private static RecordEntry entry(String id) {
-    return RecordEntry.of(new StoredRecord(new RecordKey("note", id), new byte[0]));
+  private static Note entry(String id) {
+    return new Note(id);
+  }
+
+  private static final class Note extends TreeEntry {
+    Note(String id) {
+      super(new RecordKey("note", id));
+    }
   }
 }

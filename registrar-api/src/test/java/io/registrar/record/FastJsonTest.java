@@ -19,6 +19,7 @@ class FastJsonTest {
   private static final long SEED = Long.getLong("registrar.fuzz.seed", 1);
   private static final int VALUES = Integer.getInteger("registrar.fuzz.values", 250);
   private static final int MUTATIONS = 40;
+  private static final TextBinding DIGEST = new TextBinding(Digest.class, Digest::parse);
   private static final Pattern TOKEN = Pattern.compile("\"[^\"]*\"|[\\w.-]+");
   private static final Pattern FIELD = Pattern.compile(",?\"\\w+\":(\"[^\"]*\"|[\\w.-]+)");
   private static final String[] FRAGMENTS =
@@ -39,7 +40,7 @@ class FastJsonTest {
   @ParameterizedTest
   @MethodSource("classes")
   <V> void agreesWithJackson(Class<V> type) throws ReflectiveOperationException {
-    FastJson<V> fast = new FastJson<>(type);
+    FastJson<V> fast = new FastJson<>(type, DIGEST);
     JacksonCodec<V> jackson = new JacksonCodec<>(type);
     JsonCodec<V> codec = JsonCodec.of(type);
     RandomValues values = new RandomValues(random);
@@ -79,7 +80,7 @@ class FastJsonTest {
   void declinesAMapThatHoldsOtherTypesThanItDeclares() {
     for (Map<?, ?> polluted : List.of(Map.of("rack", 1), Map.of(1, "rack"))) {
       AgentInfo info = new AgentInfo("host", 1, (Map<String, String>) polluted, Map.of());
-      assertThat(new FastJson<>(Agent.class).encode(Agent.registered("a", info))).isNull();
+      assertThat(new FastJson<>(Agent.class, DIGEST).encode(Agent.registered("a", info))).isNull();
     }
   }
 
