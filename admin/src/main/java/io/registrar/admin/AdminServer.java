@@ -6,6 +6,7 @@ import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.leader.LeaderElector;
+import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -52,7 +53,15 @@ public final class AdminServer implements AutoCloseable {
    */
   public static AdminServer start(LeaderElector elector, Map<String, String> options)
       throws IOException {
-    AdminSettings settings = EmbedderOptions.read(options, elector.tap().options().types());
+    return start(elector, options, OptionSpelling.KEYS);
+  }
+
+  /** As {@link #start(LeaderElector, Map)}, with messages that name options in this spelling. */
+  public static AdminServer start(
+      LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
+      throws IOException {
+    AdminSettings settings =
+        EmbedderOptions.read(options, spelling, elector.tap().options().types());
     if (elector.tap().closing().isDone()) {
       throw new IllegalStateException("the elector is closed");
     }

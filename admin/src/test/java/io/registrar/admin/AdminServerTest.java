@@ -97,10 +97,10 @@ class AdminServerTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "prot=1 | there is no option 'prot'; there are ip, port",
+        "prot=1 | the admin port has no option prot; it has ip, port",
         "port=x | port: a whole number from 0 to 65535",
-        "backup_keep=1 backup-keep=2 | backup_keep is given twice",
-        "authenticate_agents=true | there is no option",
+        "backup_keep=1 backup-keep=2 | backup_keep is given in two spellings",
+        "authenticate_agents=true | has no option",
         "ip=0.0.0.0 hostname=m | anybody who reaches ip=0.0.0.0",
         "ip=0.0.0.0 hostname=m authenticate_http_readonly=false | anybody who reaches",
         "ip=0.0.0.0 authenticate_http_readonly=false authenticate_http_readwrite=false | hostname=NAME",
@@ -120,6 +120,24 @@ class AdminServerTest {
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining(said)
           .hasMessageNotContaining("--");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "prot | 1 | has no option <prot>; it has <ip>, <port>",
+        "port | --port | <port>: a whole number from 0 to 65535 is needed; got '--port'",
+        "tls-key | k | <tls_cert> and <tls_key> must be given together",
+        "private-kinds | secret | <private_kinds> needs <credentials>=FILE"
+      })
+  void refusalsUseTheCallersSpelling(String option, String value, String said) {
+    StorageSource memory = StorageSource.named("in_memory", work, Map.of());
+    try (LeaderElector elector = EmbeddedMaster.elector(memory, RegistrarObserver.NONE)) {
+      assertThatThrownBy(
+              () -> AdminServer.start(elector, Map.of(option, value), it -> "<" + it + ">"))
+          .hasMessageContaining(said);
     }
   }
 }

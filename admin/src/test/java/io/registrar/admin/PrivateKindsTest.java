@@ -23,6 +23,7 @@ import io.registrar.record.AuditEntry;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.BufferedReader;
 import java.io.InputStream;
@@ -144,7 +145,8 @@ class PrivateKindsTest {
           }
         };
     try (AdminPort port =
-        new AdminPort(EmbedderOptions.read(options, List.of(EmbeddedMaster.SECRETS)))) {
+        new AdminPort(
+            EmbedderOptions.read(options, OptionSpelling.KEYS, List.of(EmbeddedMaster.SECRETS)))) {
       URI at = port.server(extension).start();
       for (String route : List.of("GET /new", "POST /status", "GET /failing")) {
         String[] parts = route.split(" ", 2);

@@ -30,7 +30,8 @@ final class Database implements AutoCloseable {
     this.registry = registry;
     this.settings = settings;
     watchdog = new Watchdog(registry.text());
-    system = new ServerIdentityGuard(registry.text(), settings.acceptedSystem());
+    system =
+        new ServerIdentityGuard(registry.text(), settings.acceptedSystem(), settings.spelling());
     hosts = new HostConnector(registry, settings, watchdog);
     primary = new Primary(settings, hosts, system);
     pool = new ReadPool(registry, primary, watchdog, settings);

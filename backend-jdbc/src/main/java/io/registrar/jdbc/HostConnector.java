@@ -125,13 +125,17 @@ final class HostConnector {
     return properties;
   }
 
-  private static String readPassword(Path file) throws SQLException {
+  private String readPassword(Path file) throws SQLException {
     try {
       List<String> lines = Files.isRegularFile(file) ? SavedText.lines(file) : readOnce(file);
       return lines.isEmpty() ? "" : lines.get(0);
     } catch (IOException e) {
       throw new SQLException(
-          "--jdbc_password_file=" + file + " cannot be read: " + e.getClass().getSimpleName(),
+          settings.spelling().of("jdbc_password_file")
+              + "="
+              + file
+              + " cannot be read: "
+              + e.getClass().getSimpleName(),
           "28000",
           e);
     }

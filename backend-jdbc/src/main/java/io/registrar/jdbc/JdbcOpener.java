@@ -93,7 +93,9 @@ final class JdbcOpener {
           database.watchdog(),
           deadline);
       ServerState server =
-          connection.query(deadline, handle -> dialect.ensureTables(handle, login.server()));
+          connection.query(
+              deadline,
+              handle -> dialect.ensureTables(handle, login.server(), settings.spelling()));
       HeadRow head = connection.query(deadline, handle -> head(database.heads(), handle, server));
       database.system().expect(head, server);
       return server;

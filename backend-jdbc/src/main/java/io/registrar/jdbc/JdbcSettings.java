@@ -1,6 +1,7 @@
 package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
  * @param connectTimeout how long one login may take
  * @param lease how long an elected master leads after its last renewal
  * @param acceptedSystem another server that the registry was moved to on purpose
+ * @param spelling how messages name an option
  */
 record JdbcSettings(
     DatabaseAddress address,
@@ -29,7 +31,8 @@ record JdbcSettings(
     int fetchSize,
     Duration connectTimeout,
     Duration lease,
-    Optional<Long> acceptedSystem) {
+    Optional<Long> acceptedSystem,
+    OptionSpelling spelling) {
 
   static JdbcSettings of(
       StorageSettings settings,
@@ -48,6 +51,7 @@ record JdbcSettings(
         settings.get(JdbcStorageProvider.FETCH_SIZE),
         settings.get(JdbcStorageProvider.CONNECT_TIMEOUT),
         settings.get(JdbcStorageProvider.LEASE),
-        settings.find(JdbcStorageProvider.ACCEPT_SYSTEM));
+        settings.find(JdbcStorageProvider.ACCEPT_SYSTEM),
+        settings.spelling());
   }
 }

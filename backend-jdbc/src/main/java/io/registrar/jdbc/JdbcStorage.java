@@ -203,7 +203,14 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
         connection.query(
             deadline,
             handle -> {
-              database.dialect().upgrade(handle, login.server(), database.registry(), level);
+              database
+                  .dialect()
+                  .upgrade(
+                      handle,
+                      login.server(),
+                      database.registry(),
+                      level,
+                      database.settings().spelling());
               return true;
             });
       }

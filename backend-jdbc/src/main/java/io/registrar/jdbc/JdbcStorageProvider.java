@@ -10,6 +10,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.internal.UseOtherOptionException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -103,9 +104,10 @@ public final class JdbcStorageProvider implements StorageProvider {
   static DatabaseAddress readUrl(String text) {
     String url = text.strip();
     if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&])?password=.*")) {
-      throw new IllegalArgumentException(
-          "a URL is visible in process lists and must not hold a password: leave it out, and"
-              + " give --jdbc_password_file=PATH");
+      throw new UseOtherOptionException(
+          "a URL is visible in process lists and must not hold a password: leave it out, and give ",
+          "jdbc_password_file",
+          "=PATH");
     }
     return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
         ? new MySqlDialect(url).address()

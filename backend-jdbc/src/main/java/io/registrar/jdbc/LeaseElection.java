@@ -103,7 +103,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     try {
       term =
           ask(
-              "take the lease (the limit is half of --jdbc_lease)",
+              "take the lease (the limit is half of "
+                  + database.settings().spelling().of("jdbc_lease")
+                  + ")",
               deadline,
               handle -> leases.take(handle, candidate, held));
     } catch (StorageException e) {

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.UnfitServerException;
+import io.registrar.spi.OptionSpelling;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,14 @@ final class ServerIdentityGuard {
 
   private final String registry;
   private final Optional<Long> accepted;
+  private final String acceptOption;
   private boolean explicitlyAccepted;
   private @Nullable Long systemId;
   private int timeline;
   private long promotions;
 
-  ServerIdentityGuard(String registry, Optional<Long> accepted) {
+  ServerIdentityGuard(String registry, Optional<Long> accepted, OptionSpelling spelling) {
+    this.acceptOption = spelling.of("jdbc_accept_system");
     this.registry = registry;
     this.accepted = accepted;
   }
@@ -95,7 +98,9 @@ final class ServerIdentityGuard {
               + ", and this is the system "
               + server.systemId()
               + ": another server, or a copy. If it was moved here on purpose, and no master uses the"
-              + " other any more, give --jdbc_accept_system="
+              + " other any more, give "
+              + acceptOption
+              + "="
               + server.systemId());
     }
     if (isReplaced(server)) {
@@ -111,7 +116,9 @@ final class ServerIdentityGuard {
               + timeline
               + ": this is the old primary of a failover, or an old copy; waiting for the new"
               + " primary. If that is permanently lost, and the registry should continue from"
-              + " here, give --jdbc_accept_system="
+              + " here, give "
+              + acceptOption
+              + "="
               + server.systemId());
     }
     notice(server);

@@ -7,6 +7,7 @@ import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -87,7 +88,8 @@ class ServerFailureTest {
     JdbcSettings settings =
         JdbcSettings.of(
             TestDatabase.on(server).settings(Map.of()), address -> address, Optional.empty());
-    ServerIdentityGuard system = new ServerIdentityGuard("registry", Optional.empty());
+    ServerIdentityGuard system =
+        new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
     try (Watchdog watchdog = new Watchdog("test")) {
       HostConnector hostConnector = new HostConnector(RegistryName.DEFAULT, settings, watchdog);
       Primary primary = new Primary(settings, hostConnector, system);

@@ -9,6 +9,7 @@ import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.UnfitServerException.Reason;
 import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
+import io.registrar.spi.OptionSpelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which server the registry may be on, by system identifier and timeline; 0 is "not said". */
 class ServerIdentityGuardTest {
-  private final ServerIdentityGuard guard = new ServerIdentityGuard("registry", Optional.empty());
+  private final ServerIdentityGuard guard =
+      new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
 
   @Test
   void aHigherTimelineIsAPromotionAndALowerOneOldHistory() throws Exception {
@@ -58,7 +60,8 @@ class ServerIdentityGuardTest {
 
   @Test
   void anAcceptedSystemBeginsAnew() throws Exception {
-    ServerIdentityGuard accepting = new ServerIdentityGuard("registry", Optional.of(7L));
+    ServerIdentityGuard accepting =
+        new ServerIdentityGuard("registry", Optional.of(7L), OptionSpelling.FLAGS);
     accepting.expect(head(7, 4), server(7, 2));
     accepting.recall(Map.of("system_id", 7L, "timeline", 4L));
     accepting.require(server(7, 2));
@@ -73,7 +76,8 @@ class ServerIdentityGuardTest {
     guard.require(server(7, 0));
     guard.require(server(0, 3));
     assertRefused(guard, server(0, 2), Reason.REPLACED);
-    ServerIdentityGuard silent = new ServerIdentityGuard("registry", Optional.empty());
+    ServerIdentityGuard silent =
+        new ServerIdentityGuard("registry", Optional.empty(), OptionSpelling.FLAGS);
     silent.expect(head(0, 0), server(0, 0));
     assertThat(silent.toRemember()).isEmpty();
     assertThat(silent.isKnown(server(0, 0))).isTrue();
@@ -85,7 +89,8 @@ class ServerIdentityGuardTest {
     assertThat(guard.prefers(server(7, 3), server(7, 2))).isTrue();
     assertThat(guard.prefers(server(7, 2), server(7, 2))).as("the order counts").isFalse();
     assertThat(guard.prefers(server(8, 9), server(7, 2))).as("the order counts").isFalse();
-    ServerIdentityGuard accepting = new ServerIdentityGuard("registry", Optional.of(8L));
+    ServerIdentityGuard accepting =
+        new ServerIdentityGuard("registry", Optional.of(8L), OptionSpelling.FLAGS);
     assertThat(accepting.prefers(server(8, 1), server(7, 2))).isTrue();
     guard.expect(head(7, 2), server(7, 2));
     assertThat(guard.prefers(server(7, 2), server(8, 9))).isTrue();

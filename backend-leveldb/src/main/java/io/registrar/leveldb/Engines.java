@@ -1,6 +1,7 @@
 package io.registrar.leveldb;
 
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class Engines {
 
   private Engines() {}
 
-  static Engine choose(EngineChoice choice) throws IncompatibleException {
+  static Engine choose(EngineChoice choice, OptionSpelling spelling) throws IncompatibleException {
     if (choice.on(System.getProperty("os.name")) == EngineChoice.JAVA) {
       return Engines::openJava;
     }
@@ -47,7 +48,9 @@ final class Engines {
                 + platform
                 + " ("
                 + e.getMessage()
-                + "); use --leveldb_engine=java",
+                + "); use "
+                + spelling.of("leveldb_engine")
+                + "=java",
             e);
       }
       LOG.warn(

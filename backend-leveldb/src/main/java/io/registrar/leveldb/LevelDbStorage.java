@@ -56,7 +56,7 @@ public final class LevelDbStorage implements Storage {
 
   static LevelDbStorage open(RootDirectory root, Path directory, Engines.Engine engine)
       throws StorageException {
-    return new LevelDbStorage(root, directory, StoreOpener.open(directory, engine));
+    return new LevelDbStorage(root, directory, StoreOpener.open(directory, engine, root.option()));
   }
 
   @Override

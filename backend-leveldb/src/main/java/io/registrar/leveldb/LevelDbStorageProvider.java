@@ -73,11 +73,15 @@ public final class LevelDbStorageProvider implements StorageProvider {
    */
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
-    RootDirectory root = new RootDirectory(path(settings).toAbsolutePath().normalize(), formats);
+    RootDirectory root =
+        new RootDirectory(
+            path(settings).toAbsolutePath().normalize(),
+            formats,
+            settings.spelling().of(PATH.name()));
     return LevelDbStorage.open(
         root,
         StoreDirectory.prepare(root, settings.registry()),
-        Engines.choose(settings.get(ENGINE)));
+        Engines.choose(settings.get(ENGINE), settings.spelling()));
   }
 
   private static Path path(StorageSettings settings) {

@@ -94,7 +94,7 @@ final class PortLoader extends ClassLoader {
     try (InputStream found = getResourceAsStream(path + ".class")) {
       if (found == null) {
         throw new ClassNotFoundException(
-            name + " cannot be read as a resource; use --leveldb_engine=native");
+            name + " cannot be read as a resource; set the option leveldb_engine to native");
       }
       byte[] code = found.readAllBytes();
       boolean names = path.equals(REPLACEMENT) || path.startsWith(ORIGINAL);

@@ -22,8 +22,9 @@ import java.util.List;
  *
  * @param path of the directory, absolute
  * @param levels the feature level that each format requires, starting with format 1
+ * @param option the option that chooses the path, as the caller spells it
  */
-record RootDirectory(Path path, List<Integer> levels) {
+record RootDirectory(Path path, List<Integer> levels, String option) {
   /** The levels of the formats that this program reads and writes. */
   static final List<Integer> KNOWN = List.of(1);
 
@@ -51,7 +52,8 @@ record RootDirectory(Path path, List<Integer> levels) {
                   + name
                   + "), and no file "
                   + FILE
-                  + "; choose an empty or a new directory with --leveldb_path");
+                  + "; choose an empty or a new directory with "
+                  + option);
         }
       }
     }
@@ -110,6 +112,7 @@ record RootDirectory(Path path, List<Integer> levels) {
             + "', and this program knows '"
             + TEXT
             + levels.size()
-            + "' at most; use the release that wrote it, or choose another --leveldb_path");
+            + "' at most; use the release that wrote it, or choose another "
+            + option);
   }
 }

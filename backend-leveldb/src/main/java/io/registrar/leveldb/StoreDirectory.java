@@ -37,15 +37,16 @@ final class StoreDirectory {
       return directory.toRealPath();
     } catch (FileAlreadyExistsException e) {
       throw new IncompatibleException(
-          e.getFile() + " is not a directory; move it aside, or choose another --leveldb_path", e);
+          e.getFile() + " is not a directory; move it aside, or choose another " + root.option(),
+          e);
     } catch (IOException e) {
       throw new UnavailableException(
           "the registry's directory in "
               + absolute
               + " cannot be created or written ("
               + e
-              + "); give this user write permission there, free disk space, or choose another"
-              + " --leveldb_path",
+              + "); give this user write permission there, free disk space, or choose another "
+              + root.option(),
           e);
     }
   }

@@ -28,13 +28,13 @@ record StoreOpener(OpenStore store, HeadEntry head) {
   private static final List<String> LOCKED =
       List.of("IO error: lock ", "Unable to acquire lock on ");
 
-  static StoreOpener open(Path directory, Engines.Engine engine) throws StorageException {
+  static StoreOpener open(Path directory, Engines.Engine engine, String pathOption)
+      throws StorageException {
     // Rule 6.3. Taken before any file is read; LevelDB takes its own LOCK later.
-    ProcessLock processLock =
-        ProcessLock.take(directory, directory.resolve("OWNER"), "--leveldb_path");
+    ProcessLock processLock = ProcessLock.take(directory, directory.resolve("OWNER"), pathOption);
     boolean opened = false;
     try {
-      StoreOpener opening = open(processLock, engine);
+      StoreOpener opening = open(processLock, engine, pathOption);
       opened = true;
       return opening;
     } catch (IOException e) {
@@ -47,7 +47,7 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  private static StoreOpener open(ProcessLock processLock, Engines.Engine engine)
+  private static StoreOpener open(ProcessLock processLock, Engines.Engine engine, String pathOption)
       throws IOException, StorageException {
     Path directory = processLock.store();
     LocalizedFileNames.rename(directory);
@@ -56,7 +56,8 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     diskSpace.requireToOpen(check.logBytes(), check.tableBytes());
     check.torn().forEach(file -> LOG.info("{} ends in a torn write: truncating it", file));
     check.repair();
-    GuardedDatabase database = new GuardedDatabase(directory, openEngine(directory, engine));
+    GuardedDatabase database =
+        new GuardedDatabase(directory, openEngine(directory, engine, pathOption));
     @Nullable AcknowledgedMark mark = null;
     boolean opened = false;
     try {
@@ -78,7 +79,8 @@ record StoreOpener(OpenStore store, HeadEntry head) {
     }
   }
 
-  private static DB openEngine(Path directory, Engines.Engine engine) throws StorageException {
+  private static DB openEngine(Path directory, Engines.Engine engine, String pathOption)
+      throws StorageException {
     try {
       return engine.open(directory);
     } catch (IOException | RuntimeException e) {
@@ -88,7 +90,8 @@ record StoreOpener(OpenStore store, HeadEntry head) {
             directory
                 + " is in use: another program holds LevelDB's LOCK there ("
                 + message
-                + "); stop it, or choose another --leveldb_path",
+                + "); stop it, or choose another "
+                + pathOption,
             e);
       }
       if (message.startsWith("Corruption")) {

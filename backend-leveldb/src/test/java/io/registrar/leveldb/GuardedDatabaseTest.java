@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
@@ -244,7 +245,7 @@ class GuardedDatabaseTest {
 
   /** A native database whose write of this number fails without having written. */
   private static Engines.Engine failingAt(int failing, AtomicInteger writes) throws Exception {
-    Engines.Engine engine = Engines.choose(EngineChoice.NATIVE);
+    Engines.Engine engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
     return directory -> {
       DB database = engine.open(directory);
       return (DB)

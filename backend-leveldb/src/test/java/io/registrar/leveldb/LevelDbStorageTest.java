@@ -12,6 +12,7 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -136,7 +137,8 @@ class LevelDbStorageTest {
   @Test
   void aStoreThatAnotherProgramHasOpenIsInUse() throws Exception {
     TestStores.smallStore(work);
-    try (DB other = Engines.choose(EngineChoice.NATIVE).open(TestStores.files(work))) {
+    try (DB other =
+        Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS).open(TestStores.files(work))) {
       assertThatThrownBy(() -> TestStores.open(work))
           .isInstanceOf(InUseException.class)
           .hasMessageContaining("another program holds LevelDB's LOCK");

@@ -2,6 +2,7 @@ package io.registrar.leveldb;
 
 import static java.util.Objects.requireNonNull;
 
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ final class MergingEngine implements Engines.Engine {
   private @Nullable DB database;
 
   MergingEngine() throws StorageException {
-    engine = Engines.choose(EngineChoice.NATIVE);
+    engine = Engines.choose(EngineChoice.NATIVE, OptionSpelling.FLAGS);
   }
 
   @Override

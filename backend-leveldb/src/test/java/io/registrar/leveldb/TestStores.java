@@ -50,7 +50,7 @@ final class TestStores {
   /** Where registries lie in a work directory. */
   static RootDirectory root(Path work) {
     return new RootDirectory(
-        work.resolve("registry.leveldb").toAbsolutePath(), RootDirectory.KNOWN);
+        work.resolve("registry.leveldb").toAbsolutePath(), RootDirectory.KNOWN, "--leveldb_path");
   }
 
   /** Where the default registry's files are. */

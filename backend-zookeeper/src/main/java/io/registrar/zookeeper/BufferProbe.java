@@ -37,7 +37,8 @@ final class BufferProbe {
               + ensemble
               + " drop the connection on a request of "
               + bytes
-              + " bytes: set jute.maxbuffer to that or more on every server, or --zk_max_buffer"
+              + " bytes: set jute.maxbuffer to that or more on every server, or "
+              + ensemble.connection().spelling().of("zk_max_buffer")
               + " to their value");
     }
   }

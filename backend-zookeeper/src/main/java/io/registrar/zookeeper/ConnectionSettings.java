@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.spi.OptionSpelling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,17 +13,19 @@ import java.util.Optional;
  * @param access who may do what with the nodes that we create
  * @param sessionTimeout after which the ensemble expires the session of a silent client
  * @param clientConfig a file of ZooKeeper's own client settings, such as for TLS
+ * @param spelling how messages name an option
  */
 record ConnectionSettings(
     ZooKeeperUrl address,
     Optional<DigestCredentials> credentials,
     Access access,
     Duration sessionTimeout,
-    Optional<Path> clientConfig) {
+    Optional<Path> clientConfig,
+    OptionSpelling spelling) {
 
   /** A copy with another session timeout. */
   ConnectionSettings withSessionTimeout(Duration other) {
-    return new ConnectionSettings(address, credentials, access, other, clientConfig);
+    return new ConnectionSettings(address, credentials, access, other, clientConfig, spelling);
   }
 
   /** The authenticated identity, for messages. */

@@ -69,7 +69,7 @@ final class EnsembleClient implements AutoCloseable {
               + ": check the address, and that they run and have a quorum");
     }
     new SessionTimeout(connection.sessionTimeout(), ensemble.sessionTimeout())
-        .difference()
+        .difference(connection.spelling())
         .ifPresent(difference -> LOG.warn("{}: {}", ensemble, difference));
     return ensemble;
   }

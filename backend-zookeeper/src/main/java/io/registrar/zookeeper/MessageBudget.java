@@ -4,6 +4,7 @@ import io.registrar.spi.BatchSize;
 import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import java.util.Optional;
 import org.apache.jute.BinaryInputArchive;
@@ -38,7 +39,7 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
    * @throws IncompatibleException if the contract's minimum batch does not fit; the message says
    *     what does
    */
-  static MessageBudget of(int maxRequestBytes, String root, Access access)
+  static MessageBudget of(int maxRequestBytes, String root, Access access, OptionSpelling spelling)
       throws IncompatibleException {
     int keys = Math.max(Limits.LEAST_BATCH_KEYS, maxRequestBytes / BYTES_PER_KEY);
     long batch = batchBytes(maxRequestBytes, keys, root, access);
@@ -46,7 +47,9 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
       throw new IncompatibleException(
           "requests of "
               + maxRequestBytes
-              + " bytes (--zk_max_buffer) leave "
+              + " bytes ("
+              + spelling.of("zk_max_buffer")
+              + ") leave "
               + Math.max(0, batch)
               + " bytes for a batch of "
               + keys
@@ -58,7 +61,9 @@ record MessageBudget(int maxRequestBytes, Limits limits, BatchSize usual) {
               + least(root, access)
                   .map(
                       bytes ->
-                          ", or set jute.maxbuffer on every server, and --zk_max_buffer, to "
+                          ", or set jute.maxbuffer on every server, and "
+                              + spelling.of("zk_max_buffer")
+                              + ", to "
                               + bytes
                               + " or more")
                   .orElse("; no buffer is large enough for this one"));

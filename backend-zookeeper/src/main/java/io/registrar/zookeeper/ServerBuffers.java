@@ -82,14 +82,15 @@ final class ServerBuffers {
     }
   }
 
-  private static UnavailableException heldBack(int requestBytes, String why, Exception cause) {
+  private UnavailableException heldBack(int requestBytes, String why, Exception cause) {
     return new UnavailableException(
         "the commit was held back: its request takes "
             + requestBytes
             + " bytes, more than a ZooKeeper server accepts by default, so every listed server is"
             + " probed first, and "
             + why
-            + "; start that server, or remove it from the ensemble and from --zk",
+            + "; start that server, or remove it from the ensemble and from "
+            + connection.spelling().of("zk"),
         cause);
   }
 

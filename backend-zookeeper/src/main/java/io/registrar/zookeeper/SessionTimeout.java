@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.DurationText;
+import io.registrar.spi.OptionSpelling;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 record SessionTimeout(Duration asked, Duration granted) {
   /** A warning for the operator; empty if the requested timeout was granted. */
-  Optional<String> difference() {
+  Optional<String> difference(OptionSpelling spelling) {
     int longer = Long.compare(granted.toMillis(), asked.toMillis());
     return longer == 0
         ? Optional.empty()
@@ -22,7 +23,9 @@ record SessionTimeout(Duration asked, Duration granted) {
                 + DurationText.format(granted)
                 + " applies instead of the "
                 + DurationText.format(asked)
-                + " of --zk_session_timeout: the servers allow no "
+                + " of "
+                + spelling.of("zk_session_timeout")
+                + ": the servers allow no "
                 + (longer > 0
                     ? "less (their minSessionTimeout, which is twice their tickTime unless set)"
                     : "more (their maxSessionTimeout, which is 20 times their tickTime unless"

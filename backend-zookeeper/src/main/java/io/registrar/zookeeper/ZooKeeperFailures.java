@@ -46,7 +46,8 @@ final class ZooKeeperFailures {
           new IncompatibleException(
               what
                   + ": the ZooKeeper servers require SASL authentication: pass a file with the"
-                  + " SASL settings as --zk_client_config");
+                  + " SASL settings as "
+                  + ensemble.connection().spelling().of("zk_client_config"));
       default -> new UnavailableException(what + ": ZooKeeper answered " + code + " for " + path);
     };
   }

@@ -98,10 +98,13 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     Layout layout = Layout.of(connection.address().path(), settings.registry());
     if (layout.root().equals("/zookeeper")) {
       throw new IllegalArgumentException(
-          "/zookeeper is reserved by ZooKeeper; give --zk a path, or the registry another name");
+          "/zookeeper is reserved by ZooKeeper; give "
+              + settings.spelling().of("zk")
+              + " a path, or the registry another name");
     }
     MessageBudget budget =
-        MessageBudget.of(settings.get(MAX_BUFFER), layout.root(), connection.access());
+        MessageBudget.of(
+            settings.get(MAX_BUFFER), layout.root(), connection.access(), settings.spelling());
     EnsembleClient ensemble =
         EnsembleClient.connect(connection, budget.maxRequestBytes(), deadline);
     Storage opened = null;
@@ -128,13 +131,16 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
         settings.find(ACCESS).orElse(credentials.isPresent() ? Access.READABLE : Access.OPEN);
     if (access != Access.OPEN && credentials.isEmpty()) {
       throw new IllegalArgumentException(
-          ACCESS + " other than open needs credentials: give " + CREDENTIALS_FILE);
+          settings.spelling().of("zk_access")
+              + " other than open needs credentials: give "
+              + settings.spelling().of("zk_credentials_file"));
     }
     return new ConnectionSettings(
         zooKeeperUrl,
         credentials,
         access,
         settings.get(SESSION_TIMEOUT),
-        settings.find(CLIENT_CONFIG));
+        settings.find(CLIENT_CONFIG),
+        settings.spelling());
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.spi.internal.UseOtherOptionException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -63,9 +64,10 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
     String escaped = text.replace("+", "%2B").replaceAll("%(?![0-9A-Fa-f]{2})", "%25");
     String user = URLDecoder.decode(escaped, StandardCharsets.UTF_8);
     if (user.contains("\uFFFD")) {
-      throw new IllegalArgumentException(
+      throw new UseOtherOptionException(
           "a percent escape in the password is not valid UTF-8; write %25 for a literal percent"
-              + " sign, or give a --zk_credentials_file");
+              + " sign, or give a ",
+          "zk_credentials_file", "");
     }
     return DigestCredentials.parse(user);
   }

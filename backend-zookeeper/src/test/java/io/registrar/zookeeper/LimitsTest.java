@@ -9,6 +9,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.Limits;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -107,7 +108,9 @@ class LimitsTest {
   void aRequestAtTheLimitIsWithinTheBuffer() throws Exception {
     for (Access access : Access.values()) {
       Layout layout = Layout.of("/some/path", RegistryName.DEFAULT);
-      MessageBudget budget = MessageBudget.of(MessageBudget.DEFAULT_BYTES, layout.root(), access);
+      MessageBudget budget =
+          MessageBudget.of(
+              MessageBudget.DEFAULT_BYTES, layout.root(), access, OptionSpelling.FLAGS);
 
       int bytes = requestBytes(layout, access, manyKeys(BatchSize.largest(budget.limits()), "b"));
 
@@ -121,7 +124,8 @@ class LimitsTest {
   void theLongestJournalEntryIsWithinTheBuffer() throws Exception {
     Layout layout = Layout.of("/p", RegistryName.DEFAULT);
     MessageBudget budget =
-        MessageBudget.of(MessageBudget.DEFAULT_BYTES, layout.root(), Access.OPEN);
+        MessageBudget.of(
+            MessageBudget.DEFAULT_BYTES, layout.root(), Access.OPEN, OptionSpelling.FLAGS);
     Batch batch = manyKeys(new BatchSize(budget.limits().maxBatchBytes(), 1_280), "d");
 
     assertThat(requestBytes(layout, Access.OPEN, batch)).isLessThan(MessageBudget.DEFAULT_BYTES);
@@ -138,7 +142,8 @@ class LimitsTest {
   void aUsualBatchIsWithinTheDefaultBufferWhateverTheServersTake() throws Exception {
     for (int length : List.of(1, 40, 100)) {
       Layout layout = Layout.of("/" + "p".repeat(length), RegistryName.DEFAULT);
-      MessageBudget budget = MessageBudget.of(16 << 20, layout.root(), Access.READABLE);
+      MessageBudget budget =
+          MessageBudget.of(16 << 20, layout.root(), Access.READABLE, OptionSpelling.FLAGS);
       BatchSize usual = budget.usual();
 
       assertThat(requestBytes(layout, Access.READABLE, manyKeys(usual, "c")))
@@ -151,14 +156,17 @@ class LimitsTest {
 
   @Test
   void aPathTooLongForAnyBufferIsRefused() {
-    assertThatThrownBy(() -> MessageBudget.of(16 << 20, "/" + "p".repeat(700), Access.READABLE))
+    assertThatThrownBy(
+            () ->
+                MessageBudget.of(
+                    16 << 20, "/" + "p".repeat(700), Access.READABLE, OptionSpelling.FLAGS))
         .isInstanceOf(IncompatibleException.class)
         .hasMessageContaining("no buffer is large enough");
   }
 
   @Test
   void aLargerBufferAllowsMore() throws Exception {
-    MessageBudget larger = MessageBudget.of(8 << 20, "/r", Access.OPEN);
+    MessageBudget larger = MessageBudget.of(8 << 20, "/r", Access.OPEN, OptionSpelling.FLAGS);
     assertThat(larger.limits().maxBatchKeys()).isGreaterThan(30_000);
     assertThat(larger.limits().maxBatchBytes()).isGreaterThan(4 << 20);
   }

@@ -11,6 +11,7 @@ import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.support.Deadline;
@@ -59,7 +60,12 @@ class PerformanceTest {
     ZooKeeperUrl zooKeeperUrl = ZooKeeperUrl.parse("zk://" + server.getConnectString() + "/bench");
     ConnectionSettings connection =
         new ConnectionSettings(
-            zooKeeperUrl, Optional.empty(), Access.OPEN, Duration.ofSeconds(10), Optional.empty());
+            zooKeeperUrl,
+            Optional.empty(),
+            Access.OPEN,
+            Duration.ofSeconds(10),
+            Optional.empty(),
+            OptionSpelling.FLAGS);
     Deadline deadline = Deadline.after(Registries.TIMEOUT);
     ensemble = EnsembleClient.connect(connection, MessageBudget.DEFAULT_BYTES, deadline);
     Layout layout = Layout.of(zooKeeperUrl.path(), RegistryName.DEFAULT);
@@ -70,7 +76,8 @@ class PerformanceTest {
             ensemble,
             layout,
             tree,
-            MessageBudget.of(MessageBudget.DEFAULT_BYTES, layout.root(), Access.OPEN));
+            MessageBudget.of(
+                MessageBudget.DEFAULT_BYTES, layout.root(), Access.OPEN, OptionSpelling.FLAGS));
   }
 
   @AfterEach

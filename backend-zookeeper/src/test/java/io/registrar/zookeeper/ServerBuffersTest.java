@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
 import io.registrar.spi.LimitExceededException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -66,8 +67,10 @@ class ServerBuffersTest {
             Optional.empty(),
             Access.OPEN,
             Duration.ofMinutes(10),
-            Optional.empty());
-    new ServerBuffers(connection, MessageBudget.of(BUFFER, layout.root(), Access.OPEN))
+            Optional.empty(),
+            OptionSpelling.FLAGS);
+    new ServerBuffers(
+            connection, MessageBudget.of(BUFFER, layout.root(), Access.OPEN, OptionSpelling.FLAGS))
         .require(known.plan(batch, fenceAndHead, 1), batch, Deadline.after(timeout));
   }
 

@@ -2,6 +2,7 @@ package io.registrar.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.Storage;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -15,12 +16,18 @@ import org.junit.jupiter.api.Test;
 class SessionTimeoutTest {
   @Test
   void bothNumbersAndTheSettingAreNamed() {
-    assertThat(new SessionTimeout(Duration.ofSeconds(10), Duration.ofSeconds(10)).difference())
+    assertThat(
+            new SessionTimeout(Duration.ofSeconds(10), Duration.ofSeconds(10))
+                .difference(OptionSpelling.FLAGS))
         .isEmpty();
-    assertThat(new SessionTimeout(Duration.ofSeconds(1), Duration.ofSeconds(4)).difference())
+    assertThat(
+            new SessionTimeout(Duration.ofSeconds(1), Duration.ofSeconds(4))
+                .difference(OptionSpelling.FLAGS))
         .hasValueSatisfying(
             text -> assertThat(text).contains("4secs applies", "1secs", "minSessionTimeout"));
-    assertThat(new SessionTimeout(Duration.ofMinutes(5), Duration.ofSeconds(40)).difference())
+    assertThat(
+            new SessionTimeout(Duration.ofMinutes(5), Duration.ofSeconds(40))
+                .difference(OptionSpelling.FLAGS))
         .hasValueSatisfying(
             text -> assertThat(text).contains("40secs applies", "5mins", "maxSessionTimeout"));
   }

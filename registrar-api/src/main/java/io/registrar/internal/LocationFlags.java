@@ -3,6 +3,7 @@ package io.registrar.internal;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
+import io.registrar.spi.internal.OptionNames;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class LocationFlags {
     int equals = argument.indexOf('=');
     int end = equals < 0 ? argument.length() : equals;
     return argument.startsWith("--")
-        ? "--" + argument.substring(2, end).replace('-', '_') + argument.substring(end)
+        ? "--" + OptionNames.normal(argument.substring(2, end)) + argument.substring(end)
         : argument;
   }
 

@@ -1,5 +1,6 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.UseOtherOptionException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -115,19 +116,26 @@ public final class StorageOption<T> {
    * @throws IllegalArgumentException naming the option, and saying what is wrong with the text
    */
   public T read(String text) {
+    return read(text, OptionSpelling.FLAGS);
+  }
+
+  /** As {@link #read(String)}, for a caller that spells options in its own way. */
+  public T read(String text, OptionSpelling spelling) {
     try {
       return Objects.requireNonNull(reader.apply(text));
     } catch (NumberFormatException e) { // Java's message does not say what was expected
       throw new IllegalArgumentException(
-          "--" + name + ": a whole number is needed; got '" + text + "'", e);
+          spelling.of(name) + ": a whole number is needed; got '" + text + "'", e);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("--" + name + ": " + e.getMessage(), e);
+      String why =
+          e instanceof UseOtherOptionException other ? other.message(spelling::of) : e.getMessage();
+      throw new IllegalArgumentException(spelling.of(name) + ": " + why, e);
     }
   }
 
   @Override
   public String toString() {
-    return "--" + name;
+    return OptionSpelling.FLAGS.of(name);
   }
 
   private static Duration readDuration(String text) {

@@ -1,11 +1,11 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.OptionNames;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * [For embedders and backend authors] The input to a provider: the registry's name, the master's
@@ -14,16 +14,27 @@ import java.util.stream.Collectors;
 public final class StorageSettings {
   private final RegistryName registry;
   private final Path workDirectory;
-  private final Map<String, Object> values;
+  private final OptionSpelling spelling;
+  private final Map<String, Object> values = new LinkedHashMap<>();
 
-  private StorageSettings(RegistryName registry, Path workDirectory, Map<String, Object> values) {
+  private StorageSettings(
+      StorageProvider provider,
+      RegistryName registry,
+      Path workDirectory,
+      Map<String, String> texts,
+      OptionSpelling spelling) {
     this.registry = registry;
     this.workDirectory = workDirectory;
-    this.values = values;
+    this.spelling = spelling;
+    for (StorageOption<?> option : provider.options()) {
+      Optional.ofNullable(texts.get(option.name()))
+          .or(option::defaultText)
+          .ifPresent(text -> values.put(option.name(), option.read(text, spelling)));
+    }
   }
 
   /**
-   * Reads the options given for a provider.
+   * Reads the options given for a provider. Messages name them as flags.
    *
    * @param provider whose options they are
    * @param registry which registry
@@ -38,33 +49,29 @@ public final class StorageSettings {
       RegistryName registry,
       Path workDirectory,
       Map<String, String> given) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    TreeSet<String> unknown = new TreeSet<>(given.keySet());
-    for (StorageOption<?> option : provider.options()) {
-      unknown.remove(option.name());
-      Optional.ofNullable(given.get(option.name()))
-          .or(option::defaultText)
-          .ifPresent(text -> values.put(option.name(), option.read(text)));
-    }
-    if (!unknown.isEmpty()) {
-      throw new IllegalArgumentException(
-          "--registry="
-              + provider.name()
-              + " has no option "
-              + unknown.stream().map(name -> "--" + name).collect(Collectors.joining(", "))
-              + "; "
-              + known(provider));
-    }
-    return new StorageSettings(registry, workDirectory, values);
+    var settings =
+        new StorageSettings(provider, registry, workDirectory, given, OptionSpelling.FLAGS);
+    names(provider, OptionSpelling.FLAGS).requireKnown(given.keySet());
+    return settings;
   }
 
-  private static String known(StorageProvider provider) {
-    return provider.options().isEmpty()
-        ? "it has none"
-        : "it has "
-            + provider.options().stream()
-                .map(StorageOption::toString)
-                .collect(Collectors.joining(", "));
+  /**
+   * As {@link #read(StorageProvider, RegistryName, Path, Map)}, for a caller that spells options in
+   * its own way. Names may have {@code -} or {@code _} between words; each may be given once.
+   */
+  public static StorageSettings read(
+      StorageProvider provider,
+      RegistryName registry,
+      Path workDirectory,
+      Map<String, String> given,
+      OptionSpelling spelling) {
+    Map<String, String> texts = names(provider, spelling).match(given);
+    return new StorageSettings(provider, registry, workDirectory, texts, spelling);
+  }
+
+  private static OptionNames names(StorageProvider provider, OptionSpelling spelling) {
+    List<String> known = provider.options().stream().map(StorageOption::name).toList();
+    return new OptionNames(spelling.of("registry") + "=" + provider.name(), known, spelling::of);
   }
 
   /** Which registry in the engine. */
@@ -77,6 +84,11 @@ public final class StorageSettings {
     return workDirectory;
   }
 
+  /** How the caller spells options. Use it for every message that names one, also after opening. */
+  public OptionSpelling spelling() {
+    return spelling;
+  }
+
   /**
    * The value of a required option.
    *
@@ -87,7 +99,11 @@ public final class StorageSettings {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    option + "=" + option.placeholder() + " is needed: " + option.description()));
+                    spelling.of(option.name())
+                        + "="
+                        + option.placeholder()
+                        + " is needed: "
+                        + option.description()));
   }
 
   /** The value of an optional setting. */

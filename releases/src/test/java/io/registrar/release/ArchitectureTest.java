@@ -43,10 +43,11 @@ class ArchitectureTest {
   static final ArchRule theContractStandsAlone =
       classes()
           .that()
-          .resideInAPackage("io.registrar.spi")
+          .resideInAnyPackage("io.registrar.spi", "io.registrar.spi.internal")
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage("io.registrar.spi", "java..", "org.jspecify..");
+          .resideInAnyPackage(
+              "io.registrar.spi", "io.registrar.spi.internal", "java..", "org.jspecify..");
 
   @ArchTest
   static final ArchRule filesOnADiskKnowNothingOfRegistries =

@@ -1,6 +1,7 @@
 package io.registrar.jdbc.internal;
 
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
@@ -68,7 +69,7 @@ public interface Dialect {
    *
    * @return the server's state afterwards
    */
-  ServerState ensureTables(Handle handle, ServerState server)
+  ServerState ensureTables(Handle handle, ServerState server, OptionSpelling spelling)
       throws SQLException, IncompatibleException;
 
   /** Whether a registry of this feature level allows newer tables than opening creates. */
@@ -77,7 +78,8 @@ public interface Dialect {
   }
 
   /** Migrates the tables, beside masters that use them. */
-  default void upgrade(Handle handle, ServerState server, RegistryName registry, int level)
+  default void upgrade(
+      Handle handle, ServerState server, RegistryName registry, int level, OptionSpelling spelling)
       throws SQLException, StorageException {}
 
   String sql(Sql which);

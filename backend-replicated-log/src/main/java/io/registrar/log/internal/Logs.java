@@ -13,6 +13,7 @@ import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /** Opens the implementations of {@link io.registrar.log.internal.port}. */
 public final class Logs {
@@ -21,12 +22,17 @@ public final class Logs {
   /**
    * Opens a member, and applies all stored and newly learned entries to the state machine.
    *
+   * @param spelling how messages name an option of the storage
    * @throws IOException if the directory is unwritable or in use, the address is taken, or a file
    *     has another format; the message says which. Nothing is left open
    */
   public static LogMember openMember(
-      LogOptions options, StateMachine stateMachine, ClientHandler clients) throws IOException {
-    return RunningMember.open(options, stateMachine, clients);
+      LogOptions options,
+      StateMachine stateMachine,
+      ClientHandler clients,
+      UnaryOperator<String> spelling)
+      throws IOException {
+    return RunningMember.open(options, stateMachine, clients, spelling);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.registrar.log.node.LogOptions;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -36,12 +37,18 @@ final class FirstLead {
 
   private final LogOptions options;
   private final LogMember log;
+  private final OptionSpelling spelling;
   private final RegistryStateMachine stateMachine;
   private volatile boolean allAnswered;
 
-  FirstLead(LogOptions options, LogMember log, RegistryStateMachine stateMachine) {
+  FirstLead(
+      LogOptions options,
+      OptionSpelling spelling,
+      LogMember log,
+      RegistryStateMachine stateMachine) {
     this.options = options;
     this.log = log;
+    this.spelling = spelling;
     this.stateMachine = stateMachine;
   }
 
@@ -77,7 +84,7 @@ final class FirstLead {
    * @throws UnavailableException saying which members it waits for, and what to do
    */
   void await(BooleanSupplier closed, Deadline deadline) throws StorageException {
-    ReplicaReadiness.awaitVote(log, closed, deadline);
+    ReplicaReadiness.awaitVote(log, spelling, closed, deadline);
     while (!allAnswered && options.members().size() > 1 && isPending(deadline)) {
       List<String> obstacles = obstacles(deadline);
       if (obstacles.isEmpty()) {
@@ -85,16 +92,20 @@ final class FirstLead {
         return;
       }
       pause(deadline);
-      ReplicaReadiness.awaitVote(log, closed, deadline);
+      ReplicaReadiness.awaitVote(log, spelling, closed, deadline);
       if (deadline.hasPassed()) {
         throw new UnavailableException(
-            "this log was restored or moved here and was never led, so it waits until each of"
-                + " --log_members answers that it holds no other log: "
+            "this log was restored or moved here and was never led, so it waits until each of "
+                + spelling.of("log_members")
+                + " answers that it holds no other log: "
                 + String.join("; ", obstacles)
                 + ". Start those that are down. Keep one log only: on the other members, stop the"
                 + " master, move aside its replicated_log directory and .ensemble file, and start"
                 + " it; once a master leads, run 'registrar member promote' for each. If they are"
-                + " gone for good, start this master with --log_listen instead of --log_members");
+                + " gone for good, start this master with "
+                + spelling.of("log_listen")
+                + " instead of "
+                + spelling.of("log_members"));
       }
     }
   }

@@ -47,7 +47,7 @@ final class LogChangeFeed implements SharedArrays.SharingFeed {
       requireOpen();
       if (next.isEmpty()) {
         // A replica that has ended will never deliver another commit.
-        ReplicaReadiness.requireActive(storage.log().status());
+        ReplicaReadiness.requireActive(storage.log().status(), storage.spelling());
         return new ChangeEvent.Quiet();
       }
       if (next.get() instanceof ChangeEvent.Committed commit) {

@@ -11,6 +11,7 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -36,6 +37,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   private static final Duration DISCOVERY_WINDOW = Duration.ofSeconds(4);
 
   private final LogMember log;
+  private final OptionSpelling spelling;
   private final FirstLead firstLead;
   private final LeaderAnnouncer announcer;
   private final AddressGossip gossip;
@@ -55,8 +57,10 @@ final class LogElection implements Election, Succession, AutoCloseable {
       LeaderAnnouncer announcer,
       AddressGossip gossip,
       LeadershipTransfer transfer,
-      MemberReports memberReports) {
+      MemberReports memberReports,
+      OptionSpelling spelling) {
     this.log = log;
+    this.spelling = spelling;
     this.firstLead = firstLead;
     this.announcer = announcer;
     this.gossip = gossip;
@@ -170,7 +174,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   private void replicaEnded() {
     if (log.status().stopped().isPresent()) {
       // A leading master would only say that its lease was lost.
-      LOG.error("{}", ReplicaReadiness.describe(log.status()));
+      LOG.error("{}", ReplicaReadiness.describe(log.status(), spelling));
     }
     LogLeadership holder = leadership;
     if (holder != null) {
@@ -181,7 +185,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
     requireOpen();
-    ReplicaReadiness.requireActive(log.status());
+    ReplicaReadiness.requireActive(log.status(), spelling);
     try {
       return announcer.leader(Deadline.after(timeout));
     } catch (InterruptedException e) {
@@ -193,7 +197,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   @Override
   public String nameSuccessor(String candidate) throws StorageException {
     requireOpen();
-    ReplicaReadiness.requireActive(log.status());
+    ReplicaReadiness.requireActive(log.status(), spelling);
     MemberReport next = memberReports.successor(candidate, this::wouldRefuse);
     transfer.name(new MemberId(next.id()));
     return next.master().orElse("");
@@ -237,7 +241,8 @@ final class LogElection implements Election, Succession, AutoCloseable {
   private void awaitOthers(Deadline deadline) throws StorageException, InterruptedException {
     long nanos = Math.min(discoveryDeadline.leftNanos(), deadline.leftNanos());
     if (nanos > 0 && (log.peers().noneKnownAtStart() || firstLead.isPending(deadline))) {
-      ReplicaReadiness.requireActive(log.awaitStatus(it -> it.hasEnded() || closed, nanos));
+      ReplicaReadiness.requireActive(
+          log.awaitStatus(it -> it.hasEnded() || closed, nanos), spelling);
       requireOpen();
     }
   }
@@ -246,7 +251,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   private void requireRunning() throws ClosedException {
     Throwable failure = log.status().failure();
     if (failure != null) {
-      throw new ClosedException(ReplicaReadiness.describe(log.status()), failure);
+      throw new ClosedException(ReplicaReadiness.describe(log.status(), spelling), failure);
     }
   }
 

@@ -111,7 +111,12 @@ final class LogFlags {
     Map<MemberId, InetSocketAddress> members = settings.find(MEMBERS).orElse(Map.of());
     if (!members.isEmpty() && !members.containsKey(self)) {
       throw new IllegalArgumentException(
-          "--log_members does not name --log_replica_id=" + self.value() + "; add it there");
+          settings.spelling().of("log_members")
+              + " does not name "
+              + settings.spelling().of("log_replica_id")
+              + "="
+              + self.value()
+              + "; add it there");
     }
     Optional<InetSocketAddress> listen =
         settings.find(LISTEN).or(() -> Optional.ofNullable(members.get(self)));
@@ -149,11 +154,19 @@ final class LogFlags {
     boolean insecure = settings.get(INSECURE) == Choice.TRUE;
     if (!all && !none) {
       throw new IllegalArgumentException(
-          "--log_tls_cert, --log_tls_key and --log_tls_ca must be given together");
+          settings.spelling().of("log_tls_cert")
+              + ", "
+              + settings.spelling().of("log_tls_key")
+              + " and "
+              + settings.spelling().of("log_tls_ca")
+              + " must be given together");
     }
     if (all && insecure) {
       throw new IllegalArgumentException(
-          "--log_insecure=true contradicts --log_tls_cert; give one of them");
+          settings.spelling().of("log_insecure")
+              + "=true contradicts "
+              + settings.spelling().of("log_tls_cert")
+              + "; give one of them");
     }
     if (all) {
       return new Security.MutualTls(certificate.get(), key.get(), authority.get());

@@ -10,6 +10,7 @@ import io.registrar.log.paxos.Position;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -27,13 +28,15 @@ final class LogMembers {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final LogMember log;
+  private final OptionSpelling spelling;
   private final MemberReports memberReports;
   private final MemberAddresses addresses;
 
-  LogMembers(LogMember log, MemberReports memberReports) {
+  LogMembers(LogMember log, MemberReports memberReports, OptionSpelling spelling) {
     this.log = log;
+    this.spelling = spelling;
     this.memberReports = memberReports;
-    this.addresses = new MemberAddresses(log);
+    this.addresses = new MemberAddresses(log, spelling);
   }
 
   List<MemberReport> list() {
@@ -50,8 +53,9 @@ final class LogMembers {
     }
     if (log.peers().listening().isEmpty()) {
       throw new UnavailableException(
-          "this member has no listening address, so no other can join it; restart it with"
-              + " --log_listen=HOST:PORT, then add member "
+          "this member has no listening address, so no other can join it; restart it with "
+              + spelling.of("log_listen")
+              + "=HOST:PORT, then add member "
               + id);
     }
     addresses.requireReachableFrom(member, endpoint, now);
@@ -64,7 +68,7 @@ final class LogMembers {
     MemberId member = new MemberId(id);
     InetSocketAddress endpoint = MemberAddresses.requireUsable(member, address);
     ReplicaStatus status = log.status();
-    ReplicaReadiness.requireActive(status);
+    ReplicaReadiness.requireActive(status, spelling);
     AddressBook book = log.peers().addresses();
     Collection<MemberId> voters =
         status.base().map(base -> base.membership().voters().keySet()).orElse(book.all().keySet());
@@ -186,10 +190,10 @@ final class LogMembers {
 
   private Membership membership() throws StorageException {
     ReplicaStatus status = log.status();
-    ReplicaReadiness.requireActive(status);
+    ReplicaReadiness.requireActive(status, spelling);
     return status
         .base()
         .map(base -> base.membership())
-        .orElseThrow(() -> new UnavailableException(ReplicaReadiness.describe(status)));
+        .orElseThrow(() -> new UnavailableException(ReplicaReadiness.describe(status, spelling)));
   }
 }

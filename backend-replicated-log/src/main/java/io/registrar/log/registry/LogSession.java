@@ -9,6 +9,7 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.FencedException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
@@ -24,6 +25,7 @@ import java.time.Duration;
  */
 final class LogSession implements SharedArrays.SharingSession {
   private final LogMember log;
+  private final OptionSpelling spelling;
   private final RegistryStateMachine stateMachine;
   private final CallGate gate;
   private final StateSnapshot snapshot;
@@ -37,8 +39,10 @@ final class LogSession implements SharedArrays.SharingSession {
       RegistryStateMachine stateMachine,
       CallGate gate,
       StateSnapshot snapshot,
-      long floor) {
+      long floor,
+      OptionSpelling spelling) {
     this.log = log;
+    this.spelling = spelling;
     this.stateMachine = stateMachine;
     this.gate = gate;
     this.snapshot = snapshot;
@@ -153,10 +157,14 @@ final class LogSession implements SharedArrays.SharingSession {
                   + " was not proposed within "
                   + deadline
                   + "; "
-                  + ReplicaReadiness.describe(log.status()));
+                  + ReplicaReadiness.describe(log.status(), spelling));
       default ->
           new UnavailableException(
-              what + " was refused (" + reason + "); " + ReplicaReadiness.describe(log.status()));
+              what
+                  + " was refused ("
+                  + reason
+                  + "); "
+                  + ReplicaReadiness.describe(log.status(), spelling));
     };
   }
 

@@ -14,6 +14,7 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Limits;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.NotSupportedException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -50,6 +51,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   private static final long REPLICA_CLOSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final LogMember log;
+  private final OptionSpelling spelling;
   private final FirstLead firstLead;
   private final RegistryStateMachine stateMachine;
   private final Set<Capability> capabilities;
@@ -69,8 +71,10 @@ final class LogStorage implements Storage, MembershipAdmin {
       LogElection election,
       PeerClocks clocks,
       MemberReports memberReports,
+      OptionSpelling spelling,
       String name) {
     this.log = log;
+    this.spelling = spelling;
     this.firstLead = firstLead;
     this.stateMachine = stateMachine;
     this.capabilities = Set.copyOf(capabilities);
@@ -78,8 +82,12 @@ final class LogStorage implements Storage, MembershipAdmin {
 
     this.election = election;
     this.clocks = clocks;
-    this.members = new LogMembers(log, memberReports);
+    this.members = new LogMembers(log, memberReports, spelling);
     this.snapshots = new LogCompactor(log, stateMachine);
+  }
+
+  OptionSpelling spelling() {
+    return spelling;
   }
 
   @Override
@@ -118,7 +126,7 @@ final class LogStorage implements Storage, MembershipAdmin {
         AppliedState fence = stateMachine.takeFence(result.epoch());
         LogSession session =
             new LogSession(
-                log, stateMachine, gate, new StateSnapshot(fence, gate), floor.version());
+                log, stateMachine, gate, new StateSnapshot(fence, gate), floor.version(), spelling);
         snapshots.leads(result.epoch());
         LOG.info("epoch {} has begun, after version {}", fence.epoch(), fence.version());
         return session;
@@ -181,7 +189,7 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   private CallResult tryBarrier(String what, Deadline deadline, Consumer<PendingCall> onSubmit)
       throws StorageException {
-    ReplicaReadiness.requireActive(log.status());
+    ReplicaReadiness.requireActive(log.status(), spelling);
     PendingCall pending = log.readBarrier();
     onSubmit.accept(pending);
     CallResult result = await(what, pending, deadline);
@@ -223,7 +231,7 @@ final class LogStorage implements Storage, MembershipAdmin {
       why = "was refused (" + result.code() + ")";
     }
     return new UnavailableException(
-        what + " " + why + "; " + ReplicaReadiness.describe(log.status()));
+        what + " " + why + "; " + ReplicaReadiness.describe(log.status(), spelling));
   }
 
   @Override
@@ -232,7 +240,9 @@ final class LogStorage implements Storage, MembershipAdmin {
     if (!capabilities.contains(Capability.ELECTION)) {
       throw new NotSupportedException(
           "this log has one member and no listening address, so it holds no elections;"
-              + " start it with --log_listen=HOST:PORT");
+              + " start it with "
+              + spelling.of("log_listen")
+              + "=HOST:PORT");
     }
     return election;
   }

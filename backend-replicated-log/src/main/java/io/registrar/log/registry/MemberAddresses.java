@@ -7,6 +7,7 @@ import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.UnavailableException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -20,9 +21,11 @@ import java.util.TreeMap;
  */
 final class MemberAddresses {
   private final LogMember log;
+  private final OptionSpelling spelling;
 
-  MemberAddresses(LogMember log) {
+  MemberAddresses(LogMember log, OptionSpelling spelling) {
     this.log = log;
+    this.spelling = spelling;
   }
 
   /**
@@ -64,12 +67,14 @@ final class MemberAddresses {
                 + member.value()
                 + " would be on another machine; start member "
                 + voter.value()
-                + " again with --log_listen=ADDRESS:PORT first");
+                + " again with "
+                + spelling.of("log_listen")
+                + "=ADDRESS:PORT first");
       }
     }
   }
 
-  /** The flags for a member at this address. */
+  /** The flags for a member at this address. Programs read them, so their spelling is fixed. */
   String flags(MemberId member, InetSocketAddress endpoint, Collection<MemberId> voters) {
     Map<MemberId, String> members = new TreeMap<>();
     for (MemberId voter : voters) {

@@ -27,10 +27,15 @@ final class QuorumFlag {
     boolean begins = !Files.exists(options.memory()) && !Files.exists(options.directory());
     if (several.isPresent() && begins && options.members().size() < 2) {
       throw new IllegalArgumentException(
-          "--log_quorum="
+          settings.spelling().of("log_quorum")
+              + "="
               + several.get()
               + " does not fit a new log of one member, whose quorum is 1; list all members"
-              + " with --log_members, or omit --log_quorum and grow the log with 'registrar"
+              + " with "
+              + settings.spelling().of("log_members")
+              + ", or omit "
+              + settings.spelling().of("log_quorum")
+              + " and grow the log with 'registrar"
               + " member add'");
     }
   }
@@ -43,7 +48,8 @@ final class QuorumFlag {
         .filter(given -> given != majority)
         .map(
             given ->
-                "--log_quorum="
+                settings.spelling().of("log_quorum")
+                    + "="
                     + given
                     + " is ignored: the log has the members "
                     + voters.stream().map(id -> String.valueOf(id.value())).collect(joining(", "))

@@ -55,7 +55,8 @@ final class RegistryClientHandler implements ClientHandler {
     if (request instanceof ClientRequest.Status) {
       answer.send(
           ResponseCodec.status(
-              new MemberStatus(ReplicaReadiness.describe(here.log().status()), here.gauges())));
+              new MemberStatus(
+                  ReplicaReadiness.describe(here.log().status(), here.spelling()), here.gauges())));
     } else if (request instanceof ClientRequest.ReadState) {
       state(here, answer);
     } else if (request instanceof ClientRequest.ReadChanges it) {

@@ -8,6 +8,7 @@ import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -23,7 +24,8 @@ final class ReplicaReadiness {
    * @param closed whether to stop waiting; call {@link LogMember#wake} after making it true
    * @throws ClosedException if {@code closed} is true
    */
-  static void awaitVote(LogMember log, BooleanSupplier closed, Deadline deadline)
+  static void awaitVote(
+      LogMember log, OptionSpelling spelling, BooleanSupplier closed, Deadline deadline)
       throws StorageException {
     ReplicaStatus status;
     try {
@@ -35,15 +37,15 @@ final class ReplicaReadiness {
       throw new UnavailableException("interrupted while waiting for the log to be ready", e);
     }
     if (closed.getAsBoolean()) {
-      throw new ClosedException("the storage was closed; " + describe(status));
+      throw new ClosedException("the storage was closed; " + describe(status, spelling));
     }
-    requireActive(status);
+    requireActive(status, spelling);
     if (!status.votes()) {
       throw new UnavailableException(
           "this member of the log does not vote yet after waiting "
               + deadline
               + "; "
-              + describe(status));
+              + describe(status, spelling));
     }
   }
 
@@ -55,24 +57,24 @@ final class ReplicaReadiness {
    * @throws ClosedException if it was closed
    * @throws UnavailableException if its disk has failed; reopening may help
    */
-  static void requireActive(ReplicaStatus status) throws StorageException {
+  static void requireActive(ReplicaStatus status, OptionSpelling spelling) throws StorageException {
     if (status.stopped().isPresent()) {
       StopReason reason = status.stopped().get();
-      String what = describe(status);
+      String what = describe(status, spelling);
       throw reason == StopReason.LOST_ALONE
           ? new DamagedException(what)
           : new IncompatibleException(what);
     }
     if (status.isClosed()) {
-      throw new ClosedException(describe(status), status.failure());
+      throw new ClosedException(describe(status, spelling), status.failure());
     }
     if (status.failure() != null) {
-      throw new UnavailableException(describe(status), status.failure());
+      throw new UnavailableException(describe(status, spelling), status.failure());
     }
   }
 
   /** A one-sentence, human-readable status. */
-  static String describe(ReplicaStatus status) {
+  static String describe(ReplicaStatus status, OptionSpelling spelling) {
     String who = "member " + status.member().id().value();
     if (status.isClosed()) {
       return who + " was closed";
@@ -84,12 +86,15 @@ final class ReplicaReadiness {
           + "); close the storage and open it again";
     }
     if (status.stopped().isPresent()) {
-      return who + " has stopped permanently: " + explain(status.stopped().get());
+      return who + " has stopped permanently: " + explain(status.stopped().get(), spelling);
     }
     Position chosen = status.chosen();
     return switch (status.phase()) {
       case EMPTY, HOLDING ->
-          who + " has no log yet: it waits until every member of --log_members can be reached";
+          who
+              + " has no log yet: it waits until every member of "
+              + spelling.of("log_members")
+              + " can be reached";
       case LEARNING ->
           who
               + " has learned through position "
@@ -128,7 +133,7 @@ final class ReplicaReadiness {
    * The stop reason is durable: a restart on the same directory reports it again, regardless of any
    * other change.
    */
-  private static String explain(StopReason reason) {
+  private static String explain(StopReason reason, OptionSpelling spelling) {
     return switch (reason) {
       case REPLACED ->
           "a replica with another disk has replaced it; start it on an empty directory to"
@@ -147,7 +152,8 @@ final class ReplicaReadiness {
               + " replicated_log directories, .ensemble files and witnesses, run 'registrar log recover"
               + " --the-others-are-lost-for-good' on this log's directory, and start this master."
               + " Only if the other log has the current records, move aside this directory, its"
-              + " .ensemble file and the witness, and start this master with --log_members";
+              + " .ensemble file and the witness, and start this master with "
+              + spelling.of("log_members");
       case LOST_ALONE ->
           "it is the only member, and its log is gone; restore its directory from a backup,"
               + " or, to start with an empty log, move away that directory and its .ensemble file";

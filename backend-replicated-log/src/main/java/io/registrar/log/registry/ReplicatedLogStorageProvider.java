@@ -10,6 +10,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Capability;
 import io.registrar.spi.InUseException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageOption;
@@ -70,11 +71,17 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     LogOptions options = LogFlags.read(settings);
     if (options.members().size() > 1) {
       throw new IncompatibleException(
-          "a registry is moved or restored into a log of one member, but --log_members names "
+          "a registry is moved or restored into a log of one member, but "
+              + settings.spelling().of("log_members")
+              + " names "
               + options.members().size()
-              + ". Run this again with --log_listen="
+              + ". Run this again with "
+              + settings.spelling().of("log_listen")
+              + "="
               + MemberAddress.write(options.listen().orElseThrow())
-              + " instead of --log_members, and let that master lead. Then, for each other master"
+              + " instead of "
+              + settings.spelling().of("log_members")
+              + ", and let that master lead. Then, for each other master"
               + " in turn: run 'registrar member add ID@HOST:PORT', start it with the flags that"
               + " this prints, and run 'registrar member promote ID'. See \"Move to a log of"
               + " three\" in the runbook");
@@ -86,7 +93,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
     LogOptions options = LogFlags.read(settings);
     QuorumFlag.requirePeers(settings, options);
-    LogStorage storage = open(options, timeout);
+    LogStorage storage = open(options, settings.spelling(), timeout);
     QuorumFlag.warning(settings, voters(options, storage)).ifPresent(LOG::warn);
     return storage;
   }
@@ -103,17 +110,18 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
         .orElse(configured);
   }
 
-  static LogStorage open(LogOptions options, Duration timeout) throws StorageException {
+  static LogStorage open(LogOptions options, OptionSpelling spelling, Duration timeout)
+      throws StorageException {
     RegistryStateMachine stateMachine = new RegistryStateMachine();
     RegistryClientHandler clientHandler = new RegistryClientHandler();
-    LogMember log = start(options, stateMachine, clientHandler);
+    LogMember log = start(options, spelling, stateMachine, clientHandler);
     Runnable undo = log::close;
     boolean opened = false;
     try {
-      LogStorage storage = storage(options, stateMachine, log);
+      LogStorage storage = storage(options, spelling, stateMachine, log);
       undo = storage::close;
       if (options.listen().isEmpty()) {
-        ReplicaReadiness.awaitVote(log, () -> false, Deadline.after(timeout));
+        ReplicaReadiness.awaitVote(log, spelling, () -> false, Deadline.after(timeout));
       }
       clientHandler.open(storage);
       opened = true;
@@ -126,13 +134,16 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   }
 
   private static LogMember start(
-      LogOptions options, RegistryStateMachine stateMachine, RegistryClientHandler clientHandler)
+      LogOptions options,
+      OptionSpelling spelling,
+      RegistryStateMachine stateMachine,
+      RegistryClientHandler clientHandler)
       throws StorageException {
     try {
       if (options.members().size() > 1) {
         Logs.setAsideIfUnused(options);
       }
-      return Logs.openMember(options, stateMachine, clientHandler);
+      return Logs.openMember(options, stateMachine, clientHandler, spelling::of);
     } catch (StoreInUseException e) {
       throw new InUseException(String.valueOf(e.getMessage()), e);
     } catch (IncompatibleStoreException e) {
@@ -144,7 +155,10 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
   }
 
   private static LogStorage storage(
-      LogOptions options, RegistryStateMachine stateMachine, LogMember log) {
+      LogOptions options,
+      OptionSpelling spelling,
+      RegistryStateMachine stateMachine,
+      LogMember log) {
     LeaderAnnouncer announcer =
         new LeaderAnnouncer(
             options.pace().heartbeat(),
@@ -166,7 +180,7 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
       capabilities.add(Capability.SHARED);
       capabilities.add(Capability.ELECTION);
     }
-    FirstLead firstLead = new FirstLead(options, log, stateMachine);
+    FirstLead firstLead = new FirstLead(options, spelling, log, stateMachine);
     return new LogStorage(
         log,
         firstLead,
@@ -180,9 +194,11 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
             gossip,
             new LeadershipTransfer(
                 options.self(), () -> others(options.self(), log), log.peers()::sendNote),
-            memberReports),
+            memberReports,
+            spelling),
         clocks,
         memberReports,
+        spelling,
         "the log in " + options.directory());
   }
 

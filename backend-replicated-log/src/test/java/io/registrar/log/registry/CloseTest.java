@@ -10,6 +10,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Floor;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
@@ -122,7 +123,8 @@ class CloseTest {
   }
 
   private LogStorage alone(String name) throws Exception {
-    return ReplicatedLogStorageProvider.open(LogOptions.alone(root.resolve(name)), CALL);
+    return ReplicatedLogStorageProvider.open(
+        LogOptions.alone(root.resolve(name)), OptionSpelling.FLAGS, CALL);
   }
 
   private static long nanosOf(Runnable action) {

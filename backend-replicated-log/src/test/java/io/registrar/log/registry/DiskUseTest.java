@@ -6,6 +6,7 @@ import io.registrar.log.internal.storage.SegmentSizes;
 import io.registrar.log.node.LogOptions;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Header;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
@@ -60,7 +61,8 @@ class DiskUseTest {
     Random random = new Random(8);
     int together = COMMIT_BYTES / valueBytes;
     try (LogStorage storage =
-        ReplicatedLogStorageProvider.open(LogOptions.alone(directory), CALL)) {
+        ReplicatedLogStorageProvider.open(
+            LogOptions.alone(directory), OptionSpelling.FLAGS, CALL)) {
       StorageSession session = EnsembleTest.lead(storage);
       for (int done = 0; done < updates; done += together) {
         session.commit(batch(random, done, together, records, valueBytes), CALL);

@@ -8,6 +8,7 @@ import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.Header;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageSession;
@@ -37,13 +38,15 @@ class SnapshotTest {
   void theLogIsCutAndReopensToTheSameState() throws Exception {
     LogOptions options = LogOptions.alone(root.resolve("log"));
     Map<String, Integer> before;
-    try (LogStorage storage = ReplicatedLogStorageProvider.open(options, CALL)) {
+    try (LogStorage storage =
+        ReplicatedLogStorageProvider.open(options, OptionSpelling.FLAGS, CALL)) {
       StorageSession session = EnsembleTest.lead(storage);
       assertThat(writeUntilCut(storage, session)).isGreaterThan(0);
       EnsembleTest.put(session, "after", "the cut");
       before = fingerprints(storage.read(CALL));
     }
-    try (LogStorage storage = ReplicatedLogStorageProvider.open(options, CALL)) {
+    try (LogStorage storage =
+        ReplicatedLogStorageProvider.open(options, OptionSpelling.FLAGS, CALL)) {
       assertThat(isCut(storage.log().status())).isTrue();
       assertThat(fingerprints(storage.read(CALL))).isEqualTo(before);
       assertThat(storage.changes(0).next(CALL)).isInstanceOf(ChangeEvent.StartFromSnapshot.class);

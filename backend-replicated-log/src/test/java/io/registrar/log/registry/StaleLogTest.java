@@ -22,6 +22,7 @@ import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Floor;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -141,7 +142,7 @@ class StaleLogTest {
   private void assertStopsAndCanBeKept(LogStorage storage) throws Exception {
     LogStorage stale = listed("old-2", 2);
     ReplicaStatus status = storage.log().awaitStatus(ReplicaStatus::hasEnded, CALL.toNanos());
-    assertThat(ReplicaReadiness.describe(status))
+    assertThat(ReplicaReadiness.describe(status, OptionSpelling.FLAGS))
         .containsSubsequence("delete nothing", "stop the other members", "log recover", "Only if");
     storage.close();
     stale.close();

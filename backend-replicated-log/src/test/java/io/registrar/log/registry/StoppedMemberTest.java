@@ -11,6 +11,7 @@ import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
 import java.nio.file.Files;
@@ -88,12 +89,13 @@ class StoppedMemberTest {
   @Test
   void singleMemberWithALostLogStartsEmptyOrFromABackup() throws Exception {
     LogOptions alone = LogOptions.alone(root.resolve("registry.log"));
-    try (LogStorage storage = ReplicatedLogStorageProvider.open(alone, CALL)) {
+    try (LogStorage storage =
+        ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL)) {
       EnsembleTest.put(EnsembleTest.lead(storage), "a", "1");
     }
     Path backup = moveAway(alone.directory());
     for (int start = 1; start <= 2; start++) {
-      assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, CALL))
+      assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL))
           .isInstanceOf(DamagedException.class)
           .hasMessageEndingWith(
               "its log is gone; restore its directory from a backup, or, to start with an"
@@ -101,15 +103,17 @@ class StoppedMemberTest {
     }
     moveAway(alone.directory());
     Files.move(backup, alone.directory());
-    try (LogStorage storage = ReplicatedLogStorageProvider.open(alone, CALL)) {
+    try (LogStorage storage =
+        ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL)) {
       assertThat(EnsembleTest.records(storage.read(CALL))).isEqualTo(Map.of("a", "1"));
     }
     moveAway(alone.directory());
-    assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, CALL))
+    assertThatThrownBy(() -> ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL))
         .isInstanceOf(DamagedException.class);
     moveAway(alone.directory());
     moveAway(alone.memory());
-    try (LogStorage storage = ReplicatedLogStorageProvider.open(alone, CALL)) {
+    try (LogStorage storage =
+        ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL)) {
       assertThat(EnsembleTest.records(storage.read(CALL))).isEmpty();
     }
   }
@@ -117,11 +121,12 @@ class StoppedMemberTest {
   @Test
   void aRefusedOpenLeavesNoThread() throws Exception {
     LogOptions alone = LogOptions.alone(root.resolve("registry.log"));
-    ReplicatedLogStorageProvider.open(alone, CALL).close();
+    ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL).close();
     moveAway(alone.directory());
     ThreadGroup begun = new ThreadGroup("all that the open begins");
     FutureTask<LogStorage> open =
-        new FutureTask<>(() -> ReplicatedLogStorageProvider.open(alone, CALL));
+        new FutureTask<>(
+            () -> ReplicatedLogStorageProvider.open(alone, OptionSpelling.FLAGS, CALL));
     new Thread(begun, open, "opens").start();
     assertThatThrownBy(() -> open.get(CALL.toSeconds(), TimeUnit.SECONDS))
         .hasCauseInstanceOf(DamagedException.class);
@@ -151,7 +156,7 @@ class StoppedMemberTest {
 
   private static String lastWords(LogStorage member) throws Exception {
     ReplicaStatus status = member.log().awaitStatus(it -> it.stopped().isPresent(), CALL.toNanos());
-    return ReplicaReadiness.describe(status);
+    return ReplicaReadiness.describe(status, OptionSpelling.FLAGS);
   }
 
   private static void awaitVote(LogStorage member) throws Exception {

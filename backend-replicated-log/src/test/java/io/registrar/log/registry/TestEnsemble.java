@@ -4,6 +4,7 @@ import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ final class TestEnsemble implements AutoCloseable {
                 new Security.LoopbackOnly(),
                 pace,
                 LogOptions.Beginning.ALLOWED),
+            OptionSpelling.FLAGS,
             CALL);
     for (LogStorage other : open.values()) {
       other.log().peers().addresses().put(id, address(storage));

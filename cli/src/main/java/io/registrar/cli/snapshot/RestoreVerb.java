@@ -143,6 +143,6 @@ final class RestoreVerb implements Callable<Integer> {
             : "masters of the original registry will refuse it");
     refusal.ifPresent(
         e -> out.println("the master of this --work_dir refuses it: " + e.getMessage()));
-    out.println("start a master: reference-master " + place.flags());
+    out.println("start a master with " + place.flags());
   }
 }

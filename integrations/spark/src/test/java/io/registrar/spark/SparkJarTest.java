@@ -55,7 +55,7 @@ class SparkJarTest {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.admin.prot 0";
       SparkProcess master = home.master("master", 0, MODE + settings);
       assertThat(master.awaitExit()).isEqualTo(1);
-      assertThat(master.await("the master stops: ")).contains("there is no option 'prot'");
+      assertThat(master.await("the master stops: ")).contains("has no option prot");
     }
   }
 

@@ -39,7 +39,7 @@ class StarterPropertiesTest {
     "storage=etcd work-dir=target/unused, leveldb",
     "storage=in_memory adress=x, registrar.adress",
     "storage=leveldb work-dir=target/unused options.leveldb-pth=x, leveldb_path",
-    "storage=in_memory admin.prot=0, there is no option 'prot'"
+    "storage=in_memory admin.prot=0, the admin port has no option"
   })
   void aMistakeStopsTheStart(String properties, String message) {
     runner

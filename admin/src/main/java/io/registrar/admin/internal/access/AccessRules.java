@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.access;
 
+import io.registrar.spi.OptionSpelling;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param hosts the allowed host names; empty allows any
  * @param tls the TLS files
  * @param plain whether requests without TLS are accepted
+ * @param spelling how refusals name an option
  */
 public record AccessRules(
     Optional<CredentialsFile> credentials,
@@ -19,7 +21,8 @@ public record AccessRules(
     Administration administration,
     Set<String> hosts,
     Optional<TlsFiles> tls,
-    Plain plain) {
+    Plain plain,
+    OptionSpelling spelling) {
   /** Allows every request. */
   public static final AccessRules OPEN =
       new AccessRules(
@@ -28,7 +31,8 @@ public record AccessRules(
           Administration.ANYWHERE,
           Set.of(),
           Optional.empty(),
-          Plain.ACCEPTED);
+          Plain.ACCEPTED,
+          OptionSpelling.FLAGS);
 
   /** Reloads the files, even if unchanged. If one is invalid, its previous content stays in use. */
   public void readAgain() {

@@ -90,7 +90,9 @@ public final class Authorizer {
     if (!rules.enforced().contains(permission)) {
       return new Decision.Forbidden(
           "from another machine this requires an administrator login"
-              + " (--local_administration=true); ask on the leader's own machine");
+              + " ("
+              + rules.spelling().of("local_administration")
+              + "=true); ask on the leader's own machine");
     }
     return new Decision.Unknown(
         authentication instanceof Authentication.Wrong wrong

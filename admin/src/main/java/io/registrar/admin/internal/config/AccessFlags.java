@@ -4,6 +4,7 @@ import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.CredentialsFile;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.access.TlsFiles;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -77,7 +78,8 @@ public final class AccessFlags {
   private AccessFlags() {}
 
   public static AccessRules read(OptionTexts texts) {
-    Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(AccessFlags::open);
+    OptionSpelling spelling = texts.spelling();
+    Optional<CredentialsFile> credentials = texts.find(CREDENTIALS).map(it -> open(it, spelling));
     Optional<TlsFiles> tls = tls(texts);
     Set<Permission> enforced = EnumSet.allOf(Permission.class);
     enforced.removeIf(permission -> !isEnforced(permission, texts));
@@ -85,7 +87,13 @@ public final class AccessFlags {
         && credentials.isEmpty()
         && tls.filter(TlsFiles::trustsClientCertificates).isEmpty()) {
       throw new IllegalArgumentException(
-          "nobody could log in: --authenticate_... needs --credentials=PATH, or --tls_ca=PATH");
+          "nobody could log in: "
+              + spelling.of("authenticate_")
+              + "... needs "
+              + spelling.of("credentials")
+              + "=PATH, or "
+              + spelling.of("tls_ca")
+              + "=PATH");
     }
     Set<String> hosts = new HashSet<>(texts.find(HOSTS).orElse(Set.of()));
     if (!hosts.isEmpty()) {
@@ -99,7 +107,8 @@ public final class AccessFlags {
         tls,
         tls.isPresent() && !texts.get(SUPPORT_DOWNGRADE)
             ? AccessRules.Plain.REFUSED
-            : AccessRules.Plain.ACCEPTED);
+            : AccessRules.Plain.ACCEPTED,
+        spelling);
   }
 
   /** Has no default case, so that a new permission does not compile until a flag enforces it. */
@@ -114,13 +123,19 @@ public final class AccessFlags {
   }
 
   private static Optional<TlsFiles> tls(OptionTexts texts) {
+    OptionSpelling spelling = texts.spelling();
     Optional<Path> certificate = texts.find(TLS_CERT);
     Optional<Path> key = texts.find(TLS_KEY);
     Optional<Path> authority = texts.find(TLS_CA);
     if (certificate.isPresent() != key.isPresent()
         || certificate.isEmpty() && authority.isPresent()) {
       throw new IllegalArgumentException(
-          "--tls_cert and --tls_key must be given together, and --tls_ca requires both");
+          spelling.of("tls_cert")
+              + " and "
+              + spelling.of("tls_key")
+              + " must be given together, and "
+              + spelling.of("tls_ca")
+              + " requires both");
     }
     if (certificate.isEmpty() || key.isEmpty()) {
       return Optional.empty();
@@ -128,15 +143,15 @@ public final class AccessFlags {
     try {
       return Optional.of(TlsFiles.open(certificate.get(), key.get(), authority));
     } catch (IOException e) {
-      throw new IllegalArgumentException("--tls_cert: " + reason(e), e);
+      throw new IllegalArgumentException(spelling.of("tls_cert") + ": " + reason(e), e);
     }
   }
 
-  private static CredentialsFile open(Path file) {
+  private static CredentialsFile open(Path file, OptionSpelling spelling) {
     try {
       return CredentialsFile.open(file);
     } catch (IOException e) {
-      throw new IllegalArgumentException("--credentials: " + reason(e), e);
+      throw new IllegalArgumentException(spelling.of("credentials") + ": " + reason(e), e);
     }
   }
 

@@ -2,8 +2,9 @@ package io.registrar.admin.internal.config;
 
 import io.registrar.admin.internal.config.AdminSettings.Threads;
 import io.registrar.record.RecordType;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
-import java.util.HashMap;
+import io.registrar.spi.internal.OptionNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,19 +28,12 @@ public final class EmbedderOptions implements OptionTexts {
               Stream.of(PRIVATE_KINDS, DAEMON.name()))
           .toList();
 
-  private final Map<String, String> texts = new HashMap<>();
+  private final Map<String, String> texts;
+  private final OptionSpelling spelling;
 
-  private EmbedderOptions(Map<String, String> given) {
-    given.forEach(
-        (written, text) -> {
-          String name = written.replace('-', '_');
-          if (!NAMES.contains(name)) {
-            throw new IllegalArgumentException(
-                "there is no option '" + written + "'; there are " + String.join(", ", NAMES));
-          } else if (texts.put(name, text) != null) {
-            throw new IllegalArgumentException(name + " is given twice");
-          }
-        });
+  private EmbedderOptions(Map<String, String> texts, OptionSpelling spelling) {
+    this.texts = texts;
+    this.spelling = spelling;
     if (find(AccessFlags.CREDENTIALS).isPresent() || find(AccessFlags.TLS_CA).isPresent()) {
       LOGINS.forEach(option -> texts.putIfAbsent(option.name(), "true"));
     }
@@ -49,19 +43,24 @@ public final class EmbedderOptions implements OptionTexts {
    * @param types the record types that the master knows
    * @throws IllegalArgumentException naming the option that is unknown, malformed or missing
    */
-  public static AdminSettings read(Map<String, String> given, List<RecordType<?>> types) {
+  public static AdminSettings read(
+      Map<String, String> given, OptionSpelling spelling, List<RecordType<?>> types) {
+    var texts = new OptionNames("the admin port", NAMES, spelling::of).match(given);
     try {
-      return new EmbedderOptions(given).settings(types);
+      return new EmbedderOptions(texts, spelling).settings(types);
     } catch (IllegalArgumentException e) {
-      String flags = "--(?=authenticate_|" + String.join("|", NAMES) + ")";
-      throw new IllegalArgumentException(
-          "the admin port: " + String.valueOf(e.getMessage()).replaceAll(flags, ""), e.getCause());
+      throw new IllegalArgumentException("the admin port: " + e.getMessage(), e.getCause());
     }
   }
 
   @Override
   public <T> Optional<T> find(StorageOption<T> option) {
-    return Optional.ofNullable(texts.get(option.name())).map(option::read);
+    return Optional.ofNullable(texts.get(option.name())).map(text -> option.read(text, spelling));
+  }
+
+  @Override
+  public OptionSpelling spelling() {
+    return spelling;
   }
 
   private AdminSettings settings(List<RecordType<?>> types) {
@@ -70,20 +69,37 @@ public final class EmbedderOptions implements OptionTexts {
     ListenFlags listen = settings.listen();
     if (!listen.ip().isLoopbackAddress() && LOGINS.stream().anyMatch(it -> find(it).isEmpty())) {
       throw new IllegalArgumentException(
-          "anybody who reaches ip="
+          "anybody who reaches "
+              + spelling.of("ip")
+              + "="
               + listen.ip().getHostAddress()
-              + " could read and move the registry; give credentials=FILE, or allow that with"
-              + " authenticate_http_readonly=false and authenticate_http_readwrite=false");
+              + " could read and move the registry; give "
+              + spelling.of("credentials")
+              + "=FILE, or allow that with "
+              + spelling.of("authenticate_http_readonly")
+              + "=false and "
+              + spelling.of("authenticate_http_readwrite")
+              + "=false");
     }
     if (!listen.canBeFound()) {
       throw new IllegalArgumentException(
-          "hostname=NAME or advertise_ip=ADDRESS is needed with ip="
+          spelling.of("hostname")
+              + "=NAME or "
+              + spelling.of("advertise_ip")
+              + "=ADDRESS is needed with "
+              + spelling.of("ip")
+              + "="
               + listen.ip().getHostAddress()
               + ", so that standbys can redirect to this master");
     }
     if (!settings.privateKinds().isEmpty() && !get(AccessFlags.READWRITE)) {
       throw new IllegalArgumentException(
-          "private_kinds needs credentials=FILE and authenticate_http_readwrite=true; otherwise"
+          spelling.of(PRIVATE_KINDS)
+              + " needs "
+              + spelling.of("credentials")
+              + "=FILE and "
+              + spelling.of("authenticate_http_readwrite")
+              + "=true; otherwise"
               + " every caller is an administrator");
     }
     return settings;
@@ -98,7 +114,11 @@ public final class EmbedderOptions implements OptionTexts {
         kinds.add(kind);
       } else if (!kind.isEmpty()) {
         throw new IllegalArgumentException(
-            "private_kinds: '" + kind + "' is not among this master's types, " + known);
+            spelling.of(PRIVATE_KINDS)
+                + ": '"
+                + kind
+                + "' is not among this master's types, "
+                + known);
       }
     }
     return Set.copyOf(kinds);

@@ -23,10 +23,12 @@ public final class CrossOriginFilter extends Handler.Wrapper {
   private static final Set<String> SAME_ORIGIN_SITES = Set.of("same-origin", "none");
 
   private final Set<String> hosts;
+  private final String hostsOption;
   private final Authorizer authorizer;
 
   public CrossOriginFilter(AccessRules rules, Authorizer authorizer) {
     this.hosts = rules.hosts();
+    this.hostsOption = rules.spelling().of("http_hosts");
     this.authorizer = authorizer;
   }
 
@@ -39,7 +41,8 @@ public final class CrossOriginFilter extends Handler.Wrapper {
           421,
           "this master does not serve the host name '"
               + Request.getServerName(request)
-              + "'; to allow it, add the name to --http_hosts",
+              + "'; to allow it, add the name to "
+              + hostsOption,
           callback);
       return true;
     }
@@ -49,7 +52,8 @@ public final class CrossOriginFilter extends Handler.Wrapper {
           response,
           403,
           "a web page of another origin may not change anything here; to allow it, add its"
-              + " host to --http_hosts",
+              + " host to "
+              + hostsOption,
           callback);
       return true;
     }

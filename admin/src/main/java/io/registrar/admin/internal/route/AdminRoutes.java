@@ -31,7 +31,7 @@ public final class AdminRoutes {
         new HealthResource(leader, storage),
         new MetricsResource(meters),
         new LastHourResource(lastHour),
-        new MembersResource(storage, leader),
+        new MembersResource(storage, leader, settings.access().spelling()),
         new LeaderResource(leader, storage),
         new SnapshotResource(leader, storage),
         new RegistryResource(source),

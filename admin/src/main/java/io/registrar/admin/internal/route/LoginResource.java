@@ -28,7 +28,10 @@ record LoginResource(AccessRules rules) implements Resource {
     Query.of(ctx, List.of());
     if (rules.credentials().isEmpty()) {
       throw RequestException.plain(
-          404, "this master has no credentials configured; start it with --credentials=FILE");
+          404,
+          "this master has no credentials configured; start it with "
+              + rules.spelling().of("credentials")
+              + "=FILE");
     }
     if (Caller.known(ctx).isEmpty()) {
       throw RequestException.plain(401, "log in with a name and a password")

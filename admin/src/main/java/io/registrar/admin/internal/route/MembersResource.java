@@ -18,6 +18,7 @@ import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * Lists the members of a replicated storage, and changes them one at a time. A change streams its
  * progress as JSON lines, the last of which gives the result.
  */
-record MembersResource(StorageInfo storageInfo, Leader leader) implements Resource {
+record MembersResource(StorageInfo storageInfo, Leader leader, OptionSpelling spelling)
+    implements Resource {
   private static final Logger LOG = LoggerFactory.getLogger(MembersResource.class);
   private static final int MAX_SECONDS = 3600;
   private static final int DEFAULT_SECONDS = 120;
@@ -179,8 +181,9 @@ record MembersResource(StorageInfo storageInfo, Leader leader) implements Resour
             () ->
                 RequestException.plain(
                     404,
-                    "this master's storage has no members to list or change;"
-                        + " --registry=replicated_log has them"));
+                    "this master's storage has no members to list or change; "
+                        + spelling.of("registry")
+                        + "=replicated_log has them"));
   }
 
   private static int id(Context ctx) {

@@ -6,6 +6,7 @@ import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
@@ -88,9 +89,9 @@ public final class MySqlDialect implements Dialect {
   }
 
   @Override
-  public ServerState ensureTables(Handle handle, ServerState server)
+  public ServerState ensureTables(Handle handle, ServerState server, OptionSpelling spelling)
       throws SQLException, IncompatibleException {
-    new MySqlSchema(handle, address).ensure();
+    new MySqlSchema(handle, address, spelling).ensure();
     return probe.setUp(handle.getConnection());
   }
 

@@ -3,13 +3,14 @@ package io.registrar.jdbc.internal.mysql;
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /** Each definition commits by itself, so each can be repeated, and the version is written last. */
-record MySqlSchema(Handle handle, DatabaseAddress address) {
+record MySqlSchema(Handle handle, DatabaseAddress address, OptionSpelling spelling) {
 
   /** A star marks the primary key. */
   private static final String EXPECTED =
@@ -55,7 +56,12 @@ record MySqlSchema(Handle handle, DatabaseAddress address) {
     String columns = String.join(", ", texts(COLUMNS, table));
     if (!columns.equals(expected)) {
       String found = "has the columns [" + columns + "], but should have [" + expected;
-      throw refusal(table, found + "]: give another database in --jdbc_url, or rename that table");
+      throw refusal(
+          table,
+          found
+              + "]: give another database in "
+              + spelling.of("jdbc_url")
+              + ", or rename that table");
     } else if (!texts(ENGINE, table).contains("InnoDB")) {
       throw refusal(table, "may not commit atomically: ALTER TABLE " + table + " ENGINE=InnoDB");
     }

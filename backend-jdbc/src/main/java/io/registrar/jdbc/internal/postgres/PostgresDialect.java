@@ -9,6 +9,7 @@ import io.registrar.jdbc.internal.SqlRecords;
 import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
@@ -117,9 +118,9 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public ServerState ensureTables(Handle handle, ServerState server)
+  public ServerState ensureTables(Handle handle, ServerState server, OptionSpelling spelling)
       throws SQLException, IncompatibleException {
-    new Schema(server, address, tables).ensure(handle);
+    new Schema(server, address, tables, spelling).ensure(handle);
     return server;
   }
 
@@ -129,9 +130,10 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public void upgrade(Handle handle, ServerState server, RegistryName registry, int level)
+  public void upgrade(
+      Handle handle, ServerState server, RegistryName registry, int level, OptionSpelling spelling)
       throws SQLException, StorageException {
-    new Schema(server, address, tables).upgrade(handle, registry, level);
+    new Schema(server, address, tables, spelling).upgrade(handle, registry, level);
   }
 
   @Override

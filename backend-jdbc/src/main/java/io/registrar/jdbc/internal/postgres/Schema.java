@@ -5,6 +5,7 @@ import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
 import io.registrar.jdbc.internal.SqlScripts;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -65,8 +66,14 @@ final class Schema {
   private final ServerState server;
   private final DatabaseAddress address;
   private final List<TableVersion> versions;
+  private final OptionSpelling spelling;
 
-  Schema(ServerState server, DatabaseAddress address, List<TableVersion> versions) {
+  Schema(
+      ServerState server,
+      DatabaseAddress address,
+      List<TableVersion> versions,
+      OptionSpelling spelling) {
+    this.spelling = spelling;
     this.server = server;
     this.address = address;
     this.versions = versions;
@@ -104,7 +111,7 @@ final class Schema {
   private void checkShape(Handle handle) throws IncompatibleException {
     int now = version(handle, "tables");
     try {
-      versions.get(now - 1).shape().check(handle, address);
+      versions.get(now - 1).shape().check(handle, address, spelling);
     } catch (IncompatibleException e) {
       if (version(handle, "tables") == now) {
         throw e;
@@ -136,7 +143,7 @@ final class Schema {
               return;
             }
             SqlScripts.run(handle, next.script());
-            next.shape().check(handle, address);
+            next.shape().check(handle, address, spelling);
             remember(handle, "tables", next.number());
           }
         });
@@ -194,7 +201,7 @@ final class Schema {
     TableVersion first = versions.get(0);
     SqlScripts.run(handle, first.script()); // skips existing tables
     if (version(handle, "tables") == 0) {
-      first.shape().check(handle, address);
+      first.shape().check(handle, address, spelling);
       remember(handle, "tables", first.number());
     }
     createViews(handle);
@@ -246,7 +253,9 @@ final class Schema {
               + address
               + " does not exist, or "
               + server.user()
-              + " has no permission to use it; correct currentSchema in --jdbc_url, or run:"
+              + " has no permission to use it; correct currentSchema in "
+              + spelling.of("jdbc_url")
+              + ", or run:"
               + (" CREATE SCHEMA IF NOT EXISTS " + schema + "; " + grant(schema)),
           e);
     }

@@ -2,6 +2,7 @@ package io.registrar.jdbc.internal.postgres;
 
 import io.registrar.jdbc.internal.DatabaseAddress;
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -63,7 +64,8 @@ public record TableShape(Map<String, List<String>> tables) {
   /**
    * @throws IncompatibleException if a table is missing, or has other columns or another key
    */
-  void check(Handle handle, DatabaseAddress address) throws IncompatibleException {
+  void check(Handle handle, DatabaseAddress address, OptionSpelling spelling)
+      throws IncompatibleException {
     Map<String, TreeSet<String>> found = new TreeMap<>();
     handle
         .createQuery(COLUMNS.replace("TABLES", names()))
@@ -86,7 +88,9 @@ public record TableShape(Map<String, List<String>> tables) {
                 + columns
                 + ", but should have "
                 + expected
-                + "; give another schema with currentSchema=NAME in --jdbc_url, or rename that table");
+                + "; give another schema with currentSchema=NAME in "
+                + spelling.of("jdbc_url")
+                + ", or rename that table");
       }
     }
   }

@@ -39,6 +39,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** One member of a log: its store, its network, and the replica that runs between them. */
 public final class LogNode implements Peers, AutoCloseable {
@@ -68,7 +69,7 @@ public final class LogNode implements Peers, AutoCloseable {
    *     is corrupt; the message says which. Nothing is left open
    */
   public static LogNode open(LogOptions options, ReplicaListener listener) throws IOException {
-    return open(options, listener, LogNode::refuse);
+    return open(options, listener, LogNode::refuse, NetworkOptions.FLAGS);
   }
 
   private static void refuse(ClientRequest request, ClientHandler.Answer answer)
@@ -81,7 +82,11 @@ public final class LogNode implements Peers, AutoCloseable {
    *
    * @throws IOException as {@link #open(LogOptions, ReplicaListener)}
    */
-  public static LogNode open(LogOptions options, ReplicaListener listener, ClientHandler clients)
+  public static LogNode open(
+      LogOptions options,
+      ReplicaListener listener,
+      ClientHandler clients,
+      UnaryOperator<String> spelling)
       throws IOException {
     Path directory = options.directory().toAbsolutePath().normalize();
     Path parent = options.memory().toAbsolutePath().getParent();
@@ -98,6 +103,7 @@ public final class LogNode implements Peers, AutoCloseable {
         network(
             options,
             clients,
+            spelling,
             () ->
                 identity(Objects.requireNonNull(running.get(), "the replica is not restored yet")));
     boolean started = false;
@@ -118,7 +124,7 @@ public final class LogNode implements Peers, AutoCloseable {
       listening(network).ifPresent(initialAddresses::listensAt);
       PeriodicTasks periodicTasks = new PeriodicTasks(loop);
       if (network instanceof SocketPeerNetwork sockets) {
-        periodicTasks.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST));
+        periodicTasks.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST, spelling));
         periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
@@ -132,7 +138,10 @@ public final class LogNode implements Peers, AutoCloseable {
   }
 
   private static PeerNetwork network(
-      LogOptions options, ClientHandler clients, Supplier<PeerIdentity> identity) {
+      LogOptions options,
+      ClientHandler clients,
+      UnaryOperator<String> spelling,
+      Supplier<PeerIdentity> identity) {
     if (options.listen().isEmpty()) {
       return new NoPeers();
     }
@@ -140,7 +149,8 @@ public final class LogNode implements Peers, AutoCloseable {
     NetworkOptions networkOptions =
         NetworkOptions.of(
                 options.self(), new InetSocketAddress(listen.getHostString(), listen.getPort()))
-            .withSecurity(options.security());
+            .withSecurity(options.security())
+            .withSpelling(spelling);
     SocketPeerNetwork network = new SocketPeerNetwork(networkOptions, identity);
     network.serve(clients);
     return network;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ final class MajorityWatch implements Runnable {
   private final SocketPeerNetwork network;
   private final SortedSet<MemberId> configured;
   private final long first;
+  private final String membersOption;
   private long warnAt;
   private boolean warned;
 
@@ -38,7 +40,12 @@ final class MajorityWatch implements Runnable {
    * @param first the delay before the first warning
    */
   MajorityWatch(
-      ReplicaLoop loop, SocketPeerNetwork network, SortedSet<MemberId> configured, Duration first) {
+      ReplicaLoop loop,
+      SocketPeerNetwork network,
+      SortedSet<MemberId> configured,
+      Duration first,
+      UnaryOperator<String> spelling) {
+    this.membersOption = spelling.apply("log_members");
     this.loop = loop;
     this.network = network;
     this.configured = configured;
@@ -75,7 +82,8 @@ final class MajorityWatch implements Runnable {
         + ". Unreachable: "
         + search.missing().stream().map(this::describeMissing).collect(joining("; "))
         + ". If one has moved, run 'registrar member move ID@HOST:PORT' at this master, or"
-        + " restart it with the new --log_members";
+        + " restart it with the new "
+        + membersOption;
   }
 
   private static String names(SortedSet<MemberId> members) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * {@link LogMember} over a {@link LogNode}: turns calls into the core's inputs, and its deliveries
@@ -40,9 +41,13 @@ public final class RunningMember implements LogMember {
 
   /** Opens a member, and fails as {@link LogNode#open} does. */
   public static RunningMember open(
-      LogOptions options, StateMachine stateMachine, ClientHandler clients) throws IOException {
+      LogOptions options,
+      StateMachine stateMachine,
+      ClientHandler clients,
+      UnaryOperator<String> spelling)
+      throws IOException {
     EntryApplier applier = new EntryApplier(stateMachine);
-    return new RunningMember(LogNode.open(options, applier, clients), applier);
+    return new RunningMember(LogNode.open(options, applier, clients, spelling), applier);
   }
 
   @Override

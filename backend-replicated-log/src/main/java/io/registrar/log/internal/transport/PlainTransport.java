@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Plain TCP, restricted to loopback unless configured otherwise. */
 final class PlainTransport implements Transport {
@@ -16,9 +17,11 @@ final class PlainTransport implements Transport {
   }
 
   private final Reach reach;
+  private final UnaryOperator<String> spelling;
 
-  PlainTransport(Reach reach) {
+  PlainTransport(Reach reach, UnaryOperator<String> spelling) {
     this.reach = reach;
+    this.spelling = spelling;
   }
 
   @Override
@@ -41,8 +44,15 @@ final class PlainTransport implements Transport {
               + verb
               + " "
               + address
-              + ", which is outside this machine: give --log_tls_cert, --log_tls_key and"
-              + " --log_tls_ca, or --log_insecure if every host of the network is trusted");
+              + ", which is outside this machine: give "
+              + spelling.apply("log_tls_cert")
+              + ", "
+              + spelling.apply("log_tls_key")
+              + " and "
+              + spelling.apply("log_tls_ca")
+              + ", or "
+              + spelling.apply("log_insecure")
+              + " if every host of the network is trusted");
     }
   }
 

@@ -49,7 +49,7 @@ public final class SocketLogClient implements LogClient {
    * @throws IOException the certificate, key or authority cannot be used; says why
    */
   public static SocketLogClient open(Security security) throws IOException {
-    return new SocketLogClient(Transport.of(security, Optional.empty()));
+    return new SocketLogClient(Transport.of(security, Optional.empty(), NetworkOptions.FLAGS));
   }
 
   @Override

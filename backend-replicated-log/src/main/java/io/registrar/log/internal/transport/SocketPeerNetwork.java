@@ -83,7 +83,8 @@ public final class SocketPeerNetwork implements PeerNetwork {
     if (closed || connections != null) {
       throw new IllegalStateException("the network is already started or closed");
     }
-    Transport secured = Transport.of(options.security(), Optional.of(options.self()));
+    Transport secured =
+        Transport.of(options.security(), Optional.of(options.self()), options.spelling());
     transport = secured;
     secured.checkListen(options.listen());
     PeerConnections peerConnections =

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** How connections are made and accepted: in the clear, or with mutual TLS. Thread-safe. */
 interface Transport {
@@ -62,13 +63,15 @@ interface Transport {
    * @param self the member id that the certificate must name; empty for a client
    * @throws IOException the certificate, key or authority cannot be used; says why
    */
-  static Transport of(Security security, Optional<MemberId> self) throws IOException {
+  static Transport of(Security security, Optional<MemberId> self, UnaryOperator<String> spelling)
+      throws IOException {
     if (security instanceof Security.MutualTls files) {
       return new TlsTransport(files, self);
     }
     return new PlainTransport(
         security instanceof Security.Insecure
             ? PlainTransport.Reach.ANYWHERE
-            : PlainTransport.Reach.LOOPBACK);
+            : PlainTransport.Reach.LOOPBACK,
+        spelling);
   }
 }

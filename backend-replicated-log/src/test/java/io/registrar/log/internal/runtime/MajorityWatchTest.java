@@ -59,7 +59,8 @@ class MajorityWatchTest {
               node.loop(),
               (SocketPeerNetwork) node.network(),
               new TreeSet<>(members.keySet()),
-              Duration.ZERO)
+              Duration.ZERO,
+              name -> "--" + name)
           .run();
     } finally {
       log.detachAppender(lines);

@@ -23,7 +23,7 @@ final class RogueDialer {
   }
 
   static RogueDialer with(Security security) throws IOException {
-    return new RogueDialer(Transport.of(security, Optional.empty()));
+    return new RogueDialer(Transport.of(security, Optional.empty(), NetworkOptions.FLAGS));
   }
 
   /** Introduces itself under this place; gives back how the connection ended. */

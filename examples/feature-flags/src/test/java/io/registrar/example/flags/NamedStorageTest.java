@@ -19,7 +19,7 @@ class NamedStorageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "leveldb, level-path, x, storage leveldb has no option level-path; it has leveldb_path",
+    "leveldb, level-path, x, storage=leveldb has no option level-path; it has leveldb_path",
     "leveldb, leveldb-engine, x, leveldb_engine: one of",
     "replicated_log, log-members, 2@127.0.0.1:1, log_members does not name log_replica_id=1",
     "replicated_log, log_tls-key, x, 'log_tls_cert, log_tls_key and log_tls_ca must'",

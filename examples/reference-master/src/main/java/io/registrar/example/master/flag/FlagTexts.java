@@ -1,6 +1,7 @@
 package io.registrar.example.master.flag;
 
 import io.registrar.admin.internal.config.OptionTexts;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.StorageOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,6 +46,11 @@ final class FlagTexts implements OptionTexts {
   @Override
   public <T> Optional<T> find(StorageOption<T> option) {
     return Optional.ofNullable(given.get(option.name())).map(text -> option.read(text.text()));
+  }
+
+  @Override
+  public OptionSpelling spelling() {
+    return OptionSpelling.FLAGS;
   }
 
   /** The values of all flags except these. */

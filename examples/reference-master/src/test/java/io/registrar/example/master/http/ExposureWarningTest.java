@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.Permission;
+import io.registrar.spi.OptionSpelling;
 import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,7 +52,8 @@ class ExposureWarningTest {
               administration,
               Set.of(),
               Optional.empty(),
-              AccessRules.Plain.ACCEPTED));
+              AccessRules.Plain.ACCEPTED,
+              OptionSpelling.FLAGS));
     } finally {
       log.detachAppender(heard);
     }

@@ -1,0 +1,2 @@
+/** How the names of options are read. Any release may change it. */
+package io.registrar.spi.internal;
