@@ -30,7 +30,7 @@ class ColdStartTest {
 
       assertThat(agents).isEqualTo(2);
       assertThat(loader.asked)
-          .contains("io.registrar.record.RecordBinding")
+          .contains("io.registrar.record.internal.json.RecordBinding")
           .doesNotContain("com.fasterxml.jackson.databind.json.JsonMapper");
     }
   }

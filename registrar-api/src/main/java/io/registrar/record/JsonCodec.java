@@ -1,5 +1,9 @@
 package io.registrar.record;
 
+import io.registrar.record.internal.json.FastJson;
+import io.registrar.record.internal.json.JacksonCodec;
+import io.registrar.record.internal.json.RoundTripCheck;
+import io.registrar.record.internal.json.TextBinding;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package io.registrar.record;
 
+import io.registrar.record.internal.json.JacksonCodec;
+import io.registrar.record.internal.tree.TreeEntry;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.nio.charset.StandardCharsets;

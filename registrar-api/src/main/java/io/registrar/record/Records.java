@@ -1,5 +1,7 @@
 package io.registrar.record;
 
+import io.registrar.record.internal.tree.DifferingKeys;
+import io.registrar.record.internal.tree.EntryTree;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;

@@ -1,0 +1,77 @@
+package io.registrar.record.internal.json;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes the usual JSON of the built-in records without Jackson, whose class loading and
+ * compilation would be most of a cold start. Without it, a start with 100,000 agents takes 1.6
+ * times as long. Thread-safe.
+ *
+ * <p>Jackson defines the format. This class gives exactly Jackson's result or none: it declines
+ * white space, escapes, text outside ASCII, unknown or reordered fields, and every invalid value.
+ */
+public final class FastJson<V> {
+  /**
+   * The classes that {@code FastJsonTest} compares with Jackson. Others may use any of Jackson's
+   * features. By name, because this package must not depend on them.
+   */
+  public static final Set<String> CLASSES =
+      Set.of(
+          "io.registrar.RegistryHeader",
+          "io.registrar.Witness$LastSeen",
+          "io.registrar.record.Agent",
+          "io.registrar.record.AuditEntry",
+          "io.registrar.record.Framework",
+          "io.registrar.record.Machine",
+          "io.registrar.record.MasterInfo",
+          "io.registrar.record.Quota",
+          "io.registrar.record.Reservation",
+          "io.registrar.record.ResourceProvider",
+          "io.registrar.record.Weight");
+
+  private final Class<V> type;
+  private final TextBinding text;
+
+  // Built on first use: most registries hold only some of the kinds.
+  private volatile @Nullable JsonBinding binding;
+
+  public FastJson(Class<V> type, TextBinding text) {
+    this.type = type;
+    this.text = text;
+  }
+
+  /** The value, or null if Jackson has to read these bytes. */
+  public @Nullable V decode(byte[] bytes) {
+    try {
+      AsciiJsonReader in = new AsciiJsonReader(bytes);
+      Object value = binding().read(in);
+      return in.isAtEnd() ? type.cast(value) : null;
+    } catch (UnusualJsonException e) {
+      return null;
+    }
+  }
+
+  /** The bytes, or null if Jackson has to write this value. */
+  public byte @Nullable [] encode(V value) {
+    if (!type.isInstance(value)) {
+      return null;
+    }
+    try {
+      AsciiJsonWriter out = new AsciiJsonWriter();
+      binding().write(value, out);
+      return out.toBytes();
+    } catch (UnusualJsonException e) {
+      return null;
+    }
+  }
+
+  private JsonBinding binding() {
+    JsonBinding known = binding;
+    if (known == null) {
+      known = JsonBinding.of(type, text);
+      binding = known;
+    }
+    return known;
+  }
+}

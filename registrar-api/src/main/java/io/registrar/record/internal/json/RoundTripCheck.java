@@ -1,0 +1,117 @@
+package io.registrar.record.internal.json;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Checks that the values of one class survive a JSON round trip, and suggests a fix if not. */
+public final class RoundTripCheck {
+  private final Class<?> type;
+
+  // Computed on first use, because it inspects every class that a value may contain.
+  private volatile @Nullable Optional<RoundTripShape> cachedShape;
+
+  public RoundTripCheck(Class<?> type) {
+    this.type = type;
+  }
+
+  /** False if a full round trip is needed; see {@link RoundTripShape}. */
+  public boolean isKnownToRoundTrip(Object value) {
+    Optional<RoundTripShape> shape = cachedShape;
+    if (shape == null) {
+      shape = new RoundTripShapes().of(type);
+      cachedShape = shape;
+    }
+    return shape.isPresent() && shape.get().roundTrips(value);
+  }
+
+  /**
+   * @throws IllegalArgumentException if something of the value would be lost
+   */
+  void requireSame(Object value, @Nullable Object back) {
+    Optional<Differences.Lost> lost = Differences.between(value, back);
+    if (lost.isPresent()) {
+      throw new IllegalArgumentException(lost.get().explain());
+    }
+  }
+
+  /** Explains why a value cannot be read back, and how to fix it. */
+  String explain(JsonProcessingException e) {
+    String what = "it could not be read back: ";
+    if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
+      return what
+          + JacksonCodec.explain(e)
+          + "; have "
+          + type.getSimpleName()
+          + " accept the values that its accessors return";
+    }
+    Class<?> culprit = definition.getType().getRawClass();
+    Use use = find(JacksonCodec.MAPPER.constructType(type), culprit, "", new HashSet<>());
+    String component =
+        use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
+    String name = culprit.getSimpleName();
+    String remedy;
+    if (use != null && use.as == Role.KEY) {
+      remedy =
+          "a map key cannot be converted to a "
+              + name
+              + "; use strings as keys, or give "
+              + name
+              + " a static method with @JsonCreator that takes the text, and one with"
+              + " @JsonValue that returns it";
+    } else if (definition.getType().isAbstract()) {
+      remedy =
+          "the subtype of "
+              + name
+              + " is not stored; annotate "
+              + name
+              + " with @JsonTypeInfo and @JsonSubTypes";
+    } else {
+      remedy =
+          JacksonCodec.explain(e)
+              + "; make "
+              + name
+              + " a record, or annotate its constructor or factory with @JsonCreator";
+    }
+    return what + component + remedy;
+  }
+
+  private enum Role {
+    VALUE,
+    KEY
+  }
+
+  private record Use(String path, Role as) {}
+
+  /** Where a class is used within another. */
+  private @Nullable Use find(JavaType in, Class<?> culprit, String path, Set<Class<?>> seen) {
+    if (in.getRawClass() == culprit) {
+      return new Use(path, Role.VALUE);
+    }
+    if (in.isMapLikeType() && in.getKeyType().getRawClass() == culprit) {
+      return new Use(path, Role.KEY);
+    }
+    for (int i = 0; i < in.containedTypeCount(); i++) {
+      Use use = find(in.containedType(i), culprit, path, seen);
+      if (use != null) {
+        return use;
+      }
+    }
+    if (in.getRawClass().isRecord() && seen.add(in.getRawClass())) {
+      for (RecordComponent component : in.getRawClass().getRecordComponents()) {
+        String deeper = (path.isEmpty() ? "" : path + ".") + component.getName();
+        JavaType of = JacksonCodec.MAPPER.constructType(component.getGenericType());
+        Use use = find(of, culprit, deeper, seen);
+        if (use != null) {
+          return use;
+        }
+      }
+    }
+    return null;
+  }
+}
