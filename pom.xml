@@ -547,6 +547,8 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
+                <!-- Tests keep what is deprecated working. -->
+                <arg>-Xlint:-deprecation</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableAllChecks ${compiler.surroundings}</arg>
               </compilerArgs>
             </configuration>

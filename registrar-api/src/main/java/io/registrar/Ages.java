@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.time.TwoClocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

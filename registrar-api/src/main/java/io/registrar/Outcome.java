@@ -7,6 +7,13 @@ package io.registrar;
  */
 public sealed interface Outcome<R> {
   /**
+   * The operation's return value, whether it changed anything or not.
+   *
+   * @throws Refusal if it was refused
+   */
+  R result() throws Refusal;
+
+  /**
    * The operation changed records, and they are as durable as the storage promises.
    *
    * @param result the operation's return value
@@ -28,5 +35,10 @@ public sealed interface Outcome<R> {
    * @param cause the category of the refusal
    * @param reason a one-sentence explanation
    */
-  record Refused<R>(Refusal.Cause cause, String reason) implements Outcome<R> {}
+  record Refused<R>(Refusal.Cause cause, String reason) implements Outcome<R> {
+    @Override
+    public R result() throws Refusal {
+      throw new Refusal(cause, reason);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.UnreadableRecordsException;
 import io.registrar.spi.RecordKey;
 import java.util.List;
@@ -15,13 +16,13 @@ public final class RecoveryException extends RegistrarException {
 
   private final transient @Nullable RegistryLoss loss;
 
-  RecoveryException(String message, @Nullable Throwable cause) {
-    this(message, cause, null);
-  }
-
-  RecoveryException(String message, @Nullable Throwable cause, @Nullable RegistryLoss loss) {
-    super(message, cause);
-    this.loss = loss;
+  RecoveryException(UnfitRegistryException unfit) {
+    super(
+        String.valueOf(unfit.getMessage()),
+        unfit.hasMoved()
+            ? new RegistryMovedException(String.valueOf(unfit.getMessage()))
+            : unfit.getCause());
+    this.loss = unfit.loss();
   }
 
   /**

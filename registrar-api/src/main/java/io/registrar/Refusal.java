@@ -2,7 +2,8 @@ package io.registrar;
 
 /**
  * [For embedders] Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest
- * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with this reason.
+ * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with this reason. {@link
+ * Outcome#result} throws it again.
  */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;

@@ -1,46 +1,40 @@
 package io.registrar;
 
-import io.registrar.RegistrarObserver.Failure;
-import io.registrar.internal.CallbackThread;
-import io.registrar.internal.Daemons;
+import io.registrar.internal.commit.Failures;
+import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.recovery.KnownRecords;
+import io.registrar.internal.recovery.Recovery;
+import io.registrar.internal.recovery.RegistrarHost;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
-import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.WatchLoop;
-import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * [For embedders] Stores a cluster master's records. This is the library's entry point.
+ * [For embedders] Changes the records while this master leads. A {@code LeaderElector} gives one to
+ * each term; a tool that runs alone and once may call {@link #recover} instead.
  *
- * <p>A master that is to lead opens a {@link Storage} and calls {@link #recover}: that fences every
- * earlier leader, reads and verifies all records, and returns a registrar. From then on {@link
- * #registry} is the state, and {@link #apply} changes it by an {@link Operation}, such as {@code
- * AdmitAgent} or a lambda over {@link RegistryEdit}. Each result is an {@link Outcome}, delivered
- * once it is durable.
+ * <p>{@link #registry} is the state, and {@link #apply} changes it by an {@link Operation}, such as
+ * a lambda over {@link RegistryEdit}. Each result is an {@link Outcome}, delivered once it is
+ * durable.
  *
  * <pre>{@code
- * RegistrarOptions options = RegistrarOptions.leading(me).build();
- * try (Registrar registrar = Registrar.recover(storage, options)) {
- *   registrar.terminated().thenAccept(end -> stopTheMaster(end));
- *   Outcome<Agent> outcome = registrar.apply(new AdmitAgent(id, info), principal).get();
- * }
+ * Flag stored = registrar.applyAndWait(new SetFlag(flag)).result();
  * }</pre>
  *
  * <p><b>It fails fast.</b> When another leader has taken over, or the outcome of a commit cannot be
  * known, the registrar terminates permanently: pending operations fail with the reason, {@link
- * #terminated} completes, and the master should restart.
+ * #terminated} completes, and the elector stands by again.
  *
  * <p>Operations wait in a bounded queue while a commit is in flight; all of them go into the next
  * commit (group commit), unless they are hundreds or exceed the storage's limits. A commit carries
@@ -56,54 +50,22 @@ import java.util.function.Consumer;
  * answered ahead of their turn, on a second thread.
  */
 public final class Registrar implements AutoCloseable {
-  private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
-  private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
+  private static final Failures FAILURES = new PromisedFailures();
 
-  private final RegistrarOptions options;
-  private final Storage storage;
-  private final FormatUpgrader formats;
-  private final SubmissionQueue queue;
-  private final Waiting waiting;
-  private final Thread writer;
-  private final CommittedState state;
-  private final PendingOperations pending;
-  private final CommitLoop loop;
-  private final WitnessUpdater witness;
-  private final Ages ages;
-  private final RegistrarStatus status;
+  final LeadingRegistrar inner;
 
-  private volatile boolean closing;
-
-  Registrar(
-      Recovery.Recovered recovered,
-      Storage storage,
-      RegistrarOptions options,
-      FormatUpgrader formats,
-      WitnessUpdater witness) {
-    this.options = options;
-    this.storage = storage;
-    this.formats = formats;
-    this.witness = witness;
-    status = new RegistrarStatus(recovered.registry(), witness, options.latest());
-    waiting = status.waiting;
-    queue = new SubmissionQueue(options.queueCapacity());
-    TwoClocks clocks =
-        new TwoClocks(
-            options.clock(), System::nanoTime, ClockLags.of(status.registry().records(), this));
-    ages = options.isClockTrusted() ? Ages.by(options.clock()) : clocks;
-    state = new CommittedState(recovered, storage, options, ages);
-    pending = new PendingOperations(queue, options.queueCapacity());
-    var session =
-        new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
-    var notifier = new OutcomeNotifier(waiting.callbacks(), options.observer());
-    var committer = new Committer(state, session, pending, notifier, status);
-    loop = new CommitLoop(committer, session, pending, options.clock(), waiting.writerLock());
-    writer = Daemons.start("registrar-writer", loop);
-    status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
-    if (ages == clocks) {
-      ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
-      status.terminated.thenRun(reader::end);
-      status.timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
+  private Registrar(Storage storage, Setup setup, KnownRecords known) throws RecoveryException {
+    boolean trusted = setup.options().isClockTrusted();
+    try {
+      inner =
+          Recovery.run(
+              storage,
+              setup,
+              known,
+              led -> new LeadingRegistrar(led, storage, setup, trusted, FAILURES),
+              LeadingRegistrar::close);
+    } catch (UnfitRegistryException e) {
+      throw new RecoveryException(e);
     }
   }
 
@@ -121,28 +83,38 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return Recovery.run(storage, options, version -> Optional.empty());
+    if (options.observer() instanceof RegistrarHost host) {
+      Registrar hosted = new Registrar(storage, host.setup(), host.known());
+      host.callbacks().complete(hosted.inner.callbacks());
+      return hosted;
+    }
+    return new Registrar(storage, options.setup(), KnownRecords.NONE);
   }
 
   /**
    * As {@link #recover(Storage, RegistrarOptions)}, but uses a standby's warm copy. If its digest
    * matches the registry's, no records are read. Closes the copy.
+   *
+   * @deprecated {@code LeaderElector.on} keeps such a copy, and takes over with it
    */
+  @Deprecated
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      warm.awaitLoad();
-      return Recovery.run(storage, options, warm::at);
+      return new Registrar(storage, options.setup(), warm.follower);
     }
   }
 
   /**
    * Recovers on the target of this master's own move, without reading the records if {@code known}
    * matches the digest. Win the target's election first.
+   *
+   * @deprecated {@code LeaderElector.move} moves the registry and leads it on the target
    */
+  @Deprecated
   public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return Recovery.run(storage, options, version -> Optional.of(known));
+    return new Registrar(storage, options.setup(), version -> Optional.of(known));
   }
 
   /**
@@ -158,11 +130,12 @@ public final class Registrar implements AutoCloseable {
    * @param principal the requester
    */
   public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation, Principal principal) {
-    Submission.OfOperation<R> submission =
-        new Submission.OfOperation<>(operation, principal, waiting);
-    waiting.callbacks().mayAwait(submission.promise());
-    submit(submission);
-    return submission.promise();
+    return inner.apply(drafting(operation), principal);
+  }
+
+  /** As {@link #apply(Operation, Principal)}, on behalf of {@link Principal#MASTER}. */
+  public <R> CompletableFuture<Outcome<R>> apply(Operation<R> operation) {
+    return apply(operation, Principal.MASTER);
   }
 
   /**
@@ -179,38 +152,24 @@ public final class Registrar implements AutoCloseable {
    */
   public <R> Outcome<R> applyAndWait(Operation<R> operation, Principal principal)
       throws RegistrarException, InterruptedException {
-    if (Thread.currentThread().isInterrupted()) {
-      throw new InterruptedException("interrupted before the operation was submitted");
-    }
-    waiting.requirePossible();
-    Submission.OfOperation<R> submission =
-        new Submission.OfOperation<>(operation, principal, waiting);
-    if (closing || !loop.tryCommitOnCallerThread(submission)) {
-      submit(submission);
-    }
-    return await(submission.promise());
+    return inner.applyAndWait(drafting(operation), principal);
   }
 
-  /** Waits for an outcome, and throws its failure unwrapped. */
-  static <T> T await(CompletableFuture<T> outcome) throws RegistrarException, InterruptedException {
-    try {
-      return outcome.get();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RegistrarException cause) {
-        throw cause;
-      }
-      if (e.getCause() instanceof RuntimeException fault) {
-        throw fault;
-      }
-      throw new IllegalStateException(e.getCause());
-    }
+  /** As {@link #applyAndWait(Operation, Principal)}, on behalf of {@link Principal#MASTER}. */
+  public <R> Outcome<R> applyAndWait(Operation<R> operation)
+      throws RegistrarException, InterruptedException {
+    return applyAndWait(operation, Principal.MASTER);
+  }
+
+  private static <R> DraftOperation<R> drafting(Operation<R> operation) {
+    return draft -> operation.perform(new RegistryEdit(draft));
   }
 
   /**
    * The state after the latest commit. Does not block; another leader may have taken over since.
    */
   public Registry registry() {
-    return status.registry();
+    return inner.registry();
   }
 
   /**
@@ -218,7 +177,7 @@ public final class Registrar implements AutoCloseable {
    * closed or this registrar has ended. To go on after that, use {@code LeaderElector.watch}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(status.latest, () -> {}, WatchedRecords.of(type), listener);
+    return inner.watch(type, listener);
   }
 
   /**
@@ -226,18 +185,17 @@ public final class Registrar implements AutoCloseable {
    * optional. To save it on a busy leader, use {@link io.registrar.snapshot.SavePacer}.
    */
   public Snapshot snapshot() {
-    Registry now = registry();
-    return new InMemorySnapshot(now, state.headerFor(now));
+    return inner.snapshot();
   }
 
   /** The master that this registrar leads for. */
   public MasterInfo master() {
-    return options.master();
+    return inner.options().master();
   }
 
   /** Decides which records have expired. Never decide that with a single clock. */
   public Ages ages() {
-    return ages;
+    return inner.ages();
   }
 
   /**
@@ -250,25 +208,12 @@ public final class Registrar implements AutoCloseable {
    *     reason
    */
   public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
-    waiting.requirePossible();
-    Submission.OfConfirmation confirmation = new Submission.OfConfirmation(waiting);
-    submit(confirmation);
-    try {
-      confirmation.promise().getWithoutSpinning(timeout.toNanos());
-    } catch (TimeoutException e) {
-      throw new UnreachableException("leadership could not be confirmed within " + timeout, e);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RegistrarException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException(e.getCause());
-    }
+    inner.confirmLeadership(timeout);
   }
 
   /** The registry's feature level, and the highest one this program supports. */
   public UpgradeStatus upgradeStatus() {
-    return new UpgradeStatus(
-        state.level(), options.newestLevel(), storage.olderMembers(), formats.waitsFor());
+    return inner.upgradeStatus();
   }
 
   /**
@@ -286,16 +231,7 @@ public final class Registrar implements AutoCloseable {
    */
   public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
       throws RegistrarException, InterruptedException {
-    Outcome<Integer> raised =
-        applyAndWait(
-            edit -> formats.raiseLevel(edit, state.level(), options.newestLevel()), principal);
-    if (raised instanceof Outcome.Refused<Integer> refused) {
-      return new Outcome.Refused<>(refused.cause(), refused.reason());
-    }
-    formats.follow(state.level(), timeout);
-    return raised instanceof Outcome.Applied<Integer> applied
-        ? new Outcome.Applied<>(upgradeStatus(), applied.version())
-        : new Outcome.Unchanged<>(upgradeStatus(), registry().version());
+    return inner.finishUpgrade(principal, timeout);
   }
 
   /**
@@ -303,12 +239,12 @@ public final class Registrar implements AutoCloseable {
    * all outcomes, unless a callback has been blocking for five seconds.
    */
   public CompletableFuture<Termination> terminated() {
-    return status.terminated.copy();
+    return inner.terminated();
   }
 
   /** How many operations wait for a commit now. */
   public int queued() {
-    return queue.size() + pending.leftOver();
+    return inner.queued();
   }
 
   /**
@@ -317,63 +253,6 @@ public final class Registrar implements AutoCloseable {
    */
   @Override
   public void close() {
-    waiting.requirePossible();
-    closing = true;
-    queue.close();
-    boolean interrupted = false;
-    while (true) {
-      try {
-        status.ended.await();
-        writer.join(SESSION_CLOSES_WITHIN_MILLIS);
-        witness.awaitEnd(WITNESS_ENDS_WITHIN_MILLIS);
-        break;
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Internal, and not promised: how an elector learns of a callback that blocks. */
-  public CallbackThread callbackThread() {
-    return waiting.callbacks();
-  }
-
-  void requireMayMove() {
-    waiting.requirePossible();
-    waiting.callbacks().requireOutside("a move");
-  }
-
-  boolean isDurable() {
-    return storage.capabilities().contains(Capability.DURABLE);
-  }
-
-  private void submit(Submission submission) {
-    Termination reason = status.termination();
-    if (reason != null || closing) {
-      refuse(submission, reason != null ? reason : Termination.CLOSED);
-    } else if (!queue.offer(submission)) {
-      options.observer().failed(Failure.BUSY, submission.operations());
-      submission
-          .promise()
-          .completeExceptionally(
-              new BusyException(
-                  "the registrar's queue is full with " + options.queueCapacity() + " operations",
-                  null));
-    } else {
-      reason = status.termination();
-      if (reason != null) { // terminated concurrently, possibly after its final drain
-        for (Submission late : queue.drain()) {
-          refuse(late, reason);
-        }
-      }
-    }
-  }
-
-  private void refuse(Submission submission, Termination reason) {
-    options.observer().failed(Failure.ENDED, submission.operations());
-    submission.promise().completeExceptionally(new RegistrarEndedException(reason));
+    inner.close();
   }
 }

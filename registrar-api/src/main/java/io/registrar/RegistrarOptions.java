@@ -1,5 +1,9 @@
 package io.registrar;
 
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.outcome.LoggedObserver;
+import io.registrar.internal.recovery.RegistrarHost;
+import io.registrar.internal.recovery.Setup;
 import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Framework;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,28 +111,25 @@ public final class RegistrarOptions {
   /** These options for a registry that has moved to the named storage provider. */
   public RegistrarOptions movedTo(String backend) {
     Builder moved = settings.copy();
-    witness().ifPresent(old -> moved.witness(old.forBackend(backend)));
+    witness().ifPresent(old -> moved.witness(new Witness(old.file(), backend)));
     return moved.build();
   }
 
-  /** Internal, and not promised: these options for a master that has learnt its address. */
+  /** These options for a master that has learnt its address. */
   public RegistrarOptions listeningAt(String address) {
     Builder there = settings.copy();
     there.master = new MasterInfo(master().id(), master().hostname(), address, master().version());
     return there.build();
   }
 
-  /** Internal, and not promised: how an elector learns of each state that this process sees. */
-  public RegistrarOptions publishingTo(LatestRegistry latest, RegistrarObserver observer) {
-    Builder publishing = settings.copy();
-    publishing.latest = latest;
-    publishing.observer(observer);
-    return publishing.build();
+  /** A builder that begins with these options. */
+  public Builder toBuilder() {
+    return settings.copy();
   }
 
-  /** Where to publish states; nobody reads it unless an elector has supplied it. */
-  LatestRegistry latest() {
-    return settings.latest != null ? settings.latest : new LatestRegistry();
+  /** For a master without an elector, where nobody else asks for the latest state. */
+  Setup setup() {
+    return new Setup(this, settings.newestLevel, new LatestRegistry(), observer());
   }
 
   /** The source of operation timestamps; never used to measure durations. */
@@ -145,11 +147,6 @@ public final class RegistrarOptions {
     return settings.observer;
   }
 
-  /** The highest supported feature level. */
-  int newestLevel() {
-    return settings.newestLevel;
-  }
-
   /** Collects options. Not thread-safe. */
   public static final class Builder {
     private MasterInfo master;
@@ -164,7 +161,6 @@ public final class RegistrarOptions {
     private boolean clockTrusted;
     private RegistrarObserver observer = RegistrarObserver.NONE;
     private @Nullable Witness witness;
-    private @Nullable LatestRegistry latest;
     private int newestLevel = RegistryHeader.NEWEST_LEVEL;
 
     private Builder(MasterInfo master) {
@@ -197,12 +193,24 @@ public final class RegistrarOptions {
     /**
      * Adds record types to the built-in ones.
      *
-     * @throws IllegalArgumentException if there is another type of one of these kinds
+     * @throws IllegalArgumentException if there is another type of one of these kinds; those of
+     *     {@link #BUILT_IN} are reserved
      */
     public Builder types(Collection<? extends RecordType<?>> more) {
       for (RecordType<?> type : more) {
         RecordType<?> other = types.putIfAbsent(type.kind(), type);
-        if (other != null && other != type) {
+        if (other != null && other != type && BUILT_IN.contains(other)) {
+          throw new IllegalArgumentException(
+              "the kind '"
+                  + type
+                  + "' is reserved for a built-in type; choose another, such as 'my-"
+                  + type
+                  + "'. These are reserved: "
+                  + BUILT_IN.stream()
+                      .map(RecordType::kind)
+                      .sorted()
+                      .collect(Collectors.joining(", ")));
+        } else if (other != null && other != type) {
           throw new IllegalArgumentException("two types of records are of kind '" + type + "'");
         }
       }
@@ -263,7 +271,7 @@ public final class RegistrarOptions {
 
     /** Sets the receiver of the registrar's events. */
     public Builder observer(RegistrarObserver told) {
-      observer = LoggedObserver.of(told);
+      observer = told instanceof RegistrarHost ? told : LoggedObserver.of(told);
       return this;
     }
 
@@ -290,7 +298,6 @@ public final class RegistrarOptions {
       copy.clockTrusted = clockTrusted;
       copy.observer = observer;
       copy.witness = witness;
-      copy.latest = latest;
       copy.newestLevel = newestLevel;
       return copy;
     }

@@ -1,15 +1,16 @@
 package io.registrar;
 
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.recovery.RegistryValidation;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
-import io.registrar.record.RecordsLoader;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /** [For embedders] Reads a whole registry and reports any damage, without leading it. */
 public final class RegistryCheck {
@@ -26,11 +27,7 @@ public final class RegistryCheck {
   public static List<String> run(Snapshot snapshot, Collection<RecordType<?>> types)
       throws StorageException {
     RegistryHead head = RegistryHead.of(snapshot);
-    RecordsLoader loader = new RecordsLoader(List.of());
-    for (Optional<StoredRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
-      loader.add(next.get());
-    }
-    Records records = loader.finish();
+    Records records = StoredRegistry.records(snapshot);
     List<String> findings = new ArrayList<>();
     if (records.size() != head.records() || !records.digest().equals(head.digest())) {
       findings.add(

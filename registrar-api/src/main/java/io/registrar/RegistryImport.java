@@ -2,6 +2,11 @@ package io.registrar;
 
 import static io.registrar.RegistryState.IMPORTING;
 
+import io.registrar.internal.header.AcceptedLosses;
+import io.registrar.internal.header.CountAndDigest;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.internal.move.ImportWriter;
 import io.registrar.spi.Batch;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Floor;
@@ -114,7 +119,7 @@ public final class RegistryImport {
       }
       begin(before, summary);
     }
-    Floor lost = accepted.map(RegistryLoss::beyond).orElse(Floor.NONE);
+    Floor lost = accepted.map(AcceptedLosses::beyond).orElse(Floor.NONE);
     Floor floor =
         new Floor(
             Math.max(summary.epoch() + AHEAD, lost.epoch()),
@@ -215,7 +220,7 @@ public final class RegistryImport {
             + (head.state() == IMPORTING
                 ? "which is being filled from another source: rerun that import"
                 : "at version " + found.version())
-            + "; for an empty target, use another --registry_name or another location");
+            + "; for an empty target, use another registry name or another location");
   }
 
   private void requireSame(CountAndDigest summary) throws StorageException {

@@ -1,5 +1,9 @@
 package io.registrar;
 
+import io.registrar.internal.header.AcceptedLosses;
+import io.registrar.internal.header.FencedHead;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.IncompatibleException;
@@ -55,9 +59,9 @@ public record RegistryLoss(String registry, long epoch, long version) {
     if (isAcceptedIn(storage, timeout)) {
       return false;
     }
-    RegistryHeader found = RegistryHeader.of(RegistryReader.readHead(storage, timeout).header());
+    RegistryHeader found = RegistryHeader.of(StoredRegistry.head(storage, timeout).header());
     // Raising the version of another registry would hide a rollback of that one.
-    Floor floor = found.registry().equals(registry) ? beyond() : Floor.NONE;
+    Floor floor = found.registry().equals(registry) ? AcceptedLosses.beyond(this) : Floor.NONE;
     try (FencedHead fenced = FencedHead.acquire(storage, "accepting a loss", floor, timeout)) {
       fenced.replace(requireActive(fenced.header()).accepting(this, fenced.head().version()));
       return true;
@@ -70,7 +74,7 @@ public record RegistryLoss(String registry, long epoch, long version) {
    * @throws IncompatibleException if the storage holds no active registry
    */
   public boolean isAcceptedIn(Storage storage, Duration timeout) throws StorageException {
-    HeadLookup.Head head = RegistryReader.readHead(storage, timeout);
+    HeadLookup.Head head = StoredRegistry.head(storage, timeout);
     return requireActive(RegistryHeader.of(head.header()))
         .hasAccepted(this, head.epoch(), head.version());
   }
@@ -82,19 +86,6 @@ public record RegistryLoss(String registry, long epoch, long version) {
           header.inactivity() + ": accept the loss in the storage that the masters are to lead");
     }
     return header;
-  }
-
-  /**
-   * A position beyond what any master can have seen of the lost commits. A rolled-back registry
-   * continues from there, so every witness is satisfied and no version is used twice.
-   */
-  Floor beyond() {
-    return new Floor(epoch + RegistryImport.AHEAD, version + RegistryImport.AHEAD);
-  }
-
-  /** Whether this is of that registry, and no further than that position. */
-  boolean isWithin(String id, long lastEpoch, long lastVersion) {
-    return registry.equals(id) && epoch <= lastEpoch && version <= lastVersion;
   }
 
   /** The name that {@code registrar accept-loss} takes: {@code REGISTRY:EPOCH:VERSION}. */

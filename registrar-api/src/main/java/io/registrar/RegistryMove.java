@@ -1,5 +1,8 @@
 package io.registrar;
 
+import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.move.LastCopy;
+import io.registrar.internal.move.MoveTarget;
 import io.registrar.spi.Capability;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Snapshot;
@@ -85,8 +88,8 @@ public final class RegistryMove {
    */
   public Moved run(Registrar registrar)
       throws StorageException, RegistrarException, InterruptedException {
-    registrar.requireMayMove();
-    if (registrar.isDurable() && !target.capabilities().contains(Capability.DURABLE)) {
+    registrar.inner.requireMayMove();
+    if (registrar.inner.isDurable() && !target.capabilities().contains(Capability.DURABLE)) {
       throw new IncompatibleException(
           "the storage '" + place.backend() + "' is not durable, so the registry would be lost");
     }
@@ -120,7 +123,8 @@ public final class RegistryMove {
 
   private Moved commitMove(Registrar registrar, MoveTarget filled)
       throws StorageException, RegistrarException, InterruptedException {
-    LastCopy last = new LastCopy(filled, place, registrar.registry().epoch());
+    LastCopy last =
+        new LastCopy(filled, place.backend(), place.redactedFlags(), registrar.registry().epoch());
     if (perform(last, registrar) instanceof Outcome.Refused<Integer> refused) {
       throw new IncompatibleException(refused.reason());
     }
@@ -141,12 +145,12 @@ public final class RegistryMove {
     if (Thread.currentThread().isInterrupted()) {
       throw new InterruptedException("interrupted before the last copy; nothing has moved");
     }
-    CompletableFuture<Outcome<Integer>> outcome = registrar.apply(last, Principal.MASTER);
+    CompletableFuture<Outcome<Integer>> outcome = registrar.inner.apply(last, Principal.MASTER);
     boolean interrupted = false;
     try {
       while (true) {
         try {
-          return Registrar.await(outcome);
+          return LeadingRegistrar.await(outcome);
         } catch (InterruptedException e) {
           if (last.withdraw()) {
             throw e;

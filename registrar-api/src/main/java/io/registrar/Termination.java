@@ -11,10 +11,6 @@ import java.util.Optional;
  * @param cause the storage's exception, if it caused the termination
  */
 public record Termination(Reason reason, String explanation, Optional<StorageException> cause) {
-  /** The termination of a closed registrar. */
-  static final Termination CLOSED =
-      new Termination(Reason.CLOSED, "it was closed", Optional.empty());
-
   /** The category of a termination. */
   public enum Reason {
     /** {@link Registrar#close} was called. */

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.header.RegistryHeader;
 import java.util.List;
 import java.util.Optional;
 

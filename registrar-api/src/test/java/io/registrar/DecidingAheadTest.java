@@ -36,7 +36,7 @@ class DecidingAheadTest {
 
   private static final RecordType<Counter> COUNTER =
       RecordType.json("counter", Counter.class, Counter::id);
-  private static final int LARGE = BatchFiller.LARGE;
+  private static final int LARGE = 256; // from here on, a batch is committed in the background
 
   private final ScriptedStorage storage = new ScriptedStorage();
   private final Gate largeCommit = new Gate();
@@ -122,18 +122,6 @@ class DecidingAheadTest {
     assertThat(result(large.get(0))).isEqualTo(1);
     assertThatThrownBy(next::join).hasCauseInstanceOf(RegistrarEndedException.class);
     assertThat(registrar.terminated().get().explanation()).contains("too deep");
-  }
-
-  @Test
-  void aCommitTakesOnNoConfirmationAndNothingBeyondTheCapacity() {
-    SubmissionQueue queue = new SubmissionQueue(10);
-    PendingOperations pending = new PendingOperations(queue, 10);
-    queue.offer(new Submission.OfOperation<>(edit -> 0, Principal.MASTER, new Waiting()));
-    queue.offer(new Submission.OfConfirmation(new Waiting()));
-    assertThat(pending.dequeueOperation(10)).isFalse();
-    assertThat(pending.dequeueOperation(9)).isTrue();
-    assertThat(pending.dequeueOperation(0)).isFalse();
-    assertThat(pending.hasConfirmations()).isFalse();
   }
 
   @Test

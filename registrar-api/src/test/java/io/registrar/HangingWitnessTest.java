@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.registrar.internal.witness.WitnessFile;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.MasterInfo;
@@ -103,7 +104,7 @@ class HangingWitnessTest {
 
   private static long witnessed(Path directory) {
     try {
-      return Witness.in(directory, "scripted").last().orElseThrow().version();
+      return new WitnessFile(Witness.in(directory, "scripted")).last().orElseThrow().version();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

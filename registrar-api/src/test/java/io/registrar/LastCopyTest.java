@@ -57,7 +57,7 @@ class LastCopyTest {
 
   @Test
   void itIsNotDecidedDuringACommitThatThenFails() throws Exception {
-    Gate early = holdEarlyCommit(BatchFiller.LARGE);
+    Gate early = holdEarlyCommit(256);
     Gate large = new Gate();
     source.then(
         (session, batch, timeout) -> {

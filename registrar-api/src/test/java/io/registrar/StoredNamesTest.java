@@ -3,6 +3,8 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.internal.witness.LastSeen;
+import io.registrar.internal.witness.WitnessFile;
 import io.registrar.record.AgentState;
 import io.registrar.record.Drain;
 import io.registrar.record.JsonCodec;
@@ -43,8 +45,8 @@ class StoredNamesTest {
 
   @Test
   void aWitnessIsReadByTheFirstReleaseAndOneOfItsOwnIsRead(@TempDir Path work) throws Exception {
-    Witness witness = Witness.in(work, "leveldb");
-    witness.write(new Witness.LastSeen("leveldb", "id", 3, 7, Map.of(), Witness.FORMAT, null));
+    WitnessFile witness = new WitnessFile(Witness.in(work, "leveldb"));
+    witness.write(new LastSeen("leveldb", "id", 3, 7, Map.of(), 1, null));
     JsonCodec<FirstWitness> first = JsonCodec.of(FirstWitness.class);
     FirstWitness seen = first.decode(Files.readAllBytes(witness.file()));
     assertThat(seen).isEqualTo(new FirstWitness("leveldb", "id", 3, 7));

@@ -3,6 +3,7 @@ package io.registrar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.internal.header.RegistryHeader;
 import io.registrar.operation.RemoveFramework;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.AuditEntry;

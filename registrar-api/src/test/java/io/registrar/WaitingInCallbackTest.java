@@ -140,7 +140,7 @@ class WaitingInCallbackTest {
               registrar.close();
               return registrar.terminated().join();
             });
-    assertThat(end.join()).isEqualTo(Termination.CLOSED);
+    assertThat(end.join().reason()).isEqualTo(Termination.Reason.CLOSED);
   }
 
   @Test

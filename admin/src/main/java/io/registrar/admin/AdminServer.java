@@ -6,6 +6,7 @@ import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.config.ListenFlags;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +42,8 @@ public final class AdminServer implements AutoCloseable {
     this.port = port;
     this.address = address;
     port.attach(elector, address);
-    this.unfollow = elector.tap().follow(() -> elector.registrar().ifPresent(port.leader()::leads));
+    this.unfollow =
+        ElectorView.of(elector).follow(() -> elector.registrar().ifPresent(port.leader()::leads));
   }
 
   /**
@@ -61,8 +63,9 @@ public final class AdminServer implements AutoCloseable {
       LeaderElector elector, Map<String, String> options, OptionSpelling spelling)
       throws IOException {
     AdminSettings settings =
-        EmbedderOptions.read(options, spelling, elector.tap().options().types());
-    if (elector.tap().closing().isDone()) {
+        EmbedderOptions.read(
+            options, spelling, ElectorView.of(elector).placement().options().types());
+    if (ElectorView.of(elector).closing().isDone()) {
       throw new IllegalStateException("the elector is closed");
     }
     ListenFlags listen = settings.listen();
@@ -70,7 +73,7 @@ public final class AdminServer implements AutoCloseable {
     try {
       URI listening = port.server(Extension.NONE).start();
       AdminServer server = new AdminServer(elector, port, listen.advertised(listening));
-      elector.tap().closing().thenRun(server::close);
+      ElectorView.of(elector).closing().thenRun(server::close);
       return server;
     } catch (IOException e) {
       port.close();

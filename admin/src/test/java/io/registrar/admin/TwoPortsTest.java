@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,17 +33,15 @@ class TwoPortsTest {
   private static final ConditionFactory SOON = await().atMost(Duration.ofSeconds(30));
 
   private final SharedMemory memory = new SharedMemory();
+
+  @AutoClose
   private final LeaderElector leader = EmbeddedMaster.elector(memory::open, RegistrarObserver.NONE);
+
   @TempDir private Path work;
 
   @BeforeEach
   void lead() {
     SOON.until(() -> leader.registrar().isPresent());
-  }
-
-  @AfterEach
-  void stop() {
-    leader.close();
   }
 
   /** A capital starts a port, and its small letter closes it. */

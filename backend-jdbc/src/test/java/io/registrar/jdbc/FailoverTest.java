@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class FailoverTest {
   private static final Duration SOON = Duration.ofSeconds(2);
 
-  private static PostgresServer old;
-  private static PostgresServer promoted;
+  @AutoClose private static PostgresServer old;
+  @AutoClose private static PostgresServer promoted;
   private static String database;
 
   @BeforeAll
@@ -43,12 +43,6 @@ class FailoverTest {
     try (Storage storage = new TestDatabase(promoted, database).open()) {
       TestDatabase.lead(storage).commit(TestDatabase.put("a", "after"), TestDatabase.TIMEOUT);
     }
-  }
-
-  @AfterAll
-  static void end() throws Exception {
-    old.close();
-    promoted.close();
   }
 
   @Test

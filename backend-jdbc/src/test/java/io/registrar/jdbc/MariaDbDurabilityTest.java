@@ -17,7 +17,6 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.TcpProxy;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,7 @@ class MariaDbDurabilityTest {
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
   @TempDir private Path directory;
-  private MySqlServer server;
+  @AutoClose private MySqlServer server;
   private String database;
 
   MySqlServer.Flavour flavour() {
@@ -66,13 +65,6 @@ class MariaDbDurabilityTest {
     String all = options + " --innodb-stats-persistent=0";
     server = MySqlServer.startNew(flavour(), environment, all.split(" "));
     database = server.createDatabase();
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @ParameterizedTest

@@ -11,10 +11,9 @@ import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,8 +21,8 @@ import org.junit.jupiter.api.Test;
 /** A primary with a semi-synchronous replica, and both in the URL. */
 @Tag("slow")
 class MariaDbFailoverTest {
-  private MySqlServer first;
-  private MySqlServer second;
+  @AutoClose private MySqlServer first;
+  @AutoClose private MySqlServer second;
   private String database;
   private String both;
 
@@ -38,14 +37,6 @@ class MariaDbFailoverTest {
     second.follow(first);
     database = first.createDatabase();
     both = first.url(database, first.address(), second.address());
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    try (MySqlServer one = first;
-        MySqlServer other = second) {
-      // Both are closed, even if one did not start.
-    }
   }
 
   @Test

@@ -13,10 +13,9 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** What is, and what is not, the promotion of a replica. Replicas are writable, as by default. */
 @Tag("slow")
 class MariaDbPromotionTest {
-  private MySqlServer first;
-  private MySqlServer second;
+  @AutoClose private MySqlServer first;
+  @AutoClose private MySqlServer second;
   private String database;
   private String both;
 
@@ -45,14 +44,6 @@ class MariaDbPromotionTest {
     }
     second.await("", "select 1 from information_schema.tables where table_name = 'registrar_head'");
     second.await(database, "select 1 from registrar_head where version = 1");
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    try (MySqlServer one = first;
-        MySqlServer other = second) {
-      // Both are closed, even if one did not start.
-    }
   }
 
   @Test

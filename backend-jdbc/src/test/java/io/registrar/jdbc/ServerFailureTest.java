@@ -24,22 +24,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A server of the test's own that is killed, stopped, started again, copied and promoted. */
 class ServerFailureTest {
-  private PostgresServer server;
+  @AutoClose private PostgresServer server;
 
   @BeforeEach
   void start() throws IOException {
     server = PostgresServer.startNew();
-  }
-
-  @AfterEach
-  void end() throws IOException {
-    server.close();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,18 +36,13 @@ class TlsTest {
 
   @TempDir private static Path directory;
   private static TestCertificate own;
-  private static PostgresServer server;
+  @AutoClose private static PostgresServer server;
 
   @BeforeAll
   static void start() throws Exception {
     own = TestCertificate.create(directory.resolve("own"));
     server = PostgresServer.startNew();
     server.requireTls(own);
-  }
-
-  @AfterAll
-  static void end() throws Exception {
-    server.close();
   }
 
   @Test

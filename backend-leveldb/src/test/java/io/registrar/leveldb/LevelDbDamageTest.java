@@ -7,6 +7,7 @@ import io.registrar.spi.DamagedException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
+import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ class LevelDbDamageTest {
   void everyMissingFileIsRefusedByItsName() throws Exception {
     for (String file : engineFiles()) {
       if (!file.equals(AcknowledgedMark.FILE)) {
-        TestStores.copy(whole, damaged);
+        FileDamage.copyTree(whole, damaged);
         Files.delete(TestStores.files(damaged).resolve(file));
         assertThatThrownBy(() -> TestStores.open(damaged))
             .describedAs("without %s", file)
@@ -97,7 +98,7 @@ class LevelDbDamageTest {
         StorageSession session = TestStores.acquire(storage)) {
       byte[] before = Files.readAllBytes(mark);
       session.commit(TestStores.put("torn", "never acknowledged"), TestStores.SOON);
-      TestStores.copy(whole, damaged);
+      FileDamage.copyTree(whole, damaged);
       Files.write(TestStores.files(damaged).resolve(AcknowledgedMark.FILE), before);
     }
     Path log = newestLog(TestStores.files(damaged));
@@ -107,7 +108,7 @@ class LevelDbDamageTest {
     int begin = end - records.get(records.size() - 1).length;
     Path image = directory.resolve("image");
     for (int cut = begin; cut < end; cut++) {
-      TestStores.copy(damaged, image);
+      FileDamage.copyTree(damaged, image);
       byte[] torn = bytes.clone();
       Arrays.fill(torn, cut, end, (byte) 0);
       Files.write(TestStores.files(image).resolve(log.getFileName()), torn);
@@ -121,14 +122,14 @@ class LevelDbDamageTest {
   /** Answers whether opening refuses these bytes; if not, what is read must be whole. */
   private boolean isRefused(String file, byte[] bytes) throws IOException, StorageException {
     if (!Files.exists(damaged)) {
-      TestStores.copy(whole, damaged);
+      FileDamage.copyTree(whole, damaged);
     }
     Path changed = TestStores.files(damaged).resolve(file);
     Files.write(changed, bytes);
     try {
       StoreCheck.run(TestStores.files(damaged));
       assertThat(TestStores.contents(damaged)).isEqualTo(contents);
-      TestStores.copy(whole, damaged);
+      FileDamage.copyTree(whole, damaged);
       return false;
     } catch (DamagedException e) {
       assertThat(e).hasMessageContaining(file);

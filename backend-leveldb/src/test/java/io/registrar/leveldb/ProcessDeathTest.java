@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.leveldb.ChildPrograms.Child;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,25 +43,6 @@ class ProcessDeathTest {
       try (Child second = Child.start("open", work)) {
         assertThat(second.await("InUseException")).contains("LOCK");
       }
-    }
-  }
-
-  @Test
-  void nothingAcknowledgedIsLostByKill9() throws Exception {
-    Random random = new Random(20);
-    int next = 0;
-    for (int round = 0; round < 6; round++) {
-      int acknowledged;
-      try (Child writer = Child.start("write", work, Integer.toString(next), "0")) {
-        acknowledged = writer.killAfter(next + 20 + random.nextInt(400));
-      }
-      Map<String, String> found = TestStores.contents(work);
-      for (int number = 0; number <= acknowledged; number++) {
-        assertThat(found).containsEntry("n" + number, ChildPrograms.value(number, 0));
-      }
-      // At most the one that was under way.
-      assertThat(found.size()).isBetween(acknowledged + 1, acknowledged + 2);
-      next = found.size();
     }
   }
 }

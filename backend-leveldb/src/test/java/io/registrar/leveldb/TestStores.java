@@ -11,16 +11,13 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.StoredRecord;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Stores to try things on, and how tests write and read them. */
 final class TestStores {
@@ -103,25 +100,5 @@ final class TestStores {
     }
     return Map.of(
         "in-every-round", "second", "first", "value of first", "second", "value of second");
-  }
-
-  /** Makes a directory hold exactly what another one holds. */
-  static void copy(Path from, Path to) throws IOException {
-    delete(to);
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 }

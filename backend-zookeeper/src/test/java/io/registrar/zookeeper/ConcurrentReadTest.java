@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,16 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A read ends, and is one version, though a commit comes between any two of its requests. */
 @Tag("slow")
 class ConcurrentReadTest {
-  private CommitsBetween registry;
+  @AutoClose private CommitsBetween registry;
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     registry = CommitsBetween.start(directory);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    registry.close();
   }
 
   private static void put(Batch.Builder batch, String id, String value) {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.zookeeper.ZooDefs.OpCode;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,16 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What only a server that a test can reach into shows. */
 class EmbeddedServerTest {
-  private EmbeddedServer server;
+  @AutoClose private EmbeddedServer server;
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     server = EmbeddedServer.start(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Storage open() throws Exception {

@@ -16,23 +16,18 @@ import java.util.Map;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three servers, each a process of its own: some are stopped, some killed. */
 class LagTest {
-  private static Quorum quorum;
+  @AutoClose private static Quorum quorum;
 
   @BeforeAll
   static void start() throws Exception {
     quorum = Quorum.start();
-  }
-
-  @AfterAll
-  static void stop() {
-    quorum.close();
   }
 
   @Test

@@ -16,22 +16,17 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import java.util.List;
 import org.apache.curator.test.TestingServer;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The largest batches, in the shapes that take most on the wire. */
 class LimitsTest {
-  private static TestingServer server;
+  @AutoClose private static TestingServer server;
 
   @BeforeAll
   static void start() throws Exception {
     server = new TestingServer();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    server.close();
   }
 
   private static Storage open(String path) throws Exception {

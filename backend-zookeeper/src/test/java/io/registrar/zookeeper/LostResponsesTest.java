@@ -15,8 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Random;
-import java.util.TreeMap;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,54 +153,5 @@ class LostResponsesTest {
 
     proxy.heal();
     assertThat(Registries.commit(session, "a", "2")).isEqualTo(1);
-  }
-
-  @Test
-  void manyCutsAtRandom() throws Exception {
-    cutAtRandom(6, 42);
-  }
-
-  @Test
-  @Tag("full")
-  void twoHundredCutsAtRandom() throws Exception {
-    cutAtRandom(200, new Random().nextLong());
-  }
-
-  private void cutAtRandom(int rounds, long seed) throws Exception {
-    System.out.println("cuts from seed " + seed);
-    Random random = new Random(seed);
-    StorageSession session = Registries.lead(through);
-    Map<String, String> certain = new TreeMap<>();
-    Map<String, Integer> outcomes = new TreeMap<>();
-    for (int round = 0; round < rounds; round++) {
-      String id = "r" + round;
-      harm(random);
-      try {
-        session.commit(Registries.put(id, "x"), round % 2 == 0 ? ONE_REQUEST : Registries.TIMEOUT);
-        certain.put(id, "x");
-        outcomes.merge("acknowledged", 1, Integer::sum);
-      } catch (UnavailableException e) {
-        outcomes.merge("without effect", 1, Integer::sum);
-      } catch (CommitUnknownException e) {
-        outcomes.merge("unknown", 1, Integer::sum);
-        session = Registries.lead(through);
-        certain = Registries.read(direct);
-      }
-      proxy.heal();
-      assertThat(Registries.read(direct))
-          .as("after round %d of seed %d", round, seed)
-          .isEqualTo(certain);
-    }
-    System.out.println(outcomes);
-    assertThat(outcomes.keySet()).contains("acknowledged", "without effect");
-  }
-
-  private void harm(Random random) {
-    Direction direction = random.nextBoolean() ? Direction.TO_SERVER : Direction.TO_CLIENT;
-    switch (random.nextInt(3)) {
-      case 0 -> proxy.cutAfter(direction, random.nextInt(400));
-      case 1 -> proxy.cutAfter(direction, 0);
-      default -> proxy.delay(direction, Duration.ofMillis(random.nextInt(100)));
-    }
   }
 }

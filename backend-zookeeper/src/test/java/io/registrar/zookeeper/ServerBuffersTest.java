@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.curator.test.InstanceSpec;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,19 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerBuffersTest {
   private static final int BUFFER = 4 << 20;
 
-  private static StandaloneServer larger;
-  private static EmbeddedServer forgotten;
+  @AutoClose private static StandaloneServer larger;
+  @AutoClose private static EmbeddedServer forgotten;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
     larger = StandaloneServer.start("-Djute.maxbuffer=" + BUFFER);
     forgotten = EmbeddedServer.start(directory);
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    forgotten.close();
-    larger.close();
   }
 
   private static Batch batchOf(int bytes) {

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsTest {
   private static final String PASSWORD = "changeit";
   private static @TempDir Path directory;
-  private static ChildJvm server;
+  @AutoClose private static ChildJvm server;
   private static String address;
 
   @BeforeAll
@@ -61,11 +61,6 @@ class TlsTest {
     server = ChildJvm.start(ServerProcess.class, Duration.ofMinutes(10), configuration.toString());
     // The server may still be starting: opening waits for it.
     open(clientTrusting("server"), Deadline.scaled(Duration.ofMinutes(2))).close();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

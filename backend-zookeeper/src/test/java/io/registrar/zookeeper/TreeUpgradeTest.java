@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class TreeUpgradeTest {
 
   private final ZooKeeperStorageProvider now = new ZooKeeperStorageProvider();
   private final ZooKeeperStorageProvider next = new ZooKeeperStorageProvider(nextFormats());
-  private EmbeddedServer server;
+  @AutoClose private EmbeddedServer server;
 
   private static List<TreeFormat> nextFormats() {
     List<TreeFormat> formats = new ArrayList<>(TreeFormat.ALL);
@@ -52,11 +52,6 @@ class TreeUpgradeTest {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     server = EmbeddedServer.start(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Storage open(ZooKeeperStorageProvider provider) throws StorageException {

@@ -5,7 +5,7 @@ import io.registrar.tck.StorageTck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.test.TestingCluster;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
@@ -13,17 +13,12 @@ import org.junit.jupiter.api.Tag;
 @Tag("full")
 class ZooKeeperEnsembleTckTest extends StorageTck {
   private static final AtomicInteger TESTS = new AtomicInteger();
-  private static TestingCluster cluster;
+  @AutoClose private static TestingCluster cluster;
 
   @BeforeAll
   static void start() throws Exception {
     cluster = new TestingCluster(3);
     cluster.start();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    cluster.close();
   }
 
   @Override

@@ -12,22 +12,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
 /** ZooKeeper keeps the storage contract, on one server. */
 class ZooKeeperTckTest extends StorageTck {
   private static final AtomicInteger TESTS = new AtomicInteger();
-  private static StandaloneServer server;
+  @AutoClose private static StandaloneServer server;
 
   @BeforeAll
   static void start() throws Exception {
     server = StandaloneServer.start();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    server.close();
   }
 
   @Override

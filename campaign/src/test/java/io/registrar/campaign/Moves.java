@@ -54,8 +54,13 @@ final class Moves {
       return; // the last move must be finished first
     }
     mover = Optional.of(leader);
-    attempts++;
-    if (migrate(port, "--keep_leading")) {
+    if (cluster.masters().size() > 1 || registry.equals(target())) {
+      attempts++; // a single master repeats a move that failed, which goes on where it was
+    }
+    // A master that leads on reads nothing from the target, and a single one has no standby to do
+    // so.
+    boolean leadsOn = cluster.masters().size() > 1 || attempts % 4 == 0;
+    if (leadsOn ? migrate(port, "--keep_leading") : migrate(port)) {
       configure(target());
     }
   }

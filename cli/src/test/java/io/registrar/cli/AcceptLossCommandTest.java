@@ -38,7 +38,7 @@ class AcceptLossCommandTest {
   @Test
   void oneRollbackIsAcceptedAndNoLaterOne() throws Exception {
     Path dump = directory.resolve("dump");
-    copy(work.resolve("registry.leveldb"), dump);
+    FileDamage.copyTree(work.resolve("registry.leveldb"), dump);
     LevelDbMaster.admits(work, "lost");
     rollBackTo(dump);
     String first = refusedLoss();
@@ -140,15 +140,6 @@ class AcceptLossCommandTest {
   }
 
   private void rollBackTo(Path dump) throws Exception {
-    FileDamage.deleteTree(work.resolve("registry.leveldb"));
-    copy(dump, work.resolve("registry.leveldb"));
-  }
-
-  private static void copy(Path from, Path to) throws Exception {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path one : files.toList()) {
-        Files.copy(one, to.resolve(from.relativize(one)));
-      }
-    }
+    FileDamage.copyTree(dump, work.resolve("registry.leveldb"));
   }
 }

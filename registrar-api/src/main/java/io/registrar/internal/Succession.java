@@ -1,5 +1,6 @@
 package io.registrar.internal;
 
+import io.registrar.spi.MembershipAdmin;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -11,9 +12,18 @@ public interface Succession {
   /** Whether the last leader gave its lease up on purpose, and so will not try to regain it. */
   boolean leaderResigned();
 
-  /** Tells the others, from now on, whether this process's master would refuse to lead. */
+  /** Tells the others, from now on, whether this process's master is out of order. */
   void refuseWhile(BooleanSupplier refuses);
 
-  /** Whether the master of this member has said that it would refuse to lead. */
+  /** Whether the master of this member has said that it is out of order. */
   boolean wouldRefuse(int member);
+
+  /** The id of this process's member. */
+  int member();
+
+  /** A voter whose health is unknown counts as keeping up. */
+  static boolean votesAndKeepsUp(MembershipAdmin.MemberReport member) {
+    return member.role() != MembershipAdmin.Role.LEARNER
+        && member.health().filter(it -> it.state() != MembershipAdmin.State.HEALTHY).isEmpty();
+  }
 }

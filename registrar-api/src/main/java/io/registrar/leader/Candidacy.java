@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
-import io.registrar.RecoveryException;
+import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -27,18 +28,18 @@ final class Candidacy {
   private static final long YIELDS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long POLL_MILLIS = 100;
 
-  private final StandbyState standby;
+  private final ElectorState state;
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
   private final Duration maxGracePeriod;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
   Candidacy(
-      StandbyState standby,
+      ElectorState state,
       StepDownSignal stepDownSignal,
       PauseDetector pauseDetector,
       Duration maxGracePeriod) {
-    this.standby = standby;
+    this.state = state;
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
     this.maxGracePeriod = maxGracePeriod;
@@ -52,9 +53,13 @@ final class Candidacy {
     }
   }
 
+  private boolean wouldRefuse() {
+    return !state.copy().refusal().isEmpty();
+  }
+
   private boolean anotherLeads() {
     try {
-      return standby.leader().isPresent();
+      return state.leader().isPresent();
     } catch (UnavailableException e) {
       LOG.debug("cannot determine whether another master leads", e);
       return false;
@@ -66,22 +71,21 @@ final class Candidacy {
    *
    * @throws InterruptedException if the elector stands down
    * @throws StorageException if the election is refused, or its storage must be reopened
-   * @throws RecoveryException if the registry has moved to another storage meanwhile
+   * @throws UnfitRegistryException if the registry has moved to another storage meanwhile
    */
-  Leadership campaign(OpenStorage storage, Election election)
-      throws StorageException, RecoveryException, InterruptedException {
-    if (!stepDownSignal.interruptibly(() -> storage.awaitCopy(COPY_WITHIN))) {
+  Leadership campaign(Election election)
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    if (!stepDownSignal.interruptibly(() -> state.copy().await(COPY_WITHIN))) {
       LOG.info("this master stands for election without a copy of the records");
     }
     HoldBack holdBack =
-        new HoldBack(
-            election, standby::wouldRefuse, pauseDetector, maxGracePeriod, System.nanoTime());
-    if (standby.wouldRefuse() && anotherLeads()) {
+        new HoldBack(election, this::wouldRefuse, pauseDetector, maxGracePeriod, System.nanoTime());
+    if (wouldRefuse() && anotherLeads()) {
       holdBack.anotherLeads(System.nanoTime());
     }
     Duration round = ROUND;
     while (true) {
-      awaitTurn(storage, holdBack);
+      awaitTurn(holdBack);
       try {
         Optional<Leadership> won = campaignFor(round, election);
         warning.reset();
@@ -106,15 +110,14 @@ final class Candidacy {
     }
   }
 
-  private void awaitTurn(OpenStorage storage, HoldBack holdBack)
-      throws RecoveryException, InterruptedException {
-    storage.requireStillHere();
+  private void awaitTurn(HoldBack holdBack) throws UnfitRegistryException, InterruptedException {
+    state.copy().requireStillHere();
     while (holdBack.applies(System.nanoTime())) {
       if (anotherLeads()) {
         holdBack.anotherLeads(System.nanoTime());
       }
       stepDownSignal.pause(POLL_MILLIS);
-      storage.requireStillHere();
+      state.copy().requireStillHere();
     }
   }
 
@@ -129,7 +132,7 @@ final class Candidacy {
 
   private Optional<Leadership> campaignFor(Duration round, Election election)
       throws StorageException, InterruptedException {
-    return stepDownSignal.interruptibly(() -> election.campaign(standby.self(), round));
+    return stepDownSignal.interruptibly(() -> election.campaign(state.self(), round));
   }
 
   /** Campaigns for one round at once. After a move there is no leader or copy to wait for. */
@@ -150,7 +153,7 @@ final class Candidacy {
 
   /** This master's address, or its id if it has none. */
   String name() {
-    String address = standby.self().address();
-    return address.isEmpty() ? standby.self().id() : address;
+    String address = state.self().address();
+    return address.isEmpty() ? state.self().id() : address;
   }
 }

@@ -4,13 +4,16 @@ import io.registrar.Progress;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
-import io.registrar.internal.StorageLocation;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
+import io.registrar.internal.follow.Follower;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
+import io.registrar.spi.DurationText;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -18,11 +21,13 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +39,12 @@ final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  private final LeaderOptions options;
+  private final ElectorSettings options;
   private final LeaderListener listener;
-  private final StandbyState standby;
+  private final ElectorState state;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
+  private final StandbyHealth standbyHealth;
   private final Thread thread = Daemons.unstarted("leader-elector", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
@@ -49,20 +55,18 @@ final class ElectorLoop {
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
   private StorageSource source;
-  private RegistrarOptions registrarOptions;
   private Optional<Records> justMoved = Optional.empty();
   private boolean standsBy;
   private boolean warmedUp;
 
   ElectorLoop(
-      StorageSource source, LeaderOptions options, LeaderListener listener, StandbyState standby) {
+      StorageSource source, ElectorSettings options, LeaderListener listener, ElectorState state) {
     this.source = source;
     this.options = options;
-    this.registrarOptions = standby.options();
     this.listener = listener;
-    this.standby = standby;
-    standby.tap().locate(StorageLocation.of(source), registrarOptions);
-    this.candidacy = new Candidacy(standby, stepDownSignal, pauseDetector, options.patience());
+    this.state = state;
+    this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options.patience());
+    this.standbyHealth = new StandbyHealth(state, List.of(warning::latest, candidacy::trouble));
   }
 
   void begin() {
@@ -75,22 +79,39 @@ final class ElectorLoop {
     if (end != null) {
       return new LeaderHealth(State.ENDED, end.explanation());
     }
-    return registrar()
-        .map(leads -> new LeaderHealth(State.LEADING, leads.callbackThread().trouble()))
-        .orElseGet(() -> new LeaderHealth(State.STANDING_BY, trouble()));
-  }
-
-  private String trouble() {
-    String refusal = standby.storage().map(OpenStorage::refusal).orElse("");
-    return Stream.of(refusal, warning.latest(), candidacy.trouble(), standby.trouble())
-        .filter(reason -> !reason.isEmpty())
-        .findFirst()
-        .orElse("");
+    return term.filter(now -> !now.isOver())
+        .map(now -> new LeaderHealth(State.LEADING, now.callbacks.trouble()))
+        .orElseGet(() -> new LeaderHealth(State.STANDING_BY, standbyHealth.trouble()));
   }
 
   /** The registrar, until the current term is told to end. */
   Optional<Registrar> registrar() {
     return term.filter(now -> !now.isOver()).map(Term::registrar);
+  }
+
+  Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
+    CompletableFuture<Optional<Registrar>> leads = ended.thenApply(end -> Optional.empty());
+    Runnable unfollow =
+        state.follow(() -> registrar().ifPresent(now -> leads.complete(Optional.of(now))));
+    try {
+      return leads
+          .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
+          .orElseThrow(this::hasEnded);
+    } catch (ExecutionException | TimeoutException e) {
+      LeaderHealth now = health();
+      String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
+      throw new UnavailableException(
+          "this master does not lead after " + DurationText.format(timeout) + ": " + why, e);
+    } finally {
+      unfollow.run();
+      leads.cancel(false);
+    }
+  }
+
+  private UnavailableException hasEnded() {
+    LeaderEnd end = ended.join();
+    return new UnavailableException(
+        "this master cannot lead: " + end.explanation(), end.cause().orElse(null));
   }
 
   CompletableFuture<LeaderEnd> ended() {
@@ -105,18 +126,14 @@ final class ElectorLoop {
     Term now =
         term.filter(current -> !current.isOver())
             .orElseThrow(() -> new UnavailableException("this master does not lead"));
-    now.registrar().callbackThread().requireOutside("a move");
-    OpenStorage opened = OpenStorage.openTarget(target, standby.options().movedTo(place.backend()));
-    return new PendingMove(target, opened)
-        .run(now, standby.self(), opened.moveHere(place, progress));
+    now.callbacks.requireOutside("a move");
+    OpenStorage opened =
+        OpenStorage.openTarget(target, state.placement().options().movedTo(place.backend()));
+    return new PendingMove(target, opened).run(now, state.self(), opened.moveHere(place, progress));
   }
 
-  void resign() {
-    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(TermEnd.RESIGNED));
-  }
-
-  void handOver() {
-    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(TermEnd.HANDED_OVER));
+  void handOver(TermEnd how) {
+    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(how));
   }
 
   /**
@@ -154,8 +171,7 @@ final class ElectorLoop {
   }
 
   private TermEnd loop() throws InterruptedException {
-    standby.listensAt(stepDownSignal.await(options.address()));
-    registrarOptions = standby.options();
+    state.listensAt(stepDownSignal.await(options.address()));
     while (true) {
       TermEnd why = tryToLead();
       if (stepDownSignal.isSet()) {
@@ -170,13 +186,10 @@ final class ElectorLoop {
       }
       warning.warn("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
-        standby.closeStorage();
+        state.closeStorage();
       }
       // Before the pause, so that listeners see the next leader's changes at once.
-      standby
-          .storage()
-          .filter(open -> open.election().isPresent())
-          .ifPresent(OpenStorage::keepWarm);
+      state.storage().filter(open -> open.election().isPresent()).ifPresent(open -> keepWarm());
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
       if (why.reason() == LeaderEnd.Reason.RESIGNED) {
@@ -190,21 +203,23 @@ final class ElectorLoop {
     OpenStorage storage;
     try {
       storage = openStorage();
-    } catch (RecoveryException e) {
-      return TermEnd.notRecovered(e);
+    } catch (UnfitRegistryException e) {
+      return refused(e);
     } catch (StorageException | IllegalArgumentException e) {
       return TermEnd.notOpened(e);
     }
     Optional<ElectionLease> lease = Optional.empty();
     try {
       lease = awaitLease(storage);
-      Registrar registrar = recover(storage);
+      Takeover taken = recover(storage);
       try {
-        return lead(registrar, lease);
+        return lead(taken, lease);
       } catch (RuntimeException | Error e) {
-        registrar.close();
+        taken.registrar().close();
         throw e;
       }
+    } catch (UnfitRegistryException e) {
+      return refused(e);
     } catch (RecoveryException e) {
       return TermEnd.notRecovered(e);
     } catch (StorageException e) {
@@ -215,43 +230,42 @@ final class ElectorLoop {
   }
 
   private OpenStorage openStorage()
-      throws StorageException, RecoveryException, InterruptedException {
-    Optional<OpenStorage> open = standby.storage();
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    Optional<OpenStorage> open = state.storage();
     if (open.isPresent()) {
       return open.get();
     }
     OpenStorage opened =
-        stepDownSignal.interruptibly(() -> OpenStorage.open(source, registrarOptions));
-    standby.opened(opened);
-    standby.tap().opened(opened.storage());
+        stepDownSignal.interruptibly(() -> OpenStorage.open(source, state.placement().options()));
+    state.use(source, opened).ifPresent(OpenStorage::close);
     return opened;
   }
 
   /** Waits for the lease; empty if the storage has no election. */
   private Optional<ElectionLease> awaitLease(OpenStorage storage)
-      throws StorageException, RecoveryException, InterruptedException {
+      throws StorageException, UnfitRegistryException, InterruptedException {
     if (storage.election().isEmpty()) {
       return Optional.empty();
     }
     Election election = storage.election().get();
-    standby.tap().announceTo(election);
+    state.announce();
     if (election instanceof Succession succession) {
-      succession.refuseWhile(standby::wouldRefuse);
+      succession.refuseWhile(() -> !health().isInOrder());
     }
     warning.retrying();
-    Leadership won = win(storage, election);
+    Leadership won = win(election);
     ElectionLease lease =
         new ElectionLease(
             won,
-            within -> election.campaign(standby.self(), within),
+            within -> election.campaign(state.self(), within),
             options.patience(),
             pauseDetector);
     lease.watch();
     return Optional.of(lease);
   }
 
-  private Leadership win(OpenStorage storage, Election election)
-      throws StorageException, RecoveryException, InterruptedException {
+  private Leadership win(Election election)
+      throws StorageException, UnfitRegistryException, InterruptedException {
     if (justMoved.isPresent()) {
       Optional<Leadership> won = candidacy.campaignNow(election);
       if (won.isPresent()) {
@@ -259,14 +273,14 @@ final class ElectorLoop {
       }
       justMoved = Optional.empty();
     }
-    storage.keepWarm();
+    keepWarm();
     standBy();
     warmUp();
-    return candidacy.campaign(storage, election);
+    return candidacy.campaign(election);
   }
 
-  private TermEnd lead(Registrar registrar, Optional<ElectionLease> lease) {
-    Term now = new Term(registrar, lease, listener, options.afterLostLead());
+  private TermEnd lead(Takeover taken, Optional<ElectionLease> lease) {
+    Term now = new Term(taken, lease, listener, options.afterLostLead());
     term = Optional.of(now);
     if (stepDownSignal.isSet()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
@@ -276,13 +290,13 @@ final class ElectorLoop {
     standsBy = false;
     long begun = System.nanoTime();
     try {
-      standby.tap().terms().begin();
-      standby.tap().changed();
+      state.terms().begin();
+      state.changed();
       TermEnd why = now.serve();
-      standby.tap().terms().end(why.reason());
+      state.terms().end(why.reason());
       backoff.led(System.nanoTime() - begun);
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
-        follow(now.move().orElseThrow(), registrar.registry().records());
+        follow(now.move().orElseThrow(), now.registrar().registry().records());
       }
       term = Optional.empty();
       return why;
@@ -292,29 +306,44 @@ final class ElectorLoop {
   }
 
   private void follow(PendingMove move, Records records) {
-    source = move.switchOver(standby);
-    registrarOptions = move.options();
+    source = move.switchOver(state);
     justMoved = Optional.of(records);
   }
 
-  private Registrar recover(OpenStorage storage) throws RecoveryException {
+  private Takeover recover(OpenStorage storage) throws RecoveryException {
     long begun = System.nanoTime();
-    try {
-      Registrar registrar = storage.recover(justMoved);
+    Optional<Records> moved = justMoved;
+    justMoved = Optional.empty();
+    try (Follower warm = state.copy().takeOver().orElse(null)) {
+      if (warm == null && moved.isEmpty() && storage.election().isPresent()) {
+        LOG.info("the takeover reads all records: this storage cannot be followed");
+      }
+      Takeover taken =
+          Takeover.of(storage.storage(), setup(), warm != null ? warm : version -> moved);
       LOG.info(
           "recovered {} records in {} ms",
-          registrar.registry().size(),
+          taken.registrar().registry().size(),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-      return registrar;
-    } finally {
-      justMoved = Optional.empty();
+      return taken;
     }
+  }
+
+  private TermEnd refused(UnfitRegistryException why) {
+    return TermEnd.notRecovered(Takeover.refused(setup(), why));
+  }
+
+  private Setup setup() {
+    return state.copy().setup(state.placement().options(), state.observers);
+  }
+
+  private void keepWarm() {
+    state.copy().standBy(standbyHealth::checkVote);
   }
 
   private void standBy() {
     if (!standsBy) {
       standsBy = true;
-      standby.tap().terms().standBy();
+      state.terms().standBy();
       listener.standBy();
     }
   }

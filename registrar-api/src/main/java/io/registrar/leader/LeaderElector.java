@@ -3,8 +3,9 @@ package io.registrar.leader;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
-import io.registrar.leader.internal.ElectorTap;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
@@ -12,7 +13,9 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.WatchedRecords;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +23,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * [For embedders] Makes a master highly available: start several of them on one storage, and one
- * leads at a time.
+ * [For embedders] The place to start: it keeps an application's official records, on one instance
+ * or on several, of which one leads at a time.
  *
  * <pre>{@code
- * RegistrarOptions options = RegistrarOptions.leading(me).witness(witness).build();
  * LeaderElector elector =
- *     LeaderElector.start(
- *         () -> provider.open(settings, timeout), LeaderOptions.of(options), this::lead);
+ *     LeaderElector.on("replicated_log", workDirectory, options).types(Flag.TYPE).start();
  * Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
  * }</pre>
+ *
+ * <p>The leader writes through its {@link #registrar}. Every instance can read its {@link #copy},
+ * {@link #watch} the records, ask for the {@link #leader} and report its {@link #health}.
  *
  * <p>The elector opens the storage, waiting if it is unreachable, and keeps a copy of the records
  * while it stands for election. Once elected, it recovers the registry and calls the {@link
@@ -40,23 +44,75 @@ import java.util.function.Consumer;
  * <p>The election picks the leader, but only the storage's fencing decides who can write: a deposed
  * master cannot commit, even before it notices. Thread-safe.
  */
-public final class LeaderElector implements AutoCloseable {
-  private final StandbyState standby;
+public class LeaderElector implements AutoCloseable {
+  private final ElectorState state;
   private final ElectorLoop loop;
 
-  private LeaderElector(StandbyState standby, ElectorLoop loop) {
-    this.standby = standby;
+  private LeaderElector(ElectorState state, ElectorLoop loop) {
+    this.state = state;
     this.loop = loop;
   }
 
-  /** Starts the elector on daemon threads. Does not block. */
+  /**
+   * Begins to set up an elector.
+   *
+   * @param storage the name of one on the class path: {@code replicated_log}, {@code jdbc}, {@code
+   *     zookeeper}, {@code leveldb}, {@code in_memory} or a third party's
+   * @param workDirectory this instance's own, on a disk that lasts; it is created if need be
+   * @param options the storage's, by name, such as {@code log_members} or {@code log-members}
+   */
+  public static ElectorBuilder on(String storage, Path workDirectory, Map<String, String> options) {
+    return new ElectorBuilder(storage, workDirectory, options);
+  }
+
+  /**
+   * As {@link #on(String, Path, Map)}, for a storage that the application opens itself.
+   *
+   * @param storage the name under which the witness remembers it, which must never change
+   * @param workDirectory an existing directory
+   */
+  public static ElectorBuilder on(String storage, Path workDirectory, StorageSource source) {
+    return new ElectorBuilder(storage, workDirectory, source);
+  }
+
+  /**
+   * Starts the elector on daemon threads. Does not block.
+   *
+   * @deprecated use {@link #on}, which cannot forget the witness
+   */
+  @Deprecated
   public static LeaderElector start(
       StorageSource storage, LeaderOptions options, LeaderListener listener) {
-    StandbyState standby = new StandbyState(options);
-    LeaderElector elector =
-        new LeaderElector(standby, new ElectorLoop(storage, options, listener, standby));
-    elector.loop.begin();
-    return elector;
+    return begin(storage, options.settings(), listener);
+  }
+
+  static LeaderElector begin(
+      StorageSource source, ElectorSettings settings, LeaderListener listener) {
+    ElectorState state = new ElectorState(source, settings);
+    ElectorLoop loop = new ElectorLoop(source, settings, listener, state);
+    loop.begin();
+    return new Viewable(state, loop);
+  }
+
+  /** Keeps the view of our own modules out of the promised methods. */
+  private static final class Viewable extends LeaderElector implements ElectorView.Source {
+    Viewable(ElectorState state, ElectorLoop loop) {
+      super(state, loop);
+    }
+
+    @Override
+    public ElectorView view() {
+      return super.state;
+    }
+  }
+
+  /**
+   * Waits until this master leads, as the only instance on a disk soon does.
+   *
+   * @throws UnavailableException if the elector has ended, or the time is up; the message says why
+   */
+  public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
+    return loop.awaitLead(timeout);
   }
 
   /**
@@ -67,7 +123,7 @@ public final class LeaderElector implements AutoCloseable {
     return loop.registrar();
   }
 
-  /** This master's current state. Does not block. */
+  /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
     return loop.health();
   }
@@ -79,7 +135,7 @@ public final class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if the leader cannot be determined now
    */
   public Optional<Candidate> leader() throws UnavailableException {
-    return loop.registrar().isPresent() ? Optional.of(standby.self()) : standby.leader();
+    return loop.registrar().isPresent() ? Optional.of(state.self()) : state.leader();
   }
 
   /**
@@ -89,19 +145,17 @@ public final class LeaderElector implements AutoCloseable {
    * @throws UnavailableException if the read fails and there is no earlier copy
    */
   public RegistryCopy copy() throws UnavailableException {
-    Optional<RegistryCopy> own = own();
-    return own.isPresent() ? own.get() : standby.copy();
+    Optional<RegistryCopy> own = registrar().flatMap(leads -> lastCopy());
+    return own.isPresent() ? own.get() : copyOf(state.copy().get());
   }
 
   /** The last copy, however old; nothing is read, and nothing blocks. */
   public Optional<RegistryCopy> lastCopy() {
-    return own().or(standby::lastCopy);
+    return state.copy().last().map(this::copyOf);
   }
 
-  private Optional<RegistryCopy> own() {
-    return registrar()
-        .flatMap(leads -> standby.lastCopy())
-        .map(last -> new RegistryCopy(last.registry(), Duration.ZERO));
+  private RegistryCopy copyOf(LatestRegistry.State last) {
+    return new RegistryCopy(last.registry(), registrar().isPresent() ? Duration.ZERO : last.age());
   }
 
   /**
@@ -110,15 +164,15 @@ public final class LeaderElector implements AutoCloseable {
    * moves the registry, until it is closed or this elector has ended. Does not block.
    *
    * <p>A standby follows the storage. If the storage cannot be followed, it reads all records again
-   * when they have changed, at most once per {@link LeaderOptions#copyAge(Duration)}.
+   * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return standby.watch(WatchedRecords.of(type), listener);
+    return state.copy().watch(WatchedRecords.of(type), listener);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return standby.watch(WatchedRecords.ALL, listener);
+    return state.copy().watch(WatchedRecords.ALL, listener);
   }
 
   /**
@@ -126,35 +180,39 @@ public final class LeaderElector implements AutoCloseable {
    * again for each use, because the elector may reopen the storage. Does not block.
    */
   public Optional<MembershipAdmin> membership() {
-    return standby
-        .storage()
-        .map(open -> open.storage() instanceof MembershipAdmin members ? members : null);
+    return state.storage().flatMap(OpenStorage::members);
   }
 
   /** The {@linkplain Storage#gauges storage's gauges}; none while it is not open. */
   public Map<String, Long> storageGauges() {
-    return standby.storage().map(open -> open.storage().gauges()).orElse(Map.of());
-  }
-
-  /** Internal, and not promised: what the metrics and the admin port attach to. */
-  public ElectorTap tap() {
-    return standby.tap();
+    return state.storage().map(open -> open.storage().gauges()).orElse(Map.of());
   }
 
   /**
-   * Hands over leadership, if this master leads and the storage has an election. Queued operations
-   * are committed and answered first; then {@link AfterLostLead} applies. Does not block.
+   * Tells an observer of the last recovery, and then of the events of all terms, until the result
+   * is closed. Does not block.
    */
-  public void resign() {
-    loop.resign();
+  public Watch observe(RegistrarObserver observer) {
+    return state.observers.add(observer);
   }
 
   /**
-   * Like {@link #resign}, but always returns to standby, regardless of {@link AfterLostLead}. Other
-   * masters have ten seconds to take over.
+   * As {@link #handOver}, but then {@link AfterLostLead} applies.
+   *
+   * @deprecated use {@link #handOver} to stand by, or {@link #standDown} to end
+   */
+  @Deprecated
+  public void resign() {
+    loop.handOver(TermEnd.RESIGNED);
+  }
+
+  /**
+   * Hands over the lead, if this master leads and the storage has an election, and stands by.
+   * Queued operations are committed and answered first. Other masters have ten seconds to take
+   * over. Does not block.
    */
   public void handOver() {
-    loop.handOver();
+    loop.handOver(TermEnd.HANDED_OVER);
   }
 
   /**
@@ -198,9 +256,9 @@ public final class LeaderElector implements AutoCloseable {
   public void close() {
     loop.standDown();
     if (loop.isCalledFromWithin()) {
-      loop.ended().thenRun(standby::close);
+      loop.ended().thenRun(state::close);
     } else {
-      standby.close();
+      state.close();
     }
   }
 }

@@ -4,10 +4,18 @@ package io.registrar.leader;
  * [For embedders] A master's state, for supervisors, load balancers and status pages.
  *
  * @param state whether it leads
- * @param explanation what prevents it from leading or from answering its callers, or why it has
- *     ended; empty if healthy
+ * @param explanation why it is not {@linkplain #isInOrder in order}; empty if it is
  */
 public record LeaderHealth(State state, String explanation) {
+  /**
+   * Whether the cluster can count on this master, so that another may be restarted. A leader is in
+   * order while it answers its callers. A standby is in order if it could take over now: it reaches
+   * its storage, would accept the registry, has a current copy and, on the replicated log, votes.
+   */
+  public boolean isInOrder() {
+    return state != State.ENDED && explanation.isEmpty();
+  }
+
   /** Whether a master leads. */
   public enum State {
     /** Leading: live and ready. */

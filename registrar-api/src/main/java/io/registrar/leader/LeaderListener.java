@@ -14,7 +14,7 @@ public interface LeaderListener {
   /**
    * Called when this master becomes leader, with all records recovered and earlier leaders fenced.
    * It may return at once or block until interrupted. Unlike with Curator's {@code LeaderSelector},
-   * returning does not release leadership; use {@link LeaderElector#resign}. Runs on a dedicated
+   * returning does not release leadership; use {@link LeaderElector#handOver}. Runs on a dedicated
    * thread, never concurrently with itself.
    *
    * @param registrar valid until {@link #stopLeading}; the elector closes it

@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * [For embedders] How a master stands by and leads; see {@link #of} for the defaults. Immutable.
+ *
+ * @deprecated {@link LeaderElector#on} has each of these settings
  */
+@Deprecated
 public final class LeaderOptions {
   private final RegistrarOptions registrar;
   private final AfterLostLead afterLostLead;
@@ -36,9 +39,13 @@ public final class LeaderOptions {
    *     storage is refused
    */
   public static LeaderOptions of(RegistrarOptions registrar) {
-    Duration five = Duration.ofSeconds(5);
     var address = CompletableFuture.completedFuture(registrar.master().address());
-    return new LeaderOptions(registrar, AfterLostLead.STANDBY, five, five, address);
+    return new LeaderOptions(
+        registrar,
+        AfterLostLead.STANDBY,
+        ElectorSettings.COPY_AGE,
+        ElectorSettings.PATIENCE,
+        address);
   }
 
   /** What this master does after losing leadership. */
@@ -49,7 +56,11 @@ public final class LeaderOptions {
   /** The maximum age of a standby's copy of the records; zero or more. */
   public LeaderOptions copyAge(Duration most) {
     return new LeaderOptions(
-        registrar, afterLostLead, notNegative(most, "copy's age"), patience, address);
+        registrar,
+        afterLostLead,
+        ElectorSettings.notNegative(most, "copy's age"),
+        patience,
+        address);
   }
 
   /**
@@ -60,41 +71,18 @@ public final class LeaderOptions {
    */
   public LeaderOptions patience(Duration most) {
     return new LeaderOptions(
-        registrar, afterLostLead, copyAge, notNegative(most, "patience"), address);
+        registrar, afterLostLead, copyAge, ElectorSettings.notNegative(most, "patience"), address);
   }
 
   /**
-   * Internal, and not promised: the elector opens nothing until it has the master's address. For a
-   * framework that needs the elector before its server has a port.
+   * The elector opens nothing until it has the master's address. For a framework that needs the
+   * elector before its server has a port.
    */
   public LeaderOptions awaiting(CompletableFuture<String> listening) {
     return new LeaderOptions(registrar, afterLostLead, copyAge, patience, listening);
   }
 
-  private static Duration notNegative(Duration length, String name) {
-    if (length.isNegative()) {
-      throw new IllegalArgumentException("a " + name + " must be zero or more; got " + length);
-    }
-    return length;
-  }
-
-  RegistrarOptions registrar() {
-    return registrar;
-  }
-
-  AfterLostLead afterLostLead() {
-    return afterLostLead;
-  }
-
-  Duration copyAge() {
-    return copyAge;
-  }
-
-  CompletableFuture<String> address() {
-    return address;
-  }
-
-  Duration patience() {
-    return patience;
+  ElectorSettings settings() {
+    return new ElectorSettings(registrar, afterLostLead, copyAge, patience, address);
   }
 }

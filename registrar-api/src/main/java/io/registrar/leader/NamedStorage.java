@@ -17,10 +17,6 @@ import org.slf4j.LoggerFactory;
 
 /** What {@link StorageSource#named} returns. */
 record NamedStorage(StorageLocation location) implements StorageSource, StorageLocation.Source {
-  static NamedStorage of(String name, RegistryName registry, Path work, Map<String, String> given) {
-    return of(name, registry, work, given, OptionSpelling.KEYS);
-  }
-
   static NamedStorage of(
       String name,
       RegistryName registry,

@@ -1,9 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
-import io.registrar.internal.StorageLocation;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -69,16 +67,9 @@ final class PendingMove {
   }
 
   /** Makes the target the elector's storage, and returns the source that reopens it. */
-  StorageSource switchOver(StandbyState standby) {
-    standby.tap().locate(StorageLocation.of(source), target.options());
-    standby.tap().opened(target.storage());
-    unused.complete(standby.replaceStorage(target));
+  StorageSource switchOver(ElectorState state) {
+    unused.complete(state.use(source, target).orElse(target));
     return source;
-  }
-
-  /** The options to lead the target with. */
-  RegistrarOptions options() {
-    return target.options();
   }
 
   /** Releases the target, unless the elector has switched to it. */

@@ -3,12 +3,17 @@ package io.registrar.leader;
 import io.registrar.Principal;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
+import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
-import io.registrar.WarmRegistry;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.follow.Follower;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.recovery.Setup;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
+import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,10 +58,11 @@ final class RegistrarWarmUp {
   /** Recovers as a standby does: from a warm copy that has followed another leader. */
   private static Registrar takeOver(Storage storage, RegistrarOptions options)
       throws RecoveryException, InterruptedException {
-    try (WarmRegistry warm = WarmRegistry.follow(storage, options)) {
+    Setup setup = new LocalCopy(Duration.ZERO).setup(options, RegistrarObserver.NONE);
+    try (Follower warm = Follower.start(storage, setup, Optional.empty())) {
       warm.awaitCopy(options.fetchTimeout());
       Registrar.recover(storage, options).close();
-      return Registrar.recover(storage, options, warm);
+      return Takeover.of(storage, setup, warm).registrar();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -59,6 +60,6 @@ public interface StorageSource {
    */
   static StorageSource named(
       String name, RegistryName registry, Path workDirectory, Map<String, String> options) {
-    return NamedStorage.of(name, registry, workDirectory, options);
+    return NamedStorage.of(name, registry, workDirectory, options, OptionSpelling.KEYS);
   }
 }

@@ -5,6 +5,7 @@ import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.outcome.Callbacks;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -26,6 +27,7 @@ final class Term {
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
+  final Callbacks callbacks;
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
@@ -38,11 +40,12 @@ final class Term {
   private volatile Optional<PendingMove> move = Optional.empty();
 
   Term(
-      Registrar registrar,
+      Takeover takeover,
       Optional<ElectionLease> lease,
       LeaderListener listener,
       AfterLostLead choice) {
-    this.registrar = registrar;
+    this.registrar = takeover.registrar();
+    this.callbacks = takeover.callbacks();
     this.lease = lease;
     this.listener = listener;
     this.choice = choice;

@@ -8,6 +8,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.failover.FailoverStatus;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
+import io.registrar.leader.internal.BackupInterval;
 import io.registrar.micrometer.internal.ElectorMeters;
 import io.registrar.micrometer.internal.Gauges;
 import io.registrar.snapshot.BackupOptions;
@@ -126,7 +127,7 @@ public final class RegistrarMeters implements RegistrarObserver {
 
   /** Also reports the schedule of backups that you start yourself, so that a missing one shows. */
   public void watch(LeaderElector elector, BackupOptions backups) {
-    elector.tap().backsUpEvery(backups.interval());
+    BackupInterval.of(elector).set(backups.interval());
     watch(elector);
   }
 

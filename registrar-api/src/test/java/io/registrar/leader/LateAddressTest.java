@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,6 @@ class LateAddressTest {
     LeaderElector elector = LeaderElector.start(memory::open, options, leads::complete);
     elector.close();
     assertThat(elector.ended().join().reason()).isEqualTo(LeaderEnd.Reason.CLOSED);
-    assertThat(elector.tap().storage()).isEmpty();
+    assertThat(ElectorView.of(elector).lastStorage()).isEmpty();
   }
 }

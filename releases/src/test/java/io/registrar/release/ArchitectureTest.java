@@ -12,13 +12,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Which package may use which, over all modules; {@code docs/architecture.md} says why. */
 @AnalyzeClasses(
@@ -73,7 +78,7 @@ class ArchitectureTest {
   static final ArchRule theRegistrarKnowsNoOperation =
       noClasses()
           .that()
-          .resideInAPackage("io.registrar")
+          .resideInAnyPackage("io.registrar", "io.registrar.internal..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.registrar.operation..", "io.registrar.failover..");
@@ -101,6 +106,7 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage(
               "io.registrar",
+              "io.registrar.internal.*..",
               "io.registrar.record..",
               "io.registrar.operation..",
               "io.registrar.failover..",
@@ -134,8 +140,43 @@ class ArchitectureTest {
           .notDependOnEachOther();
 
   @ArchTest
-  static final ArchRule noCycles =
-      slices().matching("io.registrar.(*)..").should().beFreeOfCycles();
+  static final ArchRule noCycles = slices().assignedFrom(new Rooms()).should().beFreeOfCycles();
+
+  /** The packages below {@code io.registrar}, and each of those below its {@code internal}. */
+  private static final class Rooms implements SliceAssignment {
+    private static final Pattern ROOM = Pattern.compile("io\\.registrar\\.((internal\\.)?\\w+)");
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      Matcher room = ROOM.matcher(type.getPackageName());
+      return room.lookingAt() ? SliceIdentifier.of(room.group(1)) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "rooms";
+    }
+  }
+
+  /**
+   * They use the promised values and exceptions, but not the classes that stand in front of them.
+   */
+  @ArchTest
+  static final ArchRule theRoomsDoNotKnowTheirDoors =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.internal..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io\\.registrar\\.(leader\\..*|Registrar|Registry(Edit|Reader|Move)|WarmRegistry)");
+
+  @ArchTest
+  static void theTopPackageStaysSmall(JavaClasses classes) {
+    assertThat(classes.getPackage("io.registrar").getClasses())
+        .filteredOn(it -> it.isTopLevelClass() && !it.getModifiers().contains(JavaModifier.PUBLIC))
+        .hasSizeLessThanOrEqualTo(5);
+  }
 
   @ArchTest
   static final ArchRule theLibraryKnowsNoKitAndNoProgram =

@@ -2,15 +2,12 @@ package io.registrar.tck;
 
 import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -24,74 +21,54 @@ final class BrokenBatches {
 
   private BrokenBatches() {}
 
-  public static class SplitsLargeBatches extends PlainStorageProvider {
+  public static class SplitsLargeBatches extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          if (batch.puts().size() > PACKET_KEYS) {
-            List<StoredRecord> packet = batch.puts().subList(0, PACKET_KEYS);
-            synchronized (this) {
-              requireOpen();
-              requireLatest(by);
-              packet.forEach(put -> records.put(put.key(), put.value().clone()));
-            }
-            LockSupport.parkNanos(1_000_000);
-          }
-          return super.commit(by, batch);
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      if (batch.puts().size() > PACKET_KEYS) {
+        List<StoredRecord> packet = batch.puts().subList(0, PACKET_KEYS);
+        synchronized (this) {
+          requireOpen();
+          requireLatest(by);
+          packet.forEach(put -> records.put(put.key(), put.value().clone()));
         }
-      };
+        LockSupport.parkNanos(1_000_000);
+      }
+      return super.commit(by, batch);
     }
   }
 
-  public static class MovesTheHeadFirst extends PlainStorageProvider {
+  public static class MovesTheHeadFirst extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          synchronized (this) {
-            requireOpen();
-            requireLatest(by);
-            header = batch.header();
-          }
-          LockSupport.parkNanos(500_000);
-          return super.commit(by, batch);
-        }
-      };
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      synchronized (this) {
+        requireOpen();
+        requireLatest(by);
+        header = batch.header();
+      }
+      LockSupport.parkNanos(500_000);
+      return super.commit(by, batch);
     }
   }
 
-  public static class TakesFewerKeysThanItSays extends PlainStorageProvider {
+  public static class TakesFewerKeysThanItSays extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          if (batch.keys() > PACKET_KEYS) {
-            throw new UnavailableException("too many parameters in one statement");
-          }
-          return super.commit(by, batch);
-        }
-      };
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      if (batch.keys() > PACKET_KEYS) {
+        throw new UnavailableException("too many parameters in one statement");
+      }
+      return super.commit(by, batch);
     }
   }
 
-  public static class FailsToDeleteTheAbsent extends PlainStorageProvider {
+  public static class FailsToDeleteTheAbsent extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          for (RecordKey key : batch.deletes()) {
-            if (!records.containsKey(key)) {
-              throw new UnavailableException("0 rows deleted where 1 was expected");
-            }
-          }
-          return super.commit(by, batch);
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      for (RecordKey key : batch.deletes()) {
+        if (!records.containsKey(key)) {
+          throw new UnavailableException("0 rows deleted where 1 was expected");
         }
-      };
+      }
+      return super.commit(by, batch);
     }
   }
 
@@ -127,62 +104,52 @@ final class BrokenBatches {
   }
 
   /** A delete is a mark with the time, and of what has the same time the mark wins. */
-  public static class OrdersDeletesByTheClock extends PlainStorageProvider {
+  public static class OrdersDeletesByTheClock extends PlainStorage {
     /**
      * As coarse as the clocks of some systems, and coarser than this storage's commits are slow.
      */
     private static final long TICK_MILLIS = 50;
 
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final Map<RecordKey, Long> marks = new HashMap<>();
+    private final Map<RecordKey, Long> marks = new HashMap<>();
 
-        @Override
-        protected void apply(Batch batch) {
-          long now = System.currentTimeMillis() / TICK_MILLIS;
-          super.apply(batch);
-          batch.deletes().forEach(key -> marks.put(key, now));
-          batch.puts().stream()
-              .map(StoredRecord::key)
-              .filter(key -> marks.getOrDefault(key, 0L) == now)
-              .forEach(records::remove);
-        }
-      };
+    @Override
+    protected void apply(Batch batch) {
+      long now = System.currentTimeMillis() / TICK_MILLIS;
+      super.apply(batch);
+      batch.deletes().forEach(key -> marks.put(key, now));
+      batch.puts().stream()
+          .map(StoredRecord::key)
+          .filter(key -> marks.getOrDefault(key, 0L) == now)
+          .forEach(records::remove);
     }
   }
 
   /** What was deleted is hidden at once, and taken out later, whatever stands there by then. */
-  public static class SweepsLater extends PlainStorageProvider {
+  public static class SweepsLater extends PlainStorage {
     private static final long LATER_NANOS = 60_000_000;
 
+    private final Map<RecordKey, Long> deleted = new HashMap<>();
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final Map<RecordKey, Long> deleted = new HashMap<>();
+    protected void apply(Batch batch) {
+      super.apply(batch);
+      batch.deletes().forEach(key -> deleted.put(key, System.nanoTime()));
+    }
 
-        @Override
-        protected void apply(Batch batch) {
-          super.apply(batch);
-          batch.deletes().forEach(key -> deleted.put(key, System.nanoTime()));
-        }
+    @Override
+    protected synchronized PlainSnapshot snapshot() {
+      if (deleted != null) {
+        long due = System.nanoTime() - LATER_NANOS;
+        deleted.forEach((key, at) -> sweep(key, at < due));
+        deleted.values().removeIf(at -> at < due);
+      }
+      return super.snapshot();
+    }
 
-        @Override
-        protected synchronized PlainSnapshot snapshot() {
-          if (deleted != null) {
-            long due = System.nanoTime() - LATER_NANOS;
-            deleted.forEach((key, at) -> sweep(key, at < due));
-            deleted.values().removeIf(at -> at < due);
-          }
-          return super.snapshot();
-        }
-
-        private void sweep(RecordKey key, boolean due) {
-          if (due) {
-            records.remove(key);
-          }
-        }
-      };
+    private void sweep(RecordKey key, boolean due) {
+      if (due) {
+        records.remove(key);
+      }
     }
   }
 }

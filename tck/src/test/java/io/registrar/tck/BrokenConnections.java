@@ -3,13 +3,12 @@ package io.registrar.tck;
 import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.FencedException;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.plain.PlainServer;
 import io.registrar.tck.plain.PlainSession;
-import io.registrar.tck.plain.PlainStore;
+import io.registrar.tck.plain.PlainStorage;
 import io.registrar.tck.plain.RemotePlainStorageProvider;
 import io.registrar.tck.plain.SharedPlainStorage;
 import java.time.Duration;
@@ -23,16 +22,16 @@ final class BrokenConnections {
   /** A lost answer is told as a failure, whatever became of the write. */
   public static class CallsALostAnswerAFailure extends RemotePlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore store) throws StorageException {
-      return new SharedPlainStorage(store);
+    protected PlainStorage storage() {
+      return new SharedPlainStorage();
     }
   }
 
   /** A lost answer is taken for a fence, as if another's write stood there. */
   public static class TakesALostAnswerForAFence extends RemotePlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore store) throws StorageException {
-      return new Remote(store) {
+    protected PlainStorage storage() {
+      return new Remote() {
         @Override
         protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
           try {
@@ -56,8 +55,8 @@ final class BrokenConnections {
   /** What could not be sent is sent with the next commit. */
   public static class SendsTheFailedWithTheNext extends RemotePlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore store) throws StorageException {
-      return new Remote(store) {
+    protected PlainStorage storage() {
+      return new Remote() {
         private @Nullable Batch failed;
 
         @Override
@@ -86,8 +85,8 @@ final class BrokenConnections {
   /** Tries to connect again for far longer than its caller waits. */
   public static class ConnectsAgainWithoutADeadline extends RemotePlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore store) throws StorageException {
-      return new Remote(store) {
+    protected PlainStorage storage() {
+      return new Remote() {
         @Override
         protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
           Deadline own = Deadline.after(Duration.ofSeconds(9));

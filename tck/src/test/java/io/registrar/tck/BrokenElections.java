@@ -3,13 +3,9 @@ package io.registrar.tck;
 import io.registrar.disk.OwnerFile;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.plain.ElectingPlainStorage;
-import io.registrar.tck.plain.ElectingPlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,48 +14,31 @@ final class BrokenElections {
   private BrokenElections() {}
 
   /** Nobody looks whether there is a leader. */
-  public static class LetsEveryCandidateLead extends ElectingPlainStorageProvider {
+  public static class LetsEveryCandidateLead extends ElectingPlainStorage {
     @Override
-    protected Storage electing(PlainStore store, Path directory) throws StorageException {
-      return new ElectingPlainStorage(store, directory) {
-        @Override
-        protected Optional<Leadership> tryToLead(Candidate candidate) {
-          return Optional.of(new Unguarded());
-        }
+    protected Optional<Leadership> tryToLead(Candidate candidate) {
+      return Optional.of(new Unguarded());
+    }
 
-        @Override
-        public Optional<Candidate> leader(Duration timeout) {
-          return Optional.empty();
-        }
-      };
+    @Override
+    public Optional<Candidate> leader(Duration timeout) {
+      return Optional.empty();
     }
   }
 
   /** A leader that has died is the leader still: its note outlives it. */
-  public static class KeepsTheDeadAsLeader extends ElectingPlainStorageProvider {
+  public static class KeepsTheDeadAsLeader extends ElectingPlainStorage {
     @Override
-    protected Storage electing(PlainStore store, Path directory) throws StorageException {
-      return new ElectingPlainStorage(store, directory) {
-        @Override
-        protected Optional<Leadership> tryToLead(Candidate candidate) throws StorageException {
-          return Files.exists(directory.resolve("leader"))
-              ? Optional.empty()
-              : super.tryToLead(candidate);
-        }
-      };
+    protected Optional<Leadership> tryToLead(Candidate candidate) throws StorageException {
+      return Files.exists(name) ? Optional.empty() : super.tryToLead(candidate);
     }
   }
 
   /** A resignation gives nothing back. */
-  public static class KeepsTheLeaseOnResigning extends ElectingPlainStorageProvider {
+  public static class KeepsTheLeaseOnResigning extends ElectingPlainStorage {
     @Override
-    protected Storage electing(PlainStore store, Path directory) throws StorageException {
-      return new ElectingPlainStorage(store, directory) {
-        @Override
-        protected void giveBack(OwnerFile lease) {
-          // It is kept.
-        }
-      };
+    protected void giveBack(OwnerFile lease) {
+      // It is kept.
     }
   }
 

@@ -12,7 +12,6 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -29,57 +28,47 @@ final class BrokenErrors {
   private BrokenErrors() {}
 
   /** What the disk had no room for goes with the next commit. */
-  public static class WritesTheFailedWithTheNext extends PlainStorageProvider {
+  public static class WritesTheFailedWithTheNext extends PlainStorage {
+    private @Nullable Batch failed;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private @Nullable Batch failed;
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        long made = super.commit(by, batch);
+        failed = null;
+        return made;
+      } catch (UnavailableException e) {
+        failed = batch;
+        throw e;
+      }
+    }
 
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          try {
-            long made = super.commit(by, batch);
-            failed = null;
-            return made;
-          } catch (UnavailableException e) {
-            failed = batch;
-            throw e;
-          }
-        }
-
-        @Override
-        protected void apply(Batch batch) {
-          if (failed != null) {
-            super.apply(failed);
-          }
-          super.apply(batch);
-        }
-      };
+    @Override
+    protected void apply(Batch batch) {
+      if (failed != null) {
+        super.apply(failed);
+      }
+      super.apply(batch);
     }
   }
 
   /** What was put is taken back when it cannot be written, and what was deleted stays away. */
-  public static class TakesBackPutsAlone extends PlainStorageProvider {
+  public static class TakesBackPutsAlone extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          try {
-            return super.commit(by, batch);
-          } catch (UnavailableException e) {
-            for (RecordKey key : batch.deletes()) {
-              records.remove(key);
-            }
-            throw e;
-          }
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        return super.commit(by, batch);
+      } catch (UnavailableException e) {
+        for (RecordKey key : batch.deletes()) {
+          records.remove(key);
         }
-      };
+        throw e;
+      }
     }
   }
 
   /** Its condition is the version, and an acquire leaves that as it is. */
-  public static class LandsWhereNobodyCommits extends PlainStorageProvider {
+  public static class LandsWhereNobodyCommits extends OddStorages.EveryFifth {
     private static final long LATER_MILLIS = 150;
     private static final ScheduledExecutorService NETWORK =
         Executors.newSingleThreadScheduledExecutor(
@@ -90,23 +79,18 @@ final class BrokenErrors {
             });
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new OddStorages.EveryFifth(file) {
-        @Override
-        long fifth(PlainSession by, Batch batch, int which) throws StorageException {
-          long expected = version;
-          NETWORK.schedule(() -> arrive(batch, expected), LATER_MILLIS, TimeUnit.MILLISECONDS);
-          throw new CommitUnknownException(LOST);
-        }
+    long fifth(PlainSession by, Batch batch, int which) throws StorageException {
+      long expected = version;
+      NETWORK.schedule(() -> arrive(batch, expected), LATER_MILLIS, TimeUnit.MILLISECONDS);
+      throw new CommitUnknownException(LOST);
+    }
 
-        private synchronized void arrive(Batch batch, long expected) {
-          if (version == expected) {
-            apply(batch);
-            header = batch.header();
-            version++;
-          }
-        }
-      };
+    private synchronized void arrive(Batch batch, long expected) {
+      if (version == expected) {
+        apply(batch);
+        header = batch.header();
+        version++;
+      }
     }
   }
 
@@ -124,16 +108,12 @@ final class BrokenErrors {
     }
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new Journaled(file);
+    protected PlainStorage storage() {
+      return new Journaled();
     }
 
     private static final class Journaled extends OddStorages.EveryFifth {
       private @Nullable Path journal;
-
-      Journaled(PlainStore file) throws StorageException {
-        super(file);
-      }
 
       synchronized void play(Path from) throws StorageException {
         journal = from;

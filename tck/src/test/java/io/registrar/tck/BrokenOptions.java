@@ -3,13 +3,11 @@ package io.registrar.tck;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,111 +22,82 @@ import java.util.Optional;
 final class BrokenOptions {
   private BrokenOptions() {}
 
-  public static class UpgradesUnderANewEpoch extends PlainStorageProvider {
+  public static class UpgradesUnderANewEpoch extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public synchronized void upgrade(int level, Duration timeout) throws StorageException {
-          if (level > 1) {
-            acquire("upgrade", Floor.NONE, timeout).close();
-          }
-        }
-      };
+    public synchronized void upgrade(int level, Duration timeout) throws StorageException {
+      if (level > 1) {
+        acquire("upgrade", Floor.NONE, timeout).close();
+      }
     }
   }
 
-  public static class UpgradesOnePage extends PlainStorageProvider {
+  public static class UpgradesOnePage extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public synchronized void upgrade(int level, Duration timeout) {
-          while (level > 1 && records.size() > 1000) {
-            records.pollLastEntry();
-          }
-        }
-      };
+    public synchronized void upgrade(int level, Duration timeout) {
+      while (level > 1 && records.size() > 1000) {
+        records.pollLastEntry();
+      }
     }
   }
 
-  public static class UpgradesWithoutEmptyValues extends PlainStorageProvider {
+  public static class UpgradesWithoutEmptyValues extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public synchronized void upgrade(int level, Duration timeout) {
-          records.values().removeIf(value -> value.length == 0);
-        }
-      };
+    public synchronized void upgrade(int level, Duration timeout) {
+      records.values().removeIf(value -> value.length == 0);
     }
   }
 
-  public static class RecallsOnlyTheLatest extends PlainStorageProvider {
+  public static class RecallsOnlyTheLatest extends PlainStorage {
+    private boolean stale;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private boolean stale;
+    public synchronized Map<String, Long> toRemember() {
+      return Map.of("revision", version);
+    }
 
-        @Override
-        public synchronized Map<String, Long> toRemember() {
-          return Map.of("revision", version);
-        }
+    @Override
+    public synchronized void recall(Map<String, Long> remembered) {
+      stale = remembered.getOrDefault("revision", version) != version;
+    }
 
-        @Override
-        public synchronized void recall(Map<String, Long> remembered) {
-          stale = remembered.getOrDefault("revision", version) != version;
-        }
-
-        @Override
-        public synchronized Snapshot read(Duration timeout) throws StorageException {
-          if (stale) {
-            throw new UnavailableException("this is a stale copy of the engine");
-          }
-          return super.read(timeout);
-        }
-      };
+    @Override
+    public synchronized Snapshot read(Duration timeout) throws StorageException {
+      if (stale) {
+        throw new UnavailableException("this is a stale copy of the engine");
+      }
+      return super.read(timeout);
     }
   }
 
-  public static class RecallsOnlyItsOwnNames extends PlainStorageProvider {
+  public static class RecallsOnlyItsOwnNames extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public Map<String, Long> toRemember() {
-          return Map.of("cluster", 1L);
-        }
+    public Map<String, Long> toRemember() {
+      return Map.of("cluster", 1L);
+    }
 
-        @Override
-        public void recall(Map<String, Long> remembered) {
-          Objects.requireNonNull(remembered.get("cluster"));
-        }
-      };
+    @Override
+    public void recall(Map<String, Long> remembered) {
+      Objects.requireNonNull(remembered.get("cluster"));
     }
   }
 
-  public static class RemembersOnlyWhileOpen extends PlainStorageProvider {
+  public static class RemembersOnlyWhileOpen extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public Map<String, Long> toRemember() {
-          try {
-            requireOpen();
-            return Map.of("cluster", 1L);
-          } catch (ClosedException e) {
-            throw new IllegalStateException("the pool is closed", e);
-          }
-        }
-      };
+    public Map<String, Long> toRemember() {
+      try {
+        requireOpen();
+        return Map.of("cluster", 1L);
+      } catch (ClosedException e) {
+        throw new IllegalStateException("the pool is closed", e);
+      }
     }
   }
 
+  /** Has a provider without options: to the kit, any option may name another machine. */
   public static class TellsItsOwnClock extends PlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         public Optional<Instant> clockElsewhere(Duration timeout) {
           return Optional.of(Instant.now());
@@ -137,65 +106,40 @@ final class BrokenOptions {
     }
   }
 
-  public static class TellsTheClockOfATimeZone extends PlainStorageProvider {
+  public static class TellsTheClockOfATimeZone extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public Optional<Instant> clockElsewhere(Duration timeout) {
-          return Optional.of(Instant.now().plus(Duration.ofMinutes(30)));
-        }
-      };
+    public Optional<Instant> clockElsewhere(Duration timeout) {
+      return Optional.of(Instant.now().plus(Duration.ofMinutes(30)));
     }
   }
 
-  public static class TellsTheClockOfItsLogin extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final Instant login = Instant.now().minusSeconds(1);
+  public static class TellsTheClockOfItsLogin extends PlainStorage {
+    private final Instant login = Instant.now().minusSeconds(1);
 
-        @Override
-        public Optional<Instant> clockElsewhere(Duration timeout) {
-          return Optional.of(login);
-        }
-      };
+    @Override
+    public Optional<Instant> clockElsewhere(Duration timeout) {
+      return Optional.of(login);
     }
   }
 
-  public static class AddsGaugesLater extends PlainStorageProvider {
+  public static class AddsGaugesLater extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public synchronized Map<String, Long> gauges() {
-          return version == 0 ? Map.of() : Map.of("revision", version);
-        }
-      };
+    public synchronized Map<String, Long> gauges() {
+      return version == 0 ? Map.of() : Map.of("revision", version);
     }
   }
 
-  public static class KeysCertificatesByFile extends PlainStorageProvider {
+  public static class KeysCertificatesByFile extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public Map<String, Instant> certificates() {
-          return Map.of("client.pem", Instant.MAX);
-        }
-      };
+    public Map<String, Instant> certificates() {
+      return Map.of("client.pem", Instant.MAX);
     }
   }
 
-  public static class CountsItselfAsOlder extends PlainStorageProvider {
+  public static class CountsItselfAsOlder extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        public List<String> olderMembers() {
-          return List.of("member 1 has not told its release");
-        }
-      };
+    public List<String> olderMembers() {
+      return List.of("member 1 has not told its release");
     }
   }
 

@@ -6,15 +6,12 @@ import io.registrar.spi.FencedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
@@ -23,244 +20,188 @@ import java.util.concurrent.locks.LockSupport;
 final class BrokenOutcomes {
   private BrokenOutcomes() {}
 
-  public static class TakesVersionsFromTheClock extends PlainStorageProvider {
+  public static class TakesVersionsFromTheClock extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          version = Math.max(version, System.currentTimeMillis());
-          return super.commit(by, batch);
-        }
-      };
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      version = Math.max(version, System.currentTimeMillis());
+      return super.commit(by, batch);
     }
   }
 
-  public static class CallsTheSameBytesNoCommit extends PlainStorageProvider {
+  public static class CallsTheSameBytesNoCommit extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          requireOpen();
-          requireLatest(by);
-          return batch.deletes().isEmpty() && batch.puts().stream().allMatch(this::isThere)
-              ? version
-              : super.commit(by, batch);
-        }
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      requireOpen();
+      requireLatest(by);
+      return batch.deletes().isEmpty() && batch.puts().stream().allMatch(this::isThere)
+          ? version
+          : super.commit(by, batch);
+    }
 
-        private boolean isThere(StoredRecord put) {
-          return Arrays.equals(records.get(put.key()), put.value());
-        }
-      };
+    private boolean isThere(StoredRecord put) {
+      return Arrays.equals(records.get(put.key()), put.value());
     }
   }
 
-  public static class BurnsAVersionOnARefusal extends PlainStorageProvider {
+  public static class BurnsAVersionOnARefusal extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          try {
-            return super.commit(by, batch);
-          } catch (LimitExceededException e) {
-            version++;
-            throw e;
-          }
-        }
-      };
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        return super.commit(by, batch);
+      } catch (LimitExceededException e) {
+        version++;
+        throw e;
+      }
     }
   }
 
-  public static class KnowsItsOwnerAgain extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private String latest = "";
+  public static class KnowsItsOwnerAgain extends PlainStorage {
+    private String latest = "";
 
-        @Override
-        public synchronized StorageSession acquire(String owner, Floor floor, Duration timeout)
-            throws StorageException {
-          if (owner.equals(latest)) {
-            requireOpen();
-            return session(floor);
-          }
-          latest = owner;
-          return super.acquire(owner, floor, timeout);
-        }
-      };
+    @Override
+    public synchronized StorageSession acquire(String owner, Floor floor, Duration timeout)
+        throws StorageException {
+      if (owner.equals(latest)) {
+        requireOpen();
+        return session(floor);
+      }
+      latest = owner;
+      return super.acquire(owner, floor, timeout);
     }
   }
 
-  public static class ConfirmsWithoutAsking extends PlainStorageProvider {
+  public static class ConfirmsWithoutAsking extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void confirm(PlainSession by) throws StorageException {
-          requireOpen();
-        }
-      };
+    protected void confirm(PlainSession by) throws StorageException {
+      requireOpen();
     }
   }
 
-  public static class AcquiresOneCommitBehind extends PlainStorageProvider {
+  public static class AcquiresOneCommitBehind extends PlainStorage {
+    private PlainSnapshot behind;
+    private boolean acquiring;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private PlainSnapshot behind = super.snapshot();
-        private boolean acquiring;
+    protected void opened() {
+      behind = super.snapshot();
+    }
 
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          behind = super.snapshot();
-          return super.commit(by, batch);
-        }
+    @Override
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      behind = super.snapshot();
+      return super.commit(by, batch);
+    }
 
-        @Override
-        protected StorageSession session(Floor floor) {
-          acquiring = true;
-          try {
-            return super.session(floor);
-          } finally {
-            acquiring = false;
-          }
-        }
+    @Override
+    protected StorageSession session(Floor floor) {
+      acquiring = true;
+      try {
+        return super.session(floor);
+      } finally {
+        acquiring = false;
+      }
+    }
 
-        @Override
-        protected PlainSnapshot snapshot() {
-          return acquiring ? behind : super.snapshot();
-        }
-      };
+    @Override
+    protected PlainSnapshot snapshot() {
+      return acquiring ? behind : super.snapshot();
     }
   }
 
   /** Nobody: for three times the longest pause that commits have made beside a read so far. */
-  public static class ReadsUntilNobodyCommits extends PlainStorageProvider {
+  public static class ReadsUntilNobodyCommits extends PlainStorage {
     private static final long LEAST_PAUSE_NANOS = 10_000_000;
 
+    private volatile long longestPause = LEAST_PAUSE_NANOS;
+    private volatile long latest = System.nanoTime();
+    private volatile boolean reading;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private volatile long longestPause = LEAST_PAUSE_NANOS;
-        private volatile long latest = System.nanoTime();
-        private volatile boolean reading;
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      long made = super.commit(by, batch);
+      long now = System.nanoTime();
+      if (reading) {
+        longestPause = Math.max(longestPause, now - latest);
+      }
+      latest = now;
+      return made;
+    }
 
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          long made = super.commit(by, batch);
-          long now = System.nanoTime();
-          if (reading) {
-            longestPause = Math.max(longestPause, now - latest);
-          }
-          latest = now;
-          return made;
-        }
-
-        @Override
-        public Snapshot read(Duration timeout) throws StorageException {
-          reading = true;
-          long before;
-          do {
-            before = latest;
-            LockSupport.parkNanos(3 * longestPause);
-          } while (before != latest);
-          reading = false;
-          return super.read(timeout);
-        }
-      };
+    @Override
+    public Snapshot read(Duration timeout) throws StorageException {
+      reading = true;
+      long before;
+      do {
+        before = latest;
+        LockSupport.parkNanos(3 * longestPause);
+      } while (before != latest);
+      reading = false;
+      return super.read(timeout);
     }
   }
 
-  public static class GoesOnAfterUnknown extends OddStorages.AFifthOfCommitsIsUnknown {
+  public static class GoesOnAfterUnknown extends OddStorages.EveryFifth {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new OddStorages.EveryFifth(file) {
-        @Override
-        long fifth(PlainSession by, Batch batch, int which) throws StorageException {
-          throw new CommitUnknownException("the answer to the commit was lost");
-        }
+    long fifth(PlainSession by, Batch batch, int which) throws StorageException {
+      throw new CommitUnknownException("the answer to the commit was lost");
+    }
 
-        @Override
-        protected void end(PlainSession inDoubt, CommitUnknownException after) {
-          // "Perhaps the next one is answered."
-        }
-      };
+    @Override
+    protected void end(PlainSession inDoubt, CommitUnknownException after) {
+      // "Perhaps the next one is answered."
     }
   }
 
   /** It lands when the next session has read its snapshot. */
-  public static class LandsAfterTheFence extends PlainStorageProvider {
+  public static class LandsAfterTheFence extends OddStorages.EveryFifth {
+    private Batch late;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new OddStorages.EveryFifth(file) {
-        private Batch late;
+    long fifth(PlainSession by, Batch batch, int which) throws StorageException {
+      late = batch;
+      throw new CommitUnknownException("the answer to the commit was lost");
+    }
 
-        @Override
-        long fifth(PlainSession by, Batch batch, int which) throws StorageException {
-          late = batch;
-          throw new CommitUnknownException("the answer to the commit was lost");
-        }
-
-        @Override
-        protected StorageSession session(Floor floor) {
-          StorageSession session = super.session(floor);
-          if (late != null) {
-            apply(late);
-            version++;
-            late = null;
-          }
-          return session;
-        }
-      };
+    @Override
+    protected StorageSession session(Floor floor) {
+      StorageSession session = super.session(floor);
+      if (late != null) {
+        apply(late);
+        version++;
+        late = null;
+      }
+      return session;
     }
   }
 
-  public static class WaitsWithoutATimeout extends PlainStorageProvider {
+  public static class WaitsWithoutATimeout extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Duration timeout, Batch batch)
-            throws StorageException {
-          if (timeout.toSeconds() < 1) {
-            LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
-          }
-          return super.commit(by, timeout, batch);
-        }
-      };
+    protected long commit(PlainSession by, Duration timeout, Batch batch) throws StorageException {
+      if (timeout.toSeconds() < 1) {
+        LockSupport.parkNanos(Duration.ofSeconds(6).toNanos());
+      }
+      return super.commit(by, timeout, batch);
     }
   }
 
-  public static class TakesItsOwnCommitForAnothers extends PlainStorageProvider {
+  public static class TakesItsOwnCommitForAnothers extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          long made = super.commit(by, batch);
-          if (Thread.currentThread().isInterrupted()) {
-            throw new FencedException("tried again, and version " + made + " was there already");
-          }
-          return made;
-        }
-      };
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      long made = super.commit(by, batch);
+      if (Thread.currentThread().isInterrupted()) {
+        throw new FencedException("tried again, and version " + made + " was there already");
+      }
+      return made;
     }
   }
 
-  public static class SwallowsTheInterrupt extends PlainStorageProvider {
+  public static class SwallowsTheInterrupt extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          LockSupport.parkNanos(2_000_000);
-          long made = super.commit(by, batch);
-          Thread.interrupted();
-          return made;
-        }
-      };
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      LockSupport.parkNanos(2_000_000);
+      long made = super.commit(by, batch);
+      Thread.interrupted();
+      return made;
     }
   }
 }

@@ -5,14 +5,11 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Limits;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,66 +85,56 @@ final class BrokenPages {
   }
 
   /** The engine applies its limit first, and leaves out deleted records afterwards. */
-  public static class EndsAtAPageOfTombstones extends PlainStorageProvider {
+  public static class EndsAtAPageOfTombstones extends PlainStorage {
+    private final TreeSet<RecordKey> tombstones = new TreeSet<>();
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final TreeSet<RecordKey> tombstones = new TreeSet<>();
+    public Limits limits() {
+      return FEW_COMMITS;
+    }
 
-        @Override
-        public Limits limits() {
-          return FEW_COMMITS;
-        }
+    @Override
+    protected void apply(Batch batch) {
+      super.apply(batch);
+      tombstones.addAll(batch.deletes());
+    }
 
-        @Override
-        protected void apply(Batch batch) {
-          super.apply(batch);
-          tombstones.addAll(batch.deletes());
-        }
-
-        @Override
-        protected PlainSnapshot snapshot() {
-          return !records.isEmpty() && tombstones.headSet(records.firstKey()).size() >= 5_000
-              ? new PlainSnapshot(this, version, epoch, header, new TreeMap<>())
-              : super.snapshot();
-        }
-      };
+    @Override
+    protected PlainSnapshot snapshot() {
+      return !records.isEmpty() && tombstones.headSet(records.firstKey()).size() >= 5_000
+          ? new PlainSnapshot(this, version, epoch, header, new TreeMap<>())
+          : super.snapshot();
     }
   }
 
   /** Only the request for the first page names the revision. */
-  public static class PinsOnlyTheFirstPage extends PlainStorageProvider {
+  public static class PinsOnlyTheFirstPage extends PlainStorage {
+    private final List<TreeMap<RecordKey, byte[]>> listings = new ArrayList<>();
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final List<TreeMap<RecordKey, byte[]>> listings = new ArrayList<>();
+    public Limits limits() {
+      return FEW_COMMITS;
+    }
 
-        @Override
-        public Limits limits() {
-          return FEW_COMMITS;
-        }
+    @Override
+    protected PlainSnapshot snapshot() {
+      TreeMap<RecordKey, byte[]> listed = new TreeMap<>(records);
+      if (listed.size() > 5_000) {
+        listings.add(listed);
+      }
+      return new PlainSnapshot(this, version, epoch, header, listed);
+    }
 
-        @Override
-        protected PlainSnapshot snapshot() {
-          TreeMap<RecordKey, byte[]> listed = new TreeMap<>(records);
-          if (listed.size() > 5_000) {
-            listings.add(listed);
-          }
-          return new PlainSnapshot(this, version, epoch, header, listed);
-        }
-
-        @Override
-        protected void apply(Batch batch) {
-          super.apply(batch);
-          for (TreeMap<RecordKey, byte[]> listed : listings) {
-            listed.keySet().stream()
-                .skip(5_000)
-                .filter(key -> !records.containsKey(key))
-                .toList()
-                .forEach(listed::remove);
-          }
-        }
-      };
+    @Override
+    protected void apply(Batch batch) {
+      super.apply(batch);
+      for (TreeMap<RecordKey, byte[]> listed : listings) {
+        listed.keySet().stream()
+            .skip(5_000)
+            .filter(key -> !records.containsKey(key))
+            .toList()
+            .forEach(listed::remove);
+      }
     }
   }
 
@@ -213,7 +200,7 @@ final class BrokenPages {
   }
 
   /** Lists wrongly either in sessions or in {@code read}. */
-  abstract static class Paged extends PlainStorageProvider {
+  abstract static class Paged extends PlainStorage {
     private final boolean inSessions;
     private final Listing listing;
 
@@ -222,43 +209,38 @@ final class BrokenPages {
       this.listing = listing;
     }
 
+    private boolean acquiring;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private boolean acquiring;
+    public Limits limits() {
+      return FEW_COMMITS;
+    }
 
-        @Override
-        public Limits limits() {
-          return FEW_COMMITS;
-        }
+    @Override
+    protected StorageSession session(Floor floor) {
+      acquiring = true;
+      return super.session(floor);
+    }
 
-        @Override
-        protected StorageSession session(Floor floor) {
-          acquiring = true;
-          return super.session(floor);
-        }
+    @Override
+    public synchronized Snapshot read(Duration timeout) throws StorageException {
+      acquiring = false;
+      return super.read(timeout);
+    }
 
-        @Override
-        public synchronized Snapshot read(Duration timeout) throws StorageException {
-          acquiring = false;
-          return super.read(timeout);
-        }
-
-        @Override
-        protected PlainSnapshot snapshot() {
-          if (acquiring != inSessions) {
-            return super.snapshot();
-          }
-          TreeMap<RecordKey, byte[]> listed = new TreeMap<>();
-          listing
-              .of(
-                  records.entrySet().stream()
-                      .map(e -> new StoredRecord(e.getKey(), e.getValue()))
-                      .toList())
-              .forEach(r -> listed.put(r.key(), r.value()));
-          return new PlainSnapshot(this, version, epoch, header, listed);
-        }
-      };
+    @Override
+    protected PlainSnapshot snapshot() {
+      if (acquiring != inSessions) {
+        return super.snapshot();
+      }
+      TreeMap<RecordKey, byte[]> listed = new TreeMap<>();
+      listing
+          .of(
+              records.entrySet().stream()
+                  .map(e -> new StoredRecord(e.getKey(), e.getValue()))
+                  .toList())
+          .forEach(r -> listed.put(r.key(), r.value()));
+      return new PlainSnapshot(this, version, epoch, header, listed);
     }
   }
 }

@@ -5,16 +5,12 @@ import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import io.registrar.tck.plain.SharedPlainStorage;
-import io.registrar.tck.plain.SharedPlainStorageProvider;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -28,103 +24,78 @@ import java.util.TreeMap;
 final class BrokenRecords {
   private BrokenRecords() {}
 
-  public static class AppliesKeyByKey extends PlainStorageProvider {
+  public static class AppliesKeyByKey extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          for (StoredRecord put : batch.puts()) {
-            synchronized (this) {
-              requireOpen();
-              requireLatest(by);
-              records.put(put.key(), put.value().clone());
-            }
-          }
-          return super.commit(by, batch);
-        }
-      };
-    }
-  }
-
-  public static class IgnoresDeletes extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void apply(Batch batch) {
-          TreeMap<RecordKey, byte[]> before = new TreeMap<>(records);
-          super.apply(batch);
-          batch.deletes().stream()
-              .filter(before::containsKey)
-              .forEach(key -> records.put(key, before.get(key)));
-        }
-      };
-    }
-  }
-
-  public static class ReadsOneCommitBehind extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private PlainSnapshot behind = snapshot();
-
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          behind = snapshot();
-          return super.commit(by, batch);
-        }
-
-        @Override
-        public synchronized Snapshot read(Duration timeout) throws StorageException {
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      for (StoredRecord put : batch.puts()) {
+        synchronized (this) {
           requireOpen();
-          PlainSnapshot given = behind;
-          behind = snapshot();
-          return given;
+          requireLatest(by);
+          records.put(put.key(), put.value().clone());
         }
-      };
+      }
+      return super.commit(by, batch);
     }
   }
 
-  public static class ListsOnePage extends PlainStorageProvider {
+  public static class IgnoresDeletes extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected PlainSnapshot snapshot() {
-          TreeMap<RecordKey, byte[]> page = new TreeMap<>();
-          records.entrySet().stream()
-              .limit(10_000)
-              .forEach(record -> page.put(record.getKey(), record.getValue()));
-          return new PlainSnapshot(this, version, epoch, header, page);
-        }
-      };
+    protected void apply(Batch batch) {
+      TreeMap<RecordKey, byte[]> before = new TreeMap<>(records);
+      super.apply(batch);
+      batch.deletes().stream()
+          .filter(before::containsKey)
+          .forEach(key -> records.put(key, before.get(key)));
     }
   }
 
-  public static class SnapshotsAreLive extends PlainStorageProvider {
+  public static class ReadsOneCommitBehind extends PlainStorage {
+    private PlainSnapshot behind;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected PlainSnapshot snapshot() {
-          return new PlainSnapshot(this, version, epoch, header, records);
-        }
-      };
+    protected void opened() {
+      behind = snapshot();
+    }
+
+    @Override
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      behind = snapshot();
+      return super.commit(by, batch);
+    }
+
+    @Override
+    public synchronized Snapshot read(Duration timeout) throws StorageException {
+      requireOpen();
+      PlainSnapshot given = behind;
+      behind = snapshot();
+      return given;
     }
   }
 
-  public static class MislabelsTheHeader extends PlainStorageProvider {
+  public static class ListsOnePage extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected PlainSnapshot snapshot() {
-          byte[] bytes = header.bytes();
-          Header cut = Header.of(Arrays.copyOf(bytes, Math.min(bytes.length, 1024)));
-          return new PlainSnapshot(this, version, epoch, cut, new TreeMap<>(records));
-        }
-      };
+    protected PlainSnapshot snapshot() {
+      TreeMap<RecordKey, byte[]> page = new TreeMap<>();
+      records.entrySet().stream()
+          .limit(10_000)
+          .forEach(record -> page.put(record.getKey(), record.getValue()));
+      return new PlainSnapshot(this, version, epoch, header, page);
+    }
+  }
+
+  public static class SnapshotsAreLive extends PlainStorage {
+    @Override
+    protected PlainSnapshot snapshot() {
+      return new PlainSnapshot(this, version, epoch, header, records);
+    }
+  }
+
+  public static class MislabelsTheHeader extends PlainStorage {
+    @Override
+    protected PlainSnapshot snapshot() {
+      byte[] bytes = header.bytes();
+      Header cut = Header.of(Arrays.copyOf(bytes, Math.min(bytes.length, 1024)));
+      return new PlainSnapshot(this, version, epoch, cut, new TreeMap<>(records));
     }
   }
 
@@ -149,39 +120,29 @@ final class BrokenRecords {
     }
   }
 
-  abstract static class ChangesKeys extends PlainStorageProvider {
+  abstract static class ChangesKeys extends PlainStorage {
     abstract String change(String id);
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void apply(Batch batch) {
-          batch.deletes().forEach(key -> records.remove(changed(key)));
-          batch.puts().forEach(put -> records.put(changed(put.key()), put.value().clone()));
-        }
+    protected void apply(Batch batch) {
+      batch.deletes().forEach(key -> records.remove(changed(key)));
+      batch.puts().forEach(put -> records.put(changed(put.key()), put.value().clone()));
+    }
 
-        private RecordKey changed(RecordKey key) {
-          return new RecordKey(key.kind(), change(key.id()));
-        }
-      };
+    private RecordKey changed(RecordKey key) {
+      return new RecordKey(key.kind(), change(key.id()));
     }
   }
 
-  public static class DeletesByPrefix extends PlainStorageProvider {
+  public static class DeletesByPrefix extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void apply(Batch batch) {
-          batch.deletes().forEach(gone -> records.keySet().removeIf(key -> isBelow(key, gone)));
-          super.apply(batch);
-        }
+    protected void apply(Batch batch) {
+      batch.deletes().forEach(gone -> records.keySet().removeIf(key -> isBelow(key, gone)));
+      super.apply(batch);
+    }
 
-        private boolean isBelow(RecordKey key, RecordKey gone) {
-          return key.kind().equals(gone.kind()) && key.id().startsWith(gone.id() + "/");
-        }
-      };
+    private boolean isBelow(RecordKey key, RecordKey gone) {
+      return key.kind().equals(gone.kind()) && key.id().startsWith(gone.id() + "/");
     }
   }
 
@@ -210,78 +171,48 @@ final class BrokenRecords {
     }
   }
 
-  abstract static class ChangesValues extends PlainStorageProvider {
+  abstract static class ChangesValues extends PlainStorage {
     abstract void put(TreeMap<RecordKey, byte[]> records, StoredRecord put);
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void apply(Batch batch) {
-          batch.deletes().forEach(records::remove);
-          batch.puts().forEach(put -> put(records, put));
-        }
-      };
+    protected void apply(Batch batch) {
+      batch.deletes().forEach(records::remove);
+      batch.puts().forEach(put -> put(records, put));
     }
   }
 
-  public static class HandsOutItsOwnArrays extends PlainStorageProvider {
+  public static class HandsOutItsOwnArrays extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected byte[] handOut(byte[] value) {
-          return value;
-        }
-      };
+    protected byte[] handOut(byte[] value) {
+      return value;
     }
   }
 
-  public static class WritesBeforeItChecksLimits extends PlainStorageProvider {
+  public static class WritesBeforeItChecksLimits extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          requireOpen();
-          requireLatest(by);
-          apply(batch);
-          return super.commit(by, batch);
-        }
-      };
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      requireOpen();
+      requireLatest(by);
+      apply(batch);
+      return super.commit(by, batch);
     }
   }
 
-  public static class ReadsFromItsOwnMemory extends SharedPlainStorageProvider {
+  public static class ReadsFromItsOwnMemory extends SharedPlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new SharedPlainStorage(file) {
-        @Override
-        public synchronized Snapshot read(Duration timeout) throws StorageException {
-          requireOpen();
-          return snapshot();
-        }
-      };
+    public synchronized Snapshot read(Duration timeout) throws StorageException {
+      requireOpen();
+      return snapshot();
     }
   }
 
   /** Full reads are current, but the head comes from what this process read last. */
-  public static class CachesTheHead extends SharedPlainStorageProvider {
+  public static class CachesTheHead extends SharedPlainStorage implements HeadLookup {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      class Caching extends SharedPlainStorage implements HeadLookup {
-        Caching() throws StorageException {
-          super(file);
-        }
-
-        @Override
-        public synchronized Head readHead(Duration timeout) throws StorageException {
-          try (Snapshot cached = snapshot()) {
-            return new Head(cached.version(), cached.epoch(), cached.header());
-          }
-        }
+    public synchronized Head readHead(Duration timeout) throws StorageException {
+      try (Snapshot cached = snapshot()) {
+        return new Head(cached.version(), cached.epoch(), cached.header());
       }
-      return new Caching();
     }
   }
 }

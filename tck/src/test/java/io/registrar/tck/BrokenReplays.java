@@ -2,13 +2,10 @@ package io.registrar.tck;
 
 import io.registrar.spi.Batch;
 import io.registrar.spi.ChangeEvent;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.FollowedPlainStorage;
-import io.registrar.tck.plain.FollowedPlainStorageProvider;
 import io.registrar.tck.plain.PlainSession;
-import io.registrar.tck.plain.PlainStore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -26,172 +23,115 @@ final class BrokenReplays {
     return new ChangeEvent.Committed(commit.version(), commit.epoch(), batch.build());
   }
 
-  /** Only the latest commit is told with its deletes. */
-  public static class CatchesUpWithoutDeletes extends FollowedPlainStorageProvider {
+  /** Tells every commit with other contents. */
+  private abstract static class Rebuilding extends FollowedPlainStorage {
+    abstract void fill(Batch was, Batch.Builder is);
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          return super.after(told)
-              .map(
-                  event ->
-                      told + 1 == version
-                          ? event
-                          : rebuilt(
-                              event,
-                              (was, is) ->
-                                  was.puts().forEach(put -> is.put(put.key(), put.value()))));
-        }
-      };
+    protected synchronized Optional<ChangeEvent> after(long told) {
+      return super.after(told).map(event -> rebuilt(event, this::fill));
+    }
+  }
+
+  /** Only the latest commit is told with its deletes. */
+  public static class CatchesUpWithoutDeletes extends FollowedPlainStorage {
+    @Override
+    protected synchronized Optional<ChangeEvent> after(long told) {
+      return super.after(told)
+          .map(
+              event ->
+                  told + 1 == version
+                      ? event
+                      : rebuilt(
+                          event,
+                          (was, is) -> was.puts().forEach(put -> is.put(put.key(), put.value()))));
     }
   }
 
   /** The history holds keys; their values are looked up when it is read. */
-  public static class JoinsWithTheCurrentValues extends FollowedPlainStorageProvider {
+  public static class JoinsWithTheCurrentValues extends Rebuilding {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          return super.after(told)
-              .map(
-                  event ->
-                      rebuilt(
-                          event,
-                          (was, is) -> {
-                            was.puts()
-                                .forEach(
-                                    put ->
-                                        is.put(
-                                            put.key(),
-                                            records.getOrDefault(put.key(), put.value())));
-                            was.deletes().forEach(is::delete);
-                          }));
-        }
-      };
+    void fill(Batch was, Batch.Builder is) {
+      was.puts().forEach(put -> is.put(put.key(), records.getOrDefault(put.key(), put.value())));
+      was.deletes().forEach(is::delete);
     }
   }
 
   /** The rows of a commit are read with a limit of 1,000. */
-  public static class TellsAPageOfACommit extends FollowedPlainStorageProvider {
+  public static class TellsAPageOfACommit extends Rebuilding {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          return super.after(told)
-              .map(
-                  event ->
-                      rebuilt(
-                          event,
-                          (was, is) -> {
-                            was.puts().forEach(put -> is.put(put.key(), put.value()));
-                            was.deletes().stream().limit(1_000).forEach(is::delete);
-                          }));
-        }
-      };
+    void fill(Batch was, Batch.Builder is) {
+      was.puts().forEach(put -> is.put(put.key(), put.value()));
+      was.deletes().stream().limit(1_000).forEach(is::delete);
     }
   }
 
   /** An empty value is the mark of a delete. */
-  public static class TellsEmptyAsDeleted extends FollowedPlainStorageProvider {
+  public static class TellsEmptyAsDeleted extends Rebuilding {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          return super.after(told)
-              .map(
-                  event ->
-                      rebuilt(
-                          event,
-                          (was, is) -> {
-                            was.puts()
-                                .forEach(
-                                    put -> {
-                                      if (put.value().length == 0) {
-                                        is.delete(put.key());
-                                      } else {
-                                        is.put(put.key(), put.value());
-                                      }
-                                    });
-                            was.deletes().forEach(is::delete);
-                          }));
-        }
-      };
+    void fill(Batch was, Batch.Builder is) {
+      was.puts()
+          .forEach(
+              put -> {
+                if (put.value().length == 0) {
+                  is.delete(put.key());
+                } else {
+                  is.put(put.key(), put.value());
+                }
+              });
+      was.deletes().forEach(is::delete);
     }
   }
 
   /** The history has no column for the epoch. */
-  public static class CatchesUpWithTheCurrentEpoch extends FollowedPlainStorageProvider {
+  public static class CatchesUpWithTheCurrentEpoch extends FollowedPlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          return super.after(told)
-              .map(
-                  event ->
-                      event instanceof ChangeEvent.Committed commit
-                          ? new ChangeEvent.Committed(commit.version(), epoch, commit.batch())
-                          : event);
-        }
-      };
+    protected synchronized Optional<ChangeEvent> after(long told) {
+      return super.after(told)
+          .map(
+              event ->
+                  event instanceof ChangeEvent.Committed commit
+                      ? new ChangeEvent.Committed(commit.version(), epoch, commit.batch())
+                      : event);
     }
   }
 
   /** A watch that saw nothing for five seconds is replaced by one that begins at the head. */
-  public static class ResumesFromNowWhenIdle extends FollowedPlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        private long lastEvent = System.nanoTime();
+  public static class ResumesFromNowWhenIdle extends FollowedPlainStorage {
+    private long lastEvent = System.nanoTime();
 
-        @Override
-        protected synchronized Optional<ChangeEvent> after(long told) {
-          boolean expired = System.nanoTime() - lastEvent > Duration.ofSeconds(5).toNanos();
-          Optional<ChangeEvent> next = super.after(expired ? Math.max(told, version - 1) : told);
-          lastEvent = next.isPresent() ? System.nanoTime() : lastEvent;
-          return next;
-        }
-      };
+    @Override
+    protected synchronized Optional<ChangeEvent> after(long told) {
+      boolean expired = System.nanoTime() - lastEvent > Duration.ofSeconds(5).toNanos();
+      Optional<ChangeEvent> next = super.after(expired ? Math.max(told, version - 1) : told);
+      lastEvent = next.isPresent() ? System.nanoTime() : lastEvent;
+      return next;
     }
   }
 
   /** A commit is published, and then finds that its time has run out. */
-  public static class TellsWhatTimedOut extends FollowedPlainStorageProvider {
+  public static class TellsWhatTimedOut extends FollowedPlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Duration timeout, Batch batch)
-            throws StorageException {
-          if (timeout.toMillis() == 0) {
-            keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
-            throw new UnavailableException("no time was left for the write");
-          }
-          return super.commit(by, timeout, batch);
-        }
-      };
+    protected synchronized long commit(PlainSession by, Duration timeout, Batch batch)
+        throws StorageException {
+      if (timeout.toMillis() == 0) {
+        keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
+        throw new UnavailableException("no time was left for the write");
+      }
+      return super.commit(by, timeout, batch);
     }
   }
 
   /** A commit is published in a finally block of the write. */
-  public static class TellsWhatTheDiskRefused extends FollowedPlainStorageProvider {
+  public static class TellsWhatTheDiskRefused extends FollowedPlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          try {
-            return super.commit(by, batch);
-          } catch (UnavailableException e) {
-            keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
-            throw e;
-          }
-        }
-      };
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        return super.commit(by, batch);
+      } catch (UnavailableException e) {
+        keep(new ChangeEvent.Committed(version + 1, by.epoch(), copy(batch)));
+        throw e;
+      }
     }
   }
 }

@@ -9,7 +9,6 @@ import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.plain.PlainContents;
@@ -65,54 +64,44 @@ final class BrokenRestarts {
     }
   }
 
-  public static class DeletesComeBack extends PlainStorageProvider {
+  public static class DeletesComeBack extends PlainStorage {
+    private final TreeMap<RecordKey, byte[]> deleted = new TreeMap<>();
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final TreeMap<RecordKey, byte[]> deleted = new TreeMap<>();
-
-        @Override
-        protected void apply(Batch batch) {
-          for (RecordKey key : batch.deletes()) {
-            if (records.containsKey(key)) {
-              deleted.put(key, records.get(key));
-            }
-          }
-          super.apply(batch);
-          deleted.keySet().removeAll(records.keySet());
+    protected void apply(Batch batch) {
+      for (RecordKey key : batch.deletes()) {
+        if (records.containsKey(key)) {
+          deleted.put(key, records.get(key));
         }
+      }
+      super.apply(batch);
+      deleted.keySet().removeAll(records.keySet());
+    }
 
-        @Override
-        protected void persist() throws IOException {
-          records.putAll(deleted);
-          try {
-            super.persist();
-          } finally {
-            records.keySet().removeAll(new TreeSet<>(deleted.keySet()));
-          }
-        }
-      };
+    @Override
+    protected void persist() throws IOException {
+      records.putAll(deleted);
+      try {
+        super.persist();
+      } finally {
+        records.keySet().removeAll(new TreeSet<>(deleted.keySet()));
+      }
     }
   }
 
-  public static class ForgetsTheHeader extends PlainStorageProvider {
+  public static class ForgetsTheHeader extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void load(PlainStore from) throws StorageException {
-          super.load(from);
-          header = Header.EMPTY;
-        }
-      };
+    protected void load(PlainStore from) throws StorageException {
+      super.load(from);
+      header = Header.EMPTY;
     }
   }
 
   /** Several processes have the files, and each believes to be alone. */
   public static class TakesNoLock extends SharedPlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file);
+    protected PlainStorage storage() {
+      return new PlainStorage();
     }
   }
 
@@ -153,8 +142,8 @@ final class BrokenRestarts {
     }
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         public void close() {
           super.close();
@@ -164,19 +153,14 @@ final class BrokenRestarts {
     }
   }
 
-  public static class AcknowledgesAfterClose extends PlainStorageProvider {
+  public static class AcknowledgesAfterClose extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected long commit(PlainSession by, Batch batch) throws StorageException {
-          try {
-            return super.commit(by, batch);
-          } catch (ClosedException e) {
-            return version + 1;
-          }
-        }
-      };
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      try {
+        return super.commit(by, batch);
+      } catch (ClosedException e) {
+        return version + 1;
+      }
     }
   }
 
@@ -202,11 +186,11 @@ final class BrokenRestarts {
     }
   }
 
-  public static class CrashesOverDamage extends PlainStorageProvider {
+  public static class CrashesOverDamage extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
+    protected void load(PlainStore from) throws StorageException {
       try {
-        return super.storage(file);
+        super.load(from);
       } catch (DamagedException e) {
         throw new IllegalStateException("this cannot happen", e);
       }
@@ -224,8 +208,8 @@ final class BrokenRestarts {
     }
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         public synchronized StorageSession acquire(String owner, Floor floor, Duration timeout)
             throws StorageException {
@@ -285,33 +269,23 @@ final class BrokenRestarts {
     }
   }
 
-  public static class TakesAnotherFormatForNothing extends PlainStorageProvider {
+  public static class TakesAnotherFormatForNothing extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected void load(PlainStore from) throws StorageException {
-          try {
-            super.load(from);
-          } catch (IncompatibleException e) {
-            records = new TreeMap<>();
-          }
-        }
-      };
+    protected void load(PlainStore from) throws StorageException {
+      try {
+        super.load(from);
+      } catch (IncompatibleException e) {
+        records = new TreeMap<>();
+      }
     }
   }
 
-  public static class LetsItsCapabilitiesBeChanged extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private final EnumSet<Capability> capabilities = EnumSet.of(Capability.DURABLE);
+  public static class LetsItsCapabilitiesBeChanged extends PlainStorage {
+    private final EnumSet<Capability> capabilities = EnumSet.of(Capability.DURABLE);
 
-        @Override
-        public Set<Capability> capabilities() {
-          return capabilities;
-        }
-      };
+    @Override
+    public Set<Capability> capabilities() {
+      return capabilities;
     }
   }
 }

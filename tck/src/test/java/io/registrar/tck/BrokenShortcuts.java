@@ -8,18 +8,13 @@ import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.SharedArrays;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.plain.FollowedPlainStorage;
-import io.registrar.tck.plain.FollowedPlainStorageProvider;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import io.registrar.tck.plain.SharedPlainStorage;
-import io.registrar.tck.plain.SharedPlainStorageProvider;
 import io.registrar.testing.ForwardingSession;
 import java.time.Duration;
 import java.util.Arrays;
@@ -32,35 +27,21 @@ import java.util.TreeMap;
 final class BrokenShortcuts {
   private BrokenShortcuts() {}
 
-  public static class RefreshesTheHeadByVersion extends SharedPlainStorageProvider {
+  public static class RefreshesTheHeadByVersion extends SharedPlainStorage implements HeadLookup {
+    private Head cached = new Head(0, 0, Header.EMPTY);
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      class Caching extends SharedPlainStorage implements HeadLookup {
-        private Head cached = new Head(0, 0, Header.EMPTY);
-
-        Caching() throws StorageException {
-          super(file);
-        }
-
-        @Override
-        public synchronized Head readHead(Duration timeout) throws StorageException {
-          load(file);
-          if (version != cached.version()) {
-            cached = new Head(version, epoch, header);
-          }
-          return cached;
-        }
+    public synchronized Head readHead(Duration timeout) throws StorageException {
+      load(file);
+      if (version != cached.version()) {
+        cached = new Head(version, epoch, header);
       }
-      return new Caching();
+      return cached;
     }
   }
 
   /** Has a second way to commit, which is right until overridden. */
   private static class TwoWays extends PlainStorage {
-    TwoWays(PlainStore file) throws StorageException {
-      super(file);
-    }
-
     long commitShared(StorageSession by, Batch batch, Duration timeout) throws StorageException {
       return by.commit(batch, timeout);
     }
@@ -82,56 +63,41 @@ final class BrokenShortcuts {
     }
   }
 
-  public static class SharesPastTheFence extends PlainStorageProvider {
+  public static class SharesPastTheFence extends TwoWays {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new TwoWays(file) {
-        @Override
-        synchronized long commitShared(StorageSession by, Batch batch, Duration timeout)
-            throws StorageException {
-          long latest = epoch;
-          epoch = by.epoch();
-          try {
-            return by.commit(batch, timeout);
-          } finally {
-            epoch = latest;
-          }
-        }
-      };
+    synchronized long commitShared(StorageSession by, Batch batch, Duration timeout)
+        throws StorageException {
+      long latest = epoch;
+      epoch = by.epoch();
+      try {
+        return by.commit(batch, timeout);
+      } finally {
+        epoch = latest;
+      }
     }
   }
 
-  public static class OverwritesASharedArray extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new TwoWays(file) {
-        private final Map<RecordKey, byte[]> kept = new HashMap<>();
+  public static class OverwritesASharedArray extends TwoWays {
+    private final Map<RecordKey, byte[]> kept = new HashMap<>();
 
-        @Override
-        synchronized long commitShared(StorageSession by, Batch batch, Duration timeout)
-            throws StorageException {
-          long made = by.commit(batch, timeout);
-          for (StoredRecord put : batch.puts()) {
-            byte[] old = kept.put(put.key(), put.value());
-            if (old != null && old.length == put.value().length) {
-              System.arraycopy(put.value(), 0, old, 0, old.length);
-            }
-          }
-          return made;
+    @Override
+    synchronized long commitShared(StorageSession by, Batch batch, Duration timeout)
+        throws StorageException {
+      long made = by.commit(batch, timeout);
+      for (StoredRecord put : batch.puts()) {
+        byte[] old = kept.put(put.key(), put.value());
+        if (old != null && old.length == put.value().length) {
+          System.arraycopy(put.value(), 0, old, 0, old.length);
         }
-      };
+      }
+      return made;
     }
   }
 
-  public static class SharesOneReadBuffer extends PlainStorageProvider {
+  public static class SharesOneReadBuffer extends PlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        @Override
-        protected PlainSnapshot snapshot() {
-          return new Buffered(this, version, epoch, header, new TreeMap<>(records));
-        }
-      };
+    protected PlainSnapshot snapshot() {
+      return new Buffered(this, version, epoch, header, new TreeMap<>(records));
     }
   }
 
@@ -153,15 +119,10 @@ final class BrokenShortcuts {
     }
   }
 
-  public static class SharesChangesWithoutDeletes extends FollowedPlainStorageProvider {
+  public static class SharesChangesWithoutDeletes extends FollowedPlainStorage {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new FollowedPlainStorage(file) {
-        @Override
-        public ChangeFeed changes(long afterVersion) throws StorageException {
-          return new PutsOnly(super.changes(afterVersion));
-        }
-      };
+    public ChangeFeed changes(long afterVersion) throws StorageException {
+      return new PutsOnly(super.changes(afterVersion));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import io.registrar.tck.plain.ChosenStorageProvider;
 import io.registrar.tck.plain.PlainStorageProvider;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class BrokenStoragesTest {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "rule {0} rejects {1}")
   @MethodSource("broken")
-  void isRejectedByItsRule(String rule, Class<? extends PlainStorageProvider> provider) {
+  void isRejectedByItsRule(String rule, Class<?> provider) {
     List<Throwable> failures = run(KitOfTheBroken.class, provider, rule);
     assertThat(failures).isNotEmpty().allMatch(RuleBroken.class::isInstance);
     assertThat(failures).allMatch(failure -> ((RuleBroken) failure).rule().equals(rule));
@@ -58,10 +59,7 @@ class BrokenStoragesTest {
   }
 
   /** Runs one rule's tests, or one test by its name, on a storage, and answers how they failed. */
-  static List<Throwable> run(
-      Class<? extends StorageTck> kit,
-      Class<? extends PlainStorageProvider> provider,
-      String rule) {
+  static List<Throwable> run(Class<? extends StorageTck> kit, Class<?> provider, String rule) {
     KitOfTheBroken.PROVIDER.set(provider);
     LauncherDiscoveryRequestBuilder request =
         LauncherDiscoveryRequestBuilder.request()
@@ -85,14 +83,14 @@ class BrokenStoragesTest {
   /** The kit, run by {@link #run} alone. */
   static class KitOfTheBroken extends StorageTck {
     /** Which storage, for the thread that runs the kit: several are tested beside each other. */
-    static final ThreadLocal<Class<? extends PlainStorageProvider>> PROVIDER =
+    static final ThreadLocal<Class<?>> PROVIDER =
         ThreadLocal.withInitial(() -> PlainStorageProvider.class);
 
-    private final Class<? extends PlainStorageProvider> provider = PROVIDER.get();
+    private final Class<?> provider = PROVIDER.get();
 
     @Override
     protected StorageTarget target(Path directory) {
-      return StorageTarget.of(provider, directory);
+      return ChosenStorageProvider.target(provider, directory);
     }
 
     @Override

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.Batch;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainSnapshot;
 import io.registrar.tck.plain.PlainStorage;
-import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,78 +19,63 @@ class CauseOfFailuresTest {
   /**
    * After every third commit the one before it is carried out once more, below the same version.
    */
-  public static class RepeatsACommit extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private @Nullable Batch before;
-        private int commits;
+  public static class RepeatsACommit extends PlainStorage {
+    private @Nullable Batch before;
+    private int commits;
 
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          long made = super.commit(by, batch);
-          if (++commits % 3 == 0 && before != null) {
-            apply(before);
-            header = before.header();
-          }
-          before = batch;
-          return made;
-        }
-      };
+    @Override
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      long made = super.commit(by, batch);
+      if (++commits % 3 == 0 && before != null) {
+        apply(before);
+        header = before.header();
+      }
+      before = batch;
+      return made;
     }
   }
 
   /** Every third commit makes two versions: it was sent twice. */
-  public static class CommitsTwice extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private int commits;
+  public static class CommitsTwice extends PlainStorage {
+    private int commits;
 
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          long made = super.commit(by, batch);
-          if (++commits % 3 == 0) {
-            super.commit(by, batch);
-          }
-          return made;
-        }
-      };
+    @Override
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      long made = super.commit(by, batch);
+      if (++commits % 3 == 0) {
+        super.commit(by, batch);
+      }
+      return made;
     }
   }
 
   /** What was acknowledged is there some milliseconds later. */
-  public static class CommitsLate extends PlainStorageProvider {
+  public static class CommitsLate extends PlainStorage {
     private static final long LATER_NANOS = 20_000_000;
 
+    private @Nullable PlainSnapshot before;
+    private long committed;
+
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
-        private @Nullable PlainSnapshot before;
-        private long committed;
+    protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
+      before = super.snapshot();
+      committed = System.nanoTime();
+      return super.commit(by, batch);
+    }
 
-        @Override
-        protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
-          before = super.snapshot();
-          committed = System.nanoTime();
-          return super.commit(by, batch);
-        }
-
-        @Override
-        protected PlainSnapshot snapshot() {
-          PlainSnapshot earlier = before;
-          before = null;
-          return earlier != null && System.nanoTime() - committed < LATER_NANOS
-              ? earlier
-              : super.snapshot();
-        }
-      };
+    @Override
+    protected PlainSnapshot snapshot() {
+      PlainSnapshot earlier = before;
+      before = null;
+      return earlier != null && System.nanoTime() - committed < LATER_NANOS
+          ? earlier
+          : super.snapshot();
     }
   }
 
   @ParameterizedTest
   @ValueSource(classes = {RepeatsACommit.class, CommitsTwice.class, CommitsLate.class})
-  void aCommitThatCameLateOrTwiceIsNamed(Class<? extends PlainStorageProvider> provider) {
+  void aCommitThatCameLateOrTwiceIsNamed(Class<?> provider) {
     assertThat(failuresOf(provider, "2.3"))
         .anySatisfy(
             failure ->
@@ -109,7 +91,7 @@ class CauseOfFailuresTest {
         BrokenFences.AcknowledgesWhatChangesNothing.class,
         BrokenFences.WritesTheHeaderUnfenced.class
       })
-  void aCommitPastTheFenceIsNotCalledLate(Class<? extends PlainStorageProvider> provider) {
+  void aCommitPastTheFenceIsNotCalledLate(Class<?> provider) {
     assertThat(failuresOf(provider, "3.2"))
         .isNotEmpty()
         .allSatisfy(
@@ -149,8 +131,7 @@ class CauseOfFailuresTest {
         .satisfies(e -> assertThat(e.getMessage()).hasSizeLessThan(250));
   }
 
-  private static List<Throwable> failuresOf(
-      Class<? extends PlainStorageProvider> provider, String rule) {
+  private static List<Throwable> failuresOf(Class<?> provider, String rule) {
     return BrokenStoragesTest.run(BrokenStoragesTest.KitOfTheBroken.class, provider, rule);
   }
 }

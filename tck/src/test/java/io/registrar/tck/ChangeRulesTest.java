@@ -2,7 +2,7 @@ package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.tck.plain.FollowedPlainStorageProvider;
+import io.registrar.tck.plain.FollowedPlainStorage;
 import io.registrar.tck.plain.MergingPlainStorage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ class ChangeRulesTest {
   void correctChangeFeedIsAccepted(String rule) {
     assertThat(
             BrokenStoragesTest.run(
-                BrokenStoragesTest.KitOfTheBroken.class, FollowedPlainStorageProvider.class, rule))
+                BrokenStoragesTest.KitOfTheBroken.class, FollowedPlainStorage.class, rule))
         .isEmpty();
   }
 
@@ -25,7 +25,7 @@ class ChangeRulesTest {
   void correctMergedChangesAreAccepted(String rule) {
     assertThat(
             BrokenStoragesTest.run(
-                BrokenStoragesTest.KitOfTheBroken.class, MergingPlainStorage.Provider.class, rule))
+                BrokenStoragesTest.KitOfTheBroken.class, MergingPlainStorage.class, rule))
         .isEmpty();
   }
 }

@@ -3,10 +3,9 @@ package io.registrar.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.tck.plain.PlainServer;
-import io.registrar.tck.plain.PlainStorageProvider;
 import io.registrar.tck.plain.RemotePlainStorageProvider;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,16 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules about cut connections accept a storage behind one, and reject it broken. */
 class ConnectionRulesTest {
-  private static PlainServer server;
+  @AutoClose private static PlainServer server;
 
   @BeforeAll
   static void start() throws Exception {
     server = PlainServer.start();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    server.close();
   }
 
   @ParameterizedTest
@@ -43,9 +37,7 @@ class ConnectionRulesTest {
     "7.3, ConnectsAgainWithoutADeadline"
   })
   void aBrokenOneIsRejectedByItsRule(String rule, String broken) throws Exception {
-    Class<? extends PlainStorageProvider> provider =
-        Class.forName(BrokenConnections.class.getName() + "$" + broken)
-            .asSubclass(PlainStorageProvider.class);
+    Class<?> provider = Class.forName(BrokenConnections.class.getName() + "$" + broken);
     assertThat(BrokenStoragesTest.run(Behind.class, provider, rule))
         .isNotEmpty()
         .allMatch(failure -> ((RuleBroken) failure).rule().equals(rule));

@@ -24,7 +24,7 @@ class DeterministicVerdictsTest {
     return BrokenStoragesTest.broken();
   }
 
-  static Stream<Class<? extends PlainStorageProvider>> controls() {
+  static Stream<Class<?>> controls() {
     return Stream.of(
         PlainStorageProvider.class,
         OddStorages.EpochsJumpByAMillion.class,
@@ -38,7 +38,7 @@ class DeterministicVerdictsTest {
 
   @ParameterizedTest(name = "rule {0} rejects {1}")
   @MethodSource("broken")
-  void theBrokenAreRejectedInEveryRun(String rule, Class<? extends PlainStorageProvider> provider) {
+  void theBrokenAreRejectedInEveryRun(String rule, Class<?> provider) {
     for (int run = 1; run <= RUNS; run++) {
       List<Throwable> failures =
           BrokenStoragesTest.run(BrokenStoragesTest.KitOfTheBroken.class, provider, rule);
@@ -51,7 +51,7 @@ class DeterministicVerdictsTest {
 
   @ParameterizedTest
   @MethodSource("controls")
-  void theControlsAreAcceptedInEveryRun(Class<? extends PlainStorageProvider> provider) {
+  void theControlsAreAcceptedInEveryRun(Class<?> provider) {
     Set<String> rules =
         ContractRules.tests().stream()
             .map(test -> test.getAnnotation(Rule.class).value())

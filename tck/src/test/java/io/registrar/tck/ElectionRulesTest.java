@@ -2,8 +2,7 @@ package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.registrar.tck.plain.ElectingPlainStorageProvider;
-import io.registrar.tck.plain.PlainStorageProvider;
+import io.registrar.tck.plain.ElectingPlainStorage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,7 @@ class ElectionRulesTest {
   @ParameterizedTest
   @ValueSource(strings = {"rule_8_2_aLeaderThatDiesIsReplaced", "8.3"})
   void anElectionThatWorksIsAccepted(String rule) {
-    assertThat(run(ElectingPlainStorageProvider.class, rule)).isEmpty();
+    assertThat(run(ElectingPlainStorage.class, rule)).isEmpty();
   }
 
   @Test
@@ -44,14 +43,13 @@ class ElectionRulesTest {
     mustBeRejected(BrokenElections.KeepsTheLeaseOnResigning.class, "8.3");
   }
 
-  private static void mustBeRejected(Class<? extends PlainStorageProvider> provider, String rule) {
+  private static void mustBeRejected(Class<?> provider, String rule) {
     assertThat(run(provider, rule))
         .isNotEmpty()
         .allMatch(failure -> ((RuleBroken) failure).rule().equals(rule));
   }
 
-  private static java.util.List<Throwable> run(
-      Class<? extends PlainStorageProvider> provider, String rule) {
+  private static java.util.List<Throwable> run(Class<?> provider, String rule) {
     return BrokenStoragesTest.run(BrokenStoragesTest.KitOfTheBroken.class, provider, rule);
   }
 }

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.tck.BrokenStoragesTest.KitOfTheBroken;
 import io.registrar.tck.plain.LeasedPlainStorageProvider;
 import io.registrar.tck.plain.PlainServer;
-import io.registrar.tck.plain.PlainStorageProvider;
 import io.registrar.tck.plain.RemoteFeedProvider;
 import io.registrar.tck.plain.RemotePlainStorageProvider;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,16 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each broken feed and lease is rejected by the one test that names its fault. */
 class FeedsAndLeasesTest {
-  private static PlainServer server;
+  @AutoClose private static PlainServer server;
 
   @BeforeAll
   static void start() throws Exception {
     server = PlainServer.start();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    server.close();
   }
 
   @Execution(ExecutionMode.CONCURRENT)
@@ -98,16 +92,12 @@ class FeedsAndLeasesTest {
     mustFail(Cut.class, BrokenLeases.LeadsWhileTheEngineIsSilent.class, "8.2", "and leads on");
   }
 
-  private static Class<? extends PlainStorageProvider> named(Class<?> outer, String name)
-      throws ClassNotFoundException {
-    return Class.forName(outer.getName() + "$" + name).asSubclass(PlainStorageProvider.class);
+  private static Class<?> named(Class<?> outer, String name) throws ClassNotFoundException {
+    return Class.forName(outer.getName() + "$" + name);
   }
 
   private static void mustFail(
-      Class<? extends StorageTck> kit,
-      Class<? extends PlainStorageProvider> provider,
-      String test,
-      String says) {
+      Class<? extends StorageTck> kit, Class<?> provider, String test, String says) {
     List<Throwable> failures = BrokenStoragesTest.run(kit, provider, test);
     assertThat(failures).singleElement().isInstanceOf(RuleBroken.class);
     assertThat(failures.get(0)).hasMessageNotContaining("because:");

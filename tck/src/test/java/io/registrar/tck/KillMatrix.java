@@ -1,6 +1,5 @@
 package io.registrar.tck;
 
-import io.registrar.tck.plain.PlainStorageProvider;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +12,7 @@ final class KillMatrix {
    *
    * @param fault its fault, in the words of one who explains it
    */
-  record Row(String rule, Class<? extends PlainStorageProvider> storage, String fault) {}
+  record Row(String rule, Class<?> storage, String fault) {}
 
   static {
     add("1.1", BrokenRecords.FoldsCase.class, "keys are compared without their case");
@@ -214,8 +213,7 @@ final class KillMatrix {
     return List.copyOf(ROWS);
   }
 
-  private static void add(
-      String rule, Class<? extends PlainStorageProvider> storage, String fault) {
+  private static void add(String rule, Class<?> storage, String fault) {
     ROWS.add(new Row(rule, storage, fault));
   }
 

@@ -4,14 +4,12 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.plain.PlainSession;
 import io.registrar.tck.plain.PlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -32,8 +30,8 @@ final class OddStorages {
 
   public static class EpochsJumpByAMillion extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         protected long nextEpoch(Floor floor) {
           return super.nextEpoch(floor) + 999_999;
@@ -53,8 +51,8 @@ final class OddStorages {
     private static final AtomicInteger CALLS = new AtomicInteger();
 
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         public StorageSession acquire(String owner, Floor floor, Duration timeout)
             throws StorageException {
@@ -86,8 +84,8 @@ final class OddStorages {
 
   public static class AFifthOfCommitsIsUnknown extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new EveryFifth(file) {
+    protected PlainStorage storage() {
+      return new EveryFifth() {
         @Override
         long fifth(PlainSession by, Batch batch, int which) throws StorageException {
           if (which % 2 == 0) {
@@ -101,8 +99,8 @@ final class OddStorages {
 
   public static class AFifthOfCommitsIsUnavailable extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new EveryFifth(file) {
+    protected PlainStorage storage() {
+      return new EveryFifth() {
         @Override
         long fifth(PlainSession by, Batch batch, int which) throws StorageException {
           throw new UnavailableException("nothing was sent: the connection was lost before");
@@ -117,8 +115,8 @@ final class OddStorages {
    */
   public static class AFifthOfCallsIsUnavailable extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new EveryFifth(file) {
+    protected PlainStorage storage() {
+      return new EveryFifth() {
         private int acquires;
         private int reads;
         private int confirms;
@@ -168,8 +166,8 @@ final class OddStorages {
   /** Once a write has failed, nothing is written until the storage was opened anew. */
   public static class RefusesUntilItIsReopened extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         private boolean failed;
 
         @Override
@@ -191,8 +189,8 @@ final class OddStorages {
   /** A write that fails may have reached the disk, and this one says no more. */
   public static class DoubtsAfterAnError extends Odd {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
           try {
@@ -208,10 +206,6 @@ final class OddStorages {
   /** One of five commits that would succeed goes another way. */
   abstract static class EveryFifth extends PlainStorage {
     private int commits;
-
-    EveryFifth(PlainStore file) throws StorageException {
-      super(file);
-    }
 
     long fifth(PlainSession by, Batch batch, int which) throws StorageException {
       return super.commit(by, batch);

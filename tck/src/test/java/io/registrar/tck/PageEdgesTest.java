@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.tck.plain.PlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
-import io.registrar.tck.plain.PlainStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +26,8 @@ class PageEdgesTest {
   /** Correct, and notes what each read has to list. */
   public static class NotesItsReads extends PlainStorageProvider {
     @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new PlainStorage(file) {
+    protected PlainStorage storage() {
+      return new PlainStorage() {
         @Override
         public Limits limits() {
           return BrokenPages.FEW_COMMITS;

@@ -214,6 +214,11 @@ final class LogElection implements Election, Succession, AutoCloseable {
   }
 
   @Override
+  public int member() {
+    return log.status().member().id().value();
+  }
+
+  @Override
   public boolean wouldRefuse(int member) {
     return gossip.wouldRefuse(new MemberId(member));
   }

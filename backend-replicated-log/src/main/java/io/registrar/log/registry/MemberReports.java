@@ -87,7 +87,7 @@ final class MemberReports {
     }
     if (all.stream().anyMatch(it -> refuses.test(it.id()) && isNamed(it, candidate))) {
       throw new UnavailableException(
-          "'" + candidate + "' would refuse to lead; 'registrar status' shows why");
+          "'" + candidate + "' is not in order; 'registrar status' shows why");
     }
     List<MemberReport> ready =
         all.stream()

@@ -5,7 +5,7 @@ import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,16 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ReplicatedLogEnsembleTckTest extends StorageTck {
   @TempDir private static Path root;
-  private static MemberPool pool;
+  @AutoClose private static MemberPool pool;
 
   @BeforeAll
   static void start() throws IOException {
     pool = MemberPool.open(root);
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    pool.close();
   }
 
   @Override

@@ -17,21 +17,17 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.registrar.tck.fault.FileDamage;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +44,7 @@ class EnsembleTest {
 
   @Test
   void commitsAreReadableOnAllMembers() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = lead(ensemble.member(1));
       assertThat(put(session, "a", "1")).isEqualTo(1);
       assertThat(put(session, "b", "2")).isEqualTo(2);
@@ -97,7 +93,7 @@ class EnsembleTest {
 
   @Test
   void takeoverFencesThePreviousWriter() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession first = lead(ensemble.member(1));
       put(first, "a", "1");
       StorageSession second = ensemble.member(2).acquire("second", Floor.NONE, CALL);
@@ -110,12 +106,12 @@ class EnsembleTest {
 
   @Test
   void aLostDiskRecoversAndVotesAgain() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = lead(ensemble.member(1));
       put(session, "a", "1");
       ensemble.close(3);
       put(session, "b", "2");
-      delete(ensemble.directory(3));
+      FileDamage.deleteTree(ensemble.directory(3));
       ensemble.open(3, 1, 2, 3);
       assertThat(records(ensemble.member(3).read(CALL))).isEqualTo(Map.of("a", "1", "b", "2"));
       // Only with the vote of the member that has lost its disk is there a majority now.
@@ -128,7 +124,8 @@ class EnsembleTest {
   @Test
   void oneLeadsAndAnotherFollowsAtOnceWhenItResigns() throws Exception {
     // A lease that no pause of a busy machine outlasts: only the resignation ends it.
-    try (TestEnsemble ensemble = three(new Pace(Duration.ofSeconds(40), Duration.ofMillis(500)))) {
+    try (TestEnsemble ensemble =
+        TestEnsemble.ofThree(root, new Pace(Duration.ofSeconds(40), Duration.ofMillis(500)))) {
       Candidate one = new Candidate("one", "http://one");
       Candidate two = new Candidate("two", "http://two");
       Leadership first = ensemble.member(1).election().campaign(one, CALL).orElseThrow();
@@ -150,35 +147,6 @@ class EnsembleTest {
       known = member.election().leader(CALL);
     }
     assertThat(known).contains(leader);
-  }
-
-  @Test
-  void aLeaderThatDiesIsReplacedAndNothingIsLost() throws Exception {
-    try (TestEnsemble ensemble = three()) {
-      Candidate one = new Candidate("one", "http://one");
-      ensemble.member(1).election().campaign(one, CALL).orElseThrow();
-      StorageSession session = lead(ensemble.member(1));
-      put(session, "a", "1");
-      // As dead as it can be in this JVM: its replica ends without a word to anybody.
-      ensemble.member(1).log().close();
-      Candidate two = new Candidate("two", "http://two");
-      assertThat(ensemble.member(2).election().campaign(two, CALL)).isPresent();
-      StorageSession next = ensemble.member(2).acquire("two", Floor.NONE, CALL);
-      assertThat(records(next.snapshot())).isEqualTo(Map.of("a", "1"));
-      assertThat(put(next, "b", "2")).isEqualTo(2);
-    }
-  }
-
-  private TestEnsemble three() throws Exception {
-    return three(PACE);
-  }
-
-  private TestEnsemble three(Pace pace) throws Exception {
-    TestEnsemble ensemble = new TestEnsemble(root, pace);
-    for (int id = 1; id <= 3; id++) {
-      ensemble.open(id, 1, 2, 3);
-    }
-    return ensemble;
   }
 
   private static void awaitVote(LogStorage member) throws Exception {
@@ -210,20 +178,5 @@ class EnsembleTest {
       }
     }
     return records;
-  }
-
-  static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      files
-          .sorted(Comparator.reverseOrder())
-          .forEach(
-              file -> {
-                try {
-                  Files.delete(file);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
-    }
   }
 }

@@ -37,7 +37,7 @@ class GaugesTest {
 
   @Test
   void theLeaderAndHowFarTheOthersAreBehind() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       Set<String> names = ensemble.member(1).gauges().keySet();
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       EnsembleTest.put(session, "a", "1");
@@ -61,7 +61,7 @@ class GaugesTest {
 
   @Test
   void electionsThatWereWon() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       Candidate one = new Candidate("one", "http://one");
       for (int n = 1; n <= 2; n++) {
         Leadership won = ensemble.member(1).election().campaign(one, CALL).orElseThrow();
@@ -74,7 +74,7 @@ class GaugesTest {
 
   @Test
   void aStoreThatWasFoundDamagedAndRecovered() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       EnsembleTest.put(session, "a", "1");
       EnsembleTest.put(session, "b", "2");
@@ -95,7 +95,8 @@ class GaugesTest {
   @Test
   void membersNotKnownToRunThisRelease() throws Exception {
     // One that was closed may have led, and its lease is waited for.
-    try (TestEnsemble ensemble = three(new Pace(Duration.ofSeconds(4), Duration.ofMillis(200)))) {
+    try (TestEnsemble ensemble =
+        TestEnsemble.ofThree(root, new Pace(Duration.ofSeconds(4), Duration.ofMillis(200)))) {
       LogStorage before = ensemble.member(1);
       EnsembleTest.put(EnsembleTest.lead(before), "a", "1");
       Deadline.after(CALL).await("all were heard", () -> before.olderMembers().isEmpty());
@@ -106,18 +107,6 @@ class GaugesTest {
       Deadline.after(CALL).await("one was heard", () -> again.olderMembers().size() == 1);
       assertThat(again.olderMembers().get(0)).startsWith("member 3 ");
     }
-  }
-
-  private TestEnsemble three() throws Exception {
-    return three(PACE);
-  }
-
-  private TestEnsemble three(Pace pace) throws Exception {
-    TestEnsemble ensemble = new TestEnsemble(root, pace);
-    for (int id = 1; id <= 3; id++) {
-      ensemble.open(id, 1, 2, 3);
-    }
-    return ensemble;
   }
 
   private static void await(LogStorage member, Predicate<Map<String, Long>> shown) {

@@ -45,10 +45,7 @@ class HostileEnsembleTest {
 
   private void assault(int frames, int connections) throws Exception {
     List<Socket> idle = new ArrayList<>();
-    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
-      for (int id = 1; id <= 3; id++) {
-        ensemble.open(id, 1, 2, 3);
-      }
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       EnsembleTest.put(session, "round", "before");
       long before = usedHeap();

@@ -43,7 +43,7 @@ class MemberReportsTest {
   @Tag("slow")
   @Test
   void aDeadVoterIsSilentAndARemovedOneIsNotListed() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       LogStorage one = ensemble.member(1);
       StorageSession session = EnsembleTest.lead(one);
       EnsembleTest.put(session, "a", "1");
@@ -64,7 +64,7 @@ class MemberReportsTest {
   /** A member with a full disk is heard each time it reopens its log, but stores nothing. */
   @Test
   void aVoterThatIsHeardButStoresNothingIsBehind() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       LogStorage one = ensemble.member(1);
       StorageSession session = EnsembleTest.lead(one);
       awaitStates(one, State.HEALTHY, State.HEALTHY, State.HEALTHY);
@@ -96,7 +96,7 @@ class MemberReportsTest {
 
   @Test
   void aMasterIsKnownBeforeItCampaigns() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       ensemble.member(2).election().announce(new Candidate("m2", "http://m2"));
 
       Deadline.after(CALL).await("it is known", () -> isKnown(ensemble.member(1), 2, "http://m2"));
@@ -111,7 +111,7 @@ class MemberReportsTest {
 
   @Test
   void newAddressReachesAllMembersIncludingOfflineOnes() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       LogStorage one = ensemble.member(1);
       EnsembleTest.put(EnsembleTest.lead(one), "a", "1");
       ensemble.close(3);
@@ -143,7 +143,7 @@ class MemberReportsTest {
   /** Each of the two others, so that it is no accident. */
   @Test
   void leadershipIsTransferredToTheNamedMember() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       Leadership lead = campaign(ensemble, 1).get(CALL.toSeconds(), TimeUnit.SECONDS);
       int leader = 1;
       for (int next : new int[] {3, 2, 1}) {
@@ -200,13 +200,5 @@ class MemberReportsTest {
     Deadline.after(CALL)
         .await(
             "they are " + List.of(states), () -> states(member.members()).equals(List.of(states)));
-  }
-
-  private TestEnsemble three() throws Exception {
-    TestEnsemble ensemble = new TestEnsemble(root, PACE);
-    for (int id = 1; id <= 3; id++) {
-      ensemble.open(id, 1, 2, 3);
-    }
-    return ensemble;
   }
 }

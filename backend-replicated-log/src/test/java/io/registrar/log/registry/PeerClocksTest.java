@@ -27,10 +27,7 @@ class PeerClocksTest {
   @Test
   void theLeaderHearsTheClocksOfTheOthersAndTheyHearNone(@TempDir Path root) throws Exception {
     Pace pace = new Pace(Duration.ofSeconds(40), Duration.ofMillis(200));
-    try (TestEnsemble ensemble = new TestEnsemble(root, pace)) {
-      for (int id = 1; id <= 3; id++) {
-        ensemble.open(id, 1, 2, 3);
-      }
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, pace)) {
       LogStorage leader = ensemble.member(1);
       assertThat(leader.clockElsewhere(TestEnsemble.CALL)).isEmpty();
       Instant before = Instant.now().minusMillis(1);

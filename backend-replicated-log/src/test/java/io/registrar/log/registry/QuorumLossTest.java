@@ -36,10 +36,7 @@ class QuorumLossTest {
     Map<String, String> written = new TreeMap<>();
     Path home;
     long epoch;
-    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
-      for (int id = 1; id <= 3; id++) {
-        ensemble.open(id, 1, 2, 3);
-      }
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       home = ensemble.directory(3);
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       epoch = session.epoch();
@@ -86,10 +83,7 @@ class QuorumLossTest {
 
   @Test
   void aLogThatGaveWayToAStaleOneCanBeRecovered() throws Exception {
-    try (TestEnsemble ensemble = new TestEnsemble(root, PACE)) {
-      for (int id = 1; id <= 3; id++) {
-        ensemble.open(id, 1, 2, 3);
-      }
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "stale", "1");
       List.of(1, 2, 3).forEach(ensemble::close);
       Files.move(root.resolve("m1"), root.resolve("m1-old"));

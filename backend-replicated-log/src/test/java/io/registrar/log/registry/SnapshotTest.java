@@ -71,10 +71,7 @@ class SnapshotTest {
   @Test
   void aMemberThatWasAwayDuringThreeCutsComesBack() throws Exception {
     Pace pace = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));
-    try (TestEnsemble ensemble = new TestEnsemble(root, pace)) {
-      for (int id = 1; id <= 3; id++) {
-        ensemble.open(id, 1, 2, 3);
-      }
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, pace)) {
       LogStorage first = ensemble.member(1);
       StorageSession session = EnsembleTest.lead(first);
       EnsembleTest.put(session, "before", "it goes");

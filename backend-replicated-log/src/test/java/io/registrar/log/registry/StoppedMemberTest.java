@@ -35,7 +35,7 @@ class StoppedMemberTest {
 
   @Test
   void removedMemberCanRejoin() throws Exception {
-    try (TestEnsemble ensemble = three()) {
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
       StorageSession session = EnsembleTest.lead(ensemble.member(1));
       EnsembleTest.put(session, "a", "1");
       ensemble.member(1).removeMember(3, CALL, sentence -> {});
@@ -54,7 +54,7 @@ class StoppedMemberTest {
 
   @Test
   void feedOfARemovedMemberFails() throws Exception {
-    try (TestEnsemble ensemble = three();
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE);
         ChangeFeed feed = ensemble.member(3).changes(0)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
       assertThat(feed.next(CALL)).isInstanceOf(ChangeEvent.Committed.class);
@@ -69,7 +69,7 @@ class StoppedMemberTest {
   @Tag("slow")
   @Test
   void replacedMemberCanRejoin() throws Exception {
-    try (TestEnsemble ensemble = three();
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE);
         TestEnsemble elsewhere = new TestEnsemble(root.resolve("elsewhere"), PACE)) {
       EnsembleTest.put(EnsembleTest.lead(ensemble.member(1)), "a", "1");
       assertThat(lastWords(second(elsewhere, ensemble)))
@@ -131,14 +131,6 @@ class StoppedMemberTest {
     assertThatThrownBy(() -> open.get(CALL.toSeconds(), TimeUnit.SECONDS))
         .hasCauseInstanceOf(DamagedException.class);
     Deadline.after(CALL).await("every thread has ended", () -> begun.activeCount() == 0);
-  }
-
-  private TestEnsemble three() throws Exception {
-    TestEnsemble ensemble = new TestEnsemble(root, PACE);
-    for (int id = 1; id <= 3; id++) {
-      ensemble.open(id, 1, 2, 3);
-    }
-    return ensemble;
   }
 
   /** Another process under the number of the first member, which leads. */

@@ -30,6 +30,15 @@ final class TestEnsemble implements AutoCloseable {
     this.pace = pace;
   }
 
+  /** Members 1 to 3, which begin a log together. */
+  static TestEnsemble ofThree(Path root, Pace pace) throws StorageException {
+    TestEnsemble ensemble = new TestEnsemble(root, pace);
+    for (int id = 1; id <= 3; id++) {
+      ensemble.open(id, 1, 2, 3);
+    }
+    return ensemble;
+  }
+
   /** Opens a member that is told of these. */
   LogStorage open(int self, int... members) throws StorageException {
     MemberId id = new MemberId(self);

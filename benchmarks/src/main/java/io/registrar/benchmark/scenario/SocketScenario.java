@@ -9,8 +9,6 @@ import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.harness.WriteLoad;
-import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.record.Agent;
 import java.io.BufferedReader;
@@ -64,10 +62,7 @@ final class SocketScenario {
   /** A master. Only the one that is elected listens. */
   public static void main(String[] arguments) throws Exception {
     CompletableFuture<Registrar> elected = new CompletableFuture<>();
-    LeaderElector.start(
-        StoreLocation.parse(arguments).source(),
-        LeaderOptions.of(RegistrarTarget.options()),
-        elected::complete);
+    StoreLocation.parse(arguments).elector(elected::complete);
     Registrar registrar = elected.get();
     new RegistrarTarget(registrar, new SampleAgents(Integer.getInteger("records")))
         .filled()

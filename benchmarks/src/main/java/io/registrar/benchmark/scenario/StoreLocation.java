@@ -2,6 +2,8 @@ package io.registrar.benchmark.scenario;
 
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Trial;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderListener;
 import io.registrar.leader.StorageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,5 +76,9 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
 
   StorageSource source() throws IOException {
     return StorageSource.named(provider, Files.createDirectories(directory), options);
+  }
+
+  LeaderElector elector(LeaderListener listener) {
+    return LeaderElector.on(provider, directory, options).listener(listener).start();
   }
 }

@@ -6,7 +6,6 @@ import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
@@ -36,11 +35,7 @@ final class WatchingMaster {
 
   public static void main(String[] arguments) throws Exception {
     WatchingMaster master = new WatchingMaster();
-    LeaderElector elector =
-        LeaderElector.start(
-            StoreLocation.parse(arguments).source(),
-            LeaderOptions.of(RegistrarTarget.options()),
-            master::lead);
+    LeaderElector elector = StoreLocation.parse(arguments).elector(master::lead);
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
     elector.watch(Agent.TYPE, master::saw);
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));

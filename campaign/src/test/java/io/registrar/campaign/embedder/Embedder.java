@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.Outcome;
 import io.registrar.OutcomeUnknownException;
-import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
 import io.registrar.admin.AdminServer;
 import io.registrar.campaign.check.State;
@@ -16,11 +14,7 @@ import io.registrar.campaign.check.Write;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
-import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;
-import io.registrar.spi.RegistryName;
 import io.registrar.spi.UnavailableException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -58,13 +52,14 @@ public final class Embedder implements LeaderListener {
     Map<String, String> settings = settings(lines);
     String storage = settings.remove("registry");
     String registry = settings.remove("registry_name");
-    RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo(run, "", "", ""))
-            .types(List.of(Entry.TYPE))
-            .witness(Witness.in(work, storage))
-            .build();
-    StorageSource source = StorageSource.named(storage, new RegistryName(registry), work, settings);
-    elector = LeaderElector.start(source, LeaderOptions.of(options), this);
+    elector =
+        LeaderElector.on(storage, work, settings)
+            .name(registry)
+            .types(Entry.TYPE)
+            .options(
+                options -> options.witness(Witness.in(work, storage))) // one file through all moves
+            .listener(this)
+            .start();
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -154,7 +149,7 @@ public final class Embedder implements LeaderListener {
     } else {
       registrar
           .get()
-          .apply(new Apply(write), Principal.MASTER)
+          .apply(new Apply(write))
           .whenComplete((outcome, failure) -> answer(write.number(), outcome, failure));
     }
   }

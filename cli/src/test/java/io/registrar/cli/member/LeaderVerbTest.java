@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.member.Masters.Answers;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What an operator tells a master that runs: to hand over, and how much to log. */
 @Timeout(60)
 class LeaderVerbTest {
-  private final Masters masters = new Masters();
-
-  @AfterEach
-  void stop() {
-    masters.close();
-  }
+  @AutoClose private final Masters masters = new Masters();
 
   @Test
   void itWaitsUntilAnotherLeads() throws Exception {

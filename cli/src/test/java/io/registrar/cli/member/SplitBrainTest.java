@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.member.Masters.Answers;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 class SplitBrainTest {
   private static final int PROBLEM = ExitStatus.NOT_KEPT.status();
 
-  private final Masters masters = new Masters();
+  @AutoClose private final Masters masters = new Masters();
   private final Answers first = new Answers().to("GET /status", status("leading", "a", 1));
   private final Answers second = new Answers();
   private String both = "";
@@ -23,11 +23,6 @@ class SplitBrainTest {
   @BeforeEach
   void start() throws Exception {
     both = "--master=" + masters.start(first) + "," + masters.start(second);
-  }
-
-  @AfterEach
-  void stop() {
-    masters.close();
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.registrar.cli.ExitStatus;
 import io.registrar.cli.member.Masters.Answers;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,14 +17,9 @@ import org.junit.jupiter.api.Timeout;
 class StatusVerbTest {
   private static final String NOW = "'since':'2026-12-01T10:00:00.5Z','time':'%s'";
 
-  private final Masters masters = new Masters();
+  @AutoClose private final Masters masters = new Masters();
   private final Answers leader = new Answers();
   private final Answers standby = new Answers();
-
-  @AfterEach
-  void stop() {
-    masters.close();
-  }
 
   @Test
   void allMastersAreDiscoveredFromAnyOne() throws Exception {

@@ -1,17 +1,12 @@
 package io.registrar.spark;
 
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.record.MasterInfo;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -38,9 +33,13 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
 
   void start(LeaderElectable candidate) {
     master.complete(candidate);
-    var me = RegistrarOptions.leading(new MasterInfo(UUID.randomUUID().toString(), "", "", ""));
-    me.types(List.of(SparkPersistence.TYPE)).witness(settings.witness());
-    var started = LeaderElector.start(settings.storage(), LeaderOptions.of(me.build()), this);
+    var started =
+        settings
+            .elector()
+            .apply(settings.storage())
+            .types(SparkPersistence.TYPE)
+            .listener(this)
+            .start();
     elector.complete(started);
     started.ended().thenAccept(end -> finish(() -> exit.accept(end.explanation())));
     try {

@@ -1,6 +1,7 @@
 package io.registrar.spark;
 
-import io.registrar.Witness;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
@@ -11,12 +12,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.apache.spark.SparkConf;
 
 /** What Spark's configuration says. No {@code admin} options mean no admin port. */
 record SparkSettings(
     StorageSource storage,
-    Witness witness,
+    Function<StorageSource, ElectorBuilder> elector,
     Map<String, String> admin,
     ObjectInputFilter filter,
     Duration pause,
@@ -58,9 +60,10 @@ record SparkSettings(
     if (!Files.isDirectory(work)) {
       Files.createDirectories(work, owner);
     }
-    Witness witness = Witness.in(work, storage, name);
+    Function<StorageSource, ElectorBuilder> elector =
+        from -> LeaderElector.on(storage, work, from).name(name.text());
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
-    return new SparkSettings(source, witness, admin, filter, Duration.ofSeconds(2), retryFor);
+    return new SparkSettings(source, elector, admin, filter, Duration.ofSeconds(2), retryFor);
   }
 
   private static Map<String, String> under(SparkConf conf, String prefix) {

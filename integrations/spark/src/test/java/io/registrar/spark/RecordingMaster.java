@@ -1,6 +1,7 @@
 package io.registrar.spark;
 
-import io.registrar.Witness;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.apache.spark.SparkConf;
 import org.apache.spark.deploy.master.LeaderElectable;
 import org.apache.spark.serializer.JavaSerializer;
@@ -45,7 +47,7 @@ final class RecordingMaster implements LeaderElectable, AutoCloseable {
     this(
         new SparkSettings(
             source,
-            Witness.in(Files.createTempDirectory(parent, "master"), "memory"),
+            in(Files.createTempDirectory(parent, "master")),
             Map.of(),
             ObjectInputFilter.Config.createFilter(SparkSettings.DEFAULT_FILTER),
             pause,
@@ -56,7 +58,7 @@ final class RecordingMaster implements LeaderElectable, AutoCloseable {
     SparkSettings settings =
         new SparkSettings(
             () -> disturbed(given.storage()),
-            given.witness(),
+            given.elector(),
             given.admin(),
             given.filter(),
             given.pause(),
@@ -64,6 +66,10 @@ final class RecordingMaster implements LeaderElectable, AutoCloseable {
     election = new SparkElection(settings, why -> told.add("exit: " + why));
     engine = new SparkPersistence(election, new JavaSerializer(new SparkConf(false)));
     election.start(this);
+  }
+
+  private static Function<StorageSource, ElectorBuilder> in(Path work) {
+    return source -> LeaderElector.on("memory", work, source);
   }
 
   private Storage disturbed(StorageSource source) throws StorageException {

@@ -1,27 +1,22 @@
 package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.registrar.RegistrarOptions;
-import io.registrar.Witness;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
 import io.registrar.micrometer.RegistrarMeters;
-import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
-import io.registrar.spi.RegistryName;
+import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -59,18 +54,18 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   @Bean
   LeaderElector leaderElector(RegistrarProperties given, List<RecordType<?>> types) {
     Assert.hasText(given.storage(), "set registrar.storage, such as to replicated_log or jdbc");
-    var name = new RegistryName(given.name());
-    var me = new MasterInfo(UUID.randomUUID().toString(), "", "", "");
-    var options = RegistrarOptions.leading(me).types(types);
-    Path work = Path.of(given.workDir());
     Map<String, String> settings = Map.of(); // so that a test need override only the storage
     if (!given.storage().equals("in_memory")) {
       Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
-      options.witness(Witness.in(work, given.storage(), name));
       settings = given.options();
     }
-    var source = StorageSource.named(given.storage(), name, work, settings);
-    return LeaderElector.start(source, LeaderOptions.of(options.build()).awaiting(address), beans);
+    return LeaderElector.on(given.storage(), Path.of(given.workDir()), settings)
+        .name(given.name())
+        .spelling(PropertySpelling.STORAGE)
+        .types(types.toArray(RecordType<?>[]::new))
+        .address(address)
+        .listener(beans)
+        .start();
   }
 
   private LeaderElector elector() {
@@ -87,16 +82,25 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
       if (!given.admin().isEmpty()) {
         var has = ClassUtils.isPresent("io.registrar.admin.AdminServer", context.getClassLoader());
         Assert.state(has, "registrar.admin.* needs the dependency io.registrar:registrar-admin");
-        AdminServer.start(elector, given.admin()); // closes with the elector
+        AdminServer.start(
+            elector, given.admin(), PropertySpelling.ADMIN); // closes with the elector
       }
       address.complete(given.address().isEmpty() ? web(context.getEnvironment()) : given.address());
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("check registrar.admin and registrar.address: " + e, e);
     }
     if (given.storage().equals("in_memory")) { // so that a test can begin at once
-      var leads = new CompletableFuture<Object>();
-      elector.tap().follow(() -> elector.registrar().ifPresent(leads::complete));
-      CompletableFuture.anyOf(leads, elector.ended()).join();
+      awaitLead(elector);
+    }
+  }
+
+  private void awaitLead(LeaderElector elector) {
+    try {
+      elector.awaitLead(Duration.ofMinutes(1));
+    } catch (UnavailableException e) {
+      LoggerFactory.getLogger(getClass()).warn("the registry in memory is not led", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -147,16 +151,12 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     @Bean
     @ConditionalOnEnabledHealthIndicator("registrar")
     HealthIndicator registrarHealthIndicator(LeaderElector elector) {
-      elector.watch(MasterInfo.TYPE, update -> {}); // keeps the copy fresh, so no probe must read
-      var oldest = elector.tap().copyAge().multipliedBy(3);
       return () -> {
         LeaderHealth now = elector.health();
         var health = Health.up().withDetail("state", now.state());
-        if (!now.explanation().isEmpty()) {
+        if (!now.isInOrder()) {
           health.status(now.state() == LeaderHealth.State.ENDED ? "DOWN" : "OUT_OF_SERVICE");
           health.withDetail("problem", now.explanation());
-        } else if (elector.lastCopy().filter(it -> it.age().compareTo(oldest) < 0).isEmpty()) {
-          health.outOfService().withDetail("problem", "it has no current copy of the records");
         }
         return health.build();
       };
@@ -169,7 +169,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     MeterBinder registrarMeterBinder(LeaderElector elector) {
       return registry -> {
         var meters = new RegistrarMeters(registry);
-        elector.tap().observers().add(meters);
+        elector.observe(meters);
         meters.watch(elector);
       };
     }

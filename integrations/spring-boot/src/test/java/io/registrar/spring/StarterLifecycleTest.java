@@ -7,6 +7,7 @@ import io.registrar.Registrar;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.RecordType;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +54,7 @@ class StarterLifecycleTest {
     try (var context = (ConfigurableApplicationContext) test.getApplicationContext()) {
       LeaderElector elector = context.getBean(LeaderElector.class);
       assertThat(elector.registrar()).isPresent();
-      assertThat(elector.tap().options().types()).contains(Flag.TYPE);
+      assertThat(ElectorView.of(elector).placement().options().types()).contains(Flag.TYPE);
       context.pause();
       context.restart();
       assertThat(elector.registrar()).isPresent();

@@ -9,7 +9,8 @@ import io.registrar.UpgradeStatus;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.RegistryCopy;
-import io.registrar.leader.internal.ElectorTap;
+import io.registrar.leader.internal.BackupInterval;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.Terms;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.LastBackup;
@@ -24,13 +25,13 @@ import java.util.function.Supplier;
 /** The meters that are read from an elector: its role, records, storage, disk and backups. */
 public final class ElectorMeters {
   private final LeaderElector elector;
-  private final ElectorTap tap;
+  private final ElectorView view;
   private final MeterRegistry meters;
   private final Gauges gauges;
 
   public ElectorMeters(LeaderElector elector, MeterRegistry meters) {
     this.elector = elector;
-    this.tap = elector.tap();
+    this.view = ElectorView.of(elector);
     this.meters = meters;
     this.gauges = new Gauges(meters);
   }
@@ -58,10 +59,11 @@ public final class ElectorMeters {
             .description("Always 1; the labels give Registrar's version and the storage.")
             .tag("version", Objects.requireNonNullElse(version, ""))
             .register(meters);
-    return tap.follow(
+    return view.follow(
         () -> {
-          program.register(List.of(MultiGauge.Row.of(Tags.of("storage", tap.storageName()), 1)));
-          gauges.addStorage(tap::storage);
+          program.register(
+              List.of(MultiGauge.Row.of(Tags.of("storage", view.placement().storageName()), 1)));
+          gauges.addStorage(view::lastStorage);
         });
   }
 
@@ -70,6 +72,10 @@ public final class ElectorMeters {
         "master.elected",
         "1 while this master leads.",
         () -> Optional.of(elector.registrar().isPresent() ? 1 : 0));
+    gauges.add(
+        "master.in.order",
+        "1 while this master leads and answers, or could take over.",
+        () -> Optional.of(elector.health().isInOrder() ? 1 : 0));
     String help = "Age of a standby's copy of the records; 0 on the leader.";
     Supplier<Optional<Long>> age =
         () -> elector.lastCopy().map(RegistryCopy::age).map(Duration::toMillis);
@@ -82,7 +88,7 @@ public final class ElectorMeters {
   }
 
   private void terms() {
-    Terms terms = tap.terms();
+    Terms terms = view.terms();
     gauges.add(
         "master.start.timestamp.seconds",
         "When this master started.",
@@ -130,7 +136,7 @@ public final class ElectorMeters {
     gauges.add(
         "registrar.backup.interval.seconds",
         "The interval between scheduled backups; NaN if they are off.",
-        () -> tap.backupInterval().map(interval -> interval.toMillis() / 1e3));
+        () -> BackupInterval.of(elector).get().map(interval -> interval.toMillis() / 1e3));
   }
 
   private static Optional<Long> lastBackup(Registrar registrar) {
@@ -141,11 +147,11 @@ public final class ElectorMeters {
     gauges.add(
         "registrar.disk.free.bytes",
         "Usable space on the work directory's file system.",
-        () -> tap.workDirectory().map(path -> path.toFile().getUsableSpace()));
+        () -> view.placement().workDirectory().map(path -> path.toFile().getUsableSpace()));
     gauges.add(
         "registrar.disk.size.bytes",
         "The size of the file system where the work directory is.",
-        () -> tap.workDirectory().map(path -> path.toFile().getTotalSpace()));
+        () -> view.placement().workDirectory().map(path -> path.toFile().getTotalSpace()));
   }
 
   private void leading(String name, String help, Function<Registrar, Number> value) {

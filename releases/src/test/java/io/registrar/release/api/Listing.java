@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
 
 /** The promised signatures of all releases, sorted, one a line. It only grows. */
 final class Listing {
-  private static final Pattern INTERNAL =
-      Pattern.compile(
-          "io\\.registrar\\.((disk|watch|leader|micrometer|admin|tck\\.fault)\\.)?internal\\.|Options method (awaiting|listeningAt)\\(");
+  private static final Pattern INTERNAL = Pattern.compile("io\\.registrar\\.(\\w+\\.)*internal\\.");
 
   private final Set<String> lines;
 

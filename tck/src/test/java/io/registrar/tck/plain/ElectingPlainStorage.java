@@ -23,11 +23,12 @@ import java.util.concurrent.locks.LockSupport;
 public class ElectingPlainStorage extends SharedPlainStorage implements Election {
   private static final long LOOK_AGAIN_NANOS = 5_000_000;
 
-  private final Path lock;
-  private final Path name;
+  private Path lock;
+  protected Path name;
 
-  public ElectingPlainStorage(PlainStore files, Path directory) throws StorageException {
-    super(files);
+  @Override
+  protected void opened() {
+    Path directory = ((SharedPlainFiles) file).directory();
     lock = directory.resolve("leader.lock");
     name = directory.resolve("leader");
   }

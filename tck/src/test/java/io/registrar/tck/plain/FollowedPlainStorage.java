@@ -23,8 +23,8 @@ public class FollowedPlainStorage extends PlainStorage {
 
   private long bytes;
 
-  public FollowedPlainStorage(PlainStore file) throws StorageException {
-    super(file);
+  @Override
+  protected void opened() {
     before = version;
   }
 

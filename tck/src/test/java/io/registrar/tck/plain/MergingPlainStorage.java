@@ -7,7 +7,6 @@ import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.NotSupportedException;
 import io.registrar.spi.RecordKey;
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.util.Optional;
 import java.util.Set;
@@ -15,10 +14,6 @@ import java.util.TreeSet;
 
 /** A plain storage that joins the keys of its latest commits with the current records. */
 public class MergingPlainStorage extends FollowedPlainStorage implements MergedChanges {
-  public MergingPlainStorage(PlainStore file) throws StorageException {
-    super(file);
-  }
-
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.DURABLE);
@@ -57,13 +52,5 @@ public class MergingPlainStorage extends FollowedPlainStorage implements MergedC
   protected void name(Batch commit, Set<RecordKey> changed) {
     commit.puts().forEach(put -> changed.add(put.key()));
     changed.addAll(commit.deletes());
-  }
-
-  /** Opens it. */
-  public static class Provider extends PlainStorageProvider {
-    @Override
-    protected Storage storage(PlainStore file) throws StorageException {
-      return new MergingPlainStorage(file);
-    }
   }
 }

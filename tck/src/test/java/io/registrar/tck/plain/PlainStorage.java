@@ -33,14 +33,19 @@ public class PlainStorage implements Storage {
   protected Header header = Header.EMPTY;
   protected long version;
   protected long epoch;
-  private final PlainStore file;
+  protected PlainStore file;
   private boolean closed;
 
-  @SuppressWarnings("this-escape") // a broken storage may load wrongly, and keeps no fields for it
-  public PlainStorage(PlainStore file) throws StorageException {
-    this.file = file;
-    load(file);
+  /** No constructor does this, so that a broken storage consists of its fault alone. */
+  final PlainStorage open(PlainStore store) throws StorageException {
+    file = store;
+    load(store);
+    opened();
+    return this;
   }
+
+  /** The first state is loaded, and nobody has made a call. */
+  protected void opened() {}
 
   /** What the file holds becomes the state. */
   protected void load(PlainStore from) throws StorageException {

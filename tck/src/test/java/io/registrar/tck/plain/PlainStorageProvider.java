@@ -36,11 +36,15 @@ public class PlainStorageProvider implements StorageProvider {
 
   @Override
   public Storage open(StorageSettings settings, Duration timeout) throws StorageException {
+    return open(storage(), settings);
+  }
+
+  final Storage open(PlainStorage storage, StorageSettings settings) throws StorageException {
     Path file =
         settings.workDirectory().resolve(DIRECTORY).resolve(fileName(settings.registry().text()));
     PlainStore locked = store(file);
     try {
-      return storage(locked);
+      return storage.open(locked);
     } catch (StorageException e) {
       locked.close();
       throw e;
@@ -51,8 +55,8 @@ public class PlainStorageProvider implements StorageProvider {
     return PlainFile.lock(file);
   }
 
-  protected Storage storage(PlainStore file) throws StorageException {
-    return new PlainStorage(file);
+  protected PlainStorage storage() {
+    return new PlainStorage();
   }
 
   protected String fileName(String registry) {

@@ -34,7 +34,8 @@ public class RemoteFeedProvider extends RemotePlainStorageProvider {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
     PlainStore wire = new RemotePlainStore(server, "feed", this::follows);
     Path directory = settings.workDirectory();
-    ENGINES.putIfAbsent(directory, new FollowedPlainStorage(new SharedPlainFiles(directory)));
+    ENGINES.putIfAbsent(
+        directory, new FollowedPlainStorage().open(new SharedPlainFiles(directory)));
     class Remote extends ForwardingStorage implements MergedChanges {
       Remote() {
         super(ENGINES.get(directory));

@@ -34,7 +34,7 @@ public class RemotePlainStorageProvider extends PlainStorageProvider {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
     // The tests' directories are their own, and so are the names of their registries.
     String name = settings.workDirectory() + "/" + settings.registry().text();
-    return storage(new RemotePlainStore(server, name, this::follows));
+    return storage().open(new RemotePlainStore(server, name, this::follows));
   }
 
   /** Which state a write replaces, if this one is known; {@link PlainServer#ANY} for whatever. */
@@ -43,16 +43,12 @@ public class RemotePlainStorageProvider extends PlainStorageProvider {
   }
 
   @Override
-  protected Storage storage(PlainStore store) throws StorageException {
-    return new Remote(store);
+  protected PlainStorage storage() {
+    return new Remote();
   }
 
   /** Tells a lost answer from a write that was refused. */
   protected static class Remote extends SharedPlainStorage {
-    protected Remote(PlainStore store) throws StorageException {
-      super(store);
-    }
-
     @Override
     protected synchronized long commit(PlainSession by, Batch batch) throws StorageException {
       try {

@@ -15,13 +15,6 @@ import java.util.Set;
  * A plain storage that several processes have open at once: each step begins with what is there.
  */
 public class SharedPlainStorage extends PlainStorage {
-  private final PlainStore files;
-
-  public SharedPlainStorage(PlainStore files) throws StorageException {
-    super(files);
-    this.files = files;
-  }
-
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.DURABLE, Capability.SHARED);
@@ -40,13 +33,13 @@ public class SharedPlainStorage extends PlainStorage {
 
   @Override
   protected synchronized void confirm(PlainSession by) throws StorageException {
-    load(files);
+    load(file);
     super.confirm(by);
   }
 
   @Override
   public synchronized Snapshot read(Duration timeout) throws StorageException {
-    load(files);
+    load(file);
     return super.read(timeout);
   }
 
@@ -58,7 +51,7 @@ public class SharedPlainStorage extends PlainStorage {
 
   private <T> T untilNobodyWasFaster(Step<T> step) throws StorageException {
     while (true) {
-      load(files);
+      load(file);
       try {
         return step.take();
       } catch (UnavailableException e) {

@@ -1,6 +1,5 @@
 package io.registrar.tck.plain;
 
-import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import java.nio.file.Path;
 
@@ -17,7 +16,7 @@ public class SharedPlainStorageProvider extends PlainStorageProvider {
   }
 
   @Override
-  protected Storage storage(PlainStore file) throws StorageException {
-    return new SharedPlainStorage(file);
+  protected PlainStorage storage() {
+    return new SharedPlainStorage();
   }
 }

@@ -10,9 +10,10 @@ import io.registrar.Registrar;
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.Authorizer;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.Observers;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.micrometer.internal.ElectorMeters;
+import io.registrar.watch.Watch;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -52,15 +53,12 @@ public final class AdminMeters {
 
   /** Measures an elector until the result is run. */
   public Runnable watch(LeaderElector elector) {
-    Observers observers = elector.tap().observers();
-    observers.add(meters);
-    observers.add(statistics);
+    List<Watch> observing = List.of(elector.observe(meters), elector.observe(statistics));
     Runnable unfollow =
         new ElectorMeters(elector, prometheus)
             .register(() -> elector.registrar().map(Registrar::registry));
     return () -> {
-      observers.remove(meters);
-      observers.remove(statistics);
+      observing.forEach(Watch::close);
       unfollow.run();
     };
   }

@@ -28,7 +28,7 @@ public final class AdminRoutes {
     return List.of(
         new StatusResource(settings, leader, storage),
         new MasterResource(leader, settings.access(), authorizer, storage),
-        new HealthResource(leader, storage),
+        new HealthResource(leader),
         new MetricsResource(meters),
         new LastHourResource(lastHour),
         new MembersResource(storage, leader, settings.access().spelling()),

@@ -10,18 +10,10 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.StorageInfo;
-import io.registrar.leader.LeaderElector;
 import io.registrar.record.Registry;
-import io.registrar.spi.MembershipAdmin;
-import java.net.URI;
-import java.time.Duration;
 
 /** The probes: whether this master lives, whether it leads, and whether it is in order. */
-record HealthResource(Leader leader, StorageInfo storageInfo) implements Resource {
-  /** A standby that follows the storage confirms its copy every second. */
-  private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(3);
-
+record HealthResource(Leader leader) implements Resource {
   @Override
   public void install(Routes routes) {
     routes.get("/health/live", Permission.NONE, HealthResource::live);
@@ -54,32 +46,15 @@ record HealthResource(Leader leader, StorageInfo storageInfo) implements Resourc
         });
   }
 
-  /** Whether the cluster can count on this master, so that another may be restarted. */
+  /** The probe needs no login, so it gives no detail of the storage. */
   private void inOrder(Context ctx) {
-    if (leader.standby().isEmpty()) {
+    leader.standby().ifPresent(leader::currentCopy);
+    if (leader.elector().filter(it -> !it.health().isInOrder()).isPresent()) {
+      throw RequestException.plain(503, "this master is not in order; /status says why");
+    } else if (leader.standby().isEmpty()) {
       ready(ctx);
-      return;
-    }
-    // The probe needs no login, so it gives no detail of the storage.
-    LeaderElector elector = leader.elector().orElseThrow();
-    require(elector.health().explanation().isEmpty(), "cannot stand by; /status says why");
-    Duration oldest = elector.tap().copyAge().plus(CONFIRMED_WITHIN);
-    require(
-        leader.currentCopy(elector).filter(it -> it.age().compareTo(oldest) < 0).isPresent(),
-        "has no current copy of the records");
-    require(storageInfo.members().map(this::votes).orElse(true), "does not vote, or is behind");
-    JsonResponses.send(ctx, 200, json -> json.writeStringField("status", "standby"));
-  }
-
-  private boolean votes(MembershipAdmin members) {
-    return members.members().stream()
-        .filter(member -> member.master().equals(leader.address().map(URI::toString)))
-        .anyMatch(LeaderResource::couldLead);
-  }
-
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw RequestException.plain(503, "this master " + otherwise);
+    } else {
+      JsonResponses.send(ctx, 200, json -> json.writeStringField("status", "standby"));
     }
   }
 }

@@ -17,12 +17,14 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.operation.NoteDecision;
 import io.registrar.spi.Election;
 import io.registrar.spi.MembershipAdmin;
-import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.MembershipAdmin.Role;
-import io.registrar.spi.MembershipAdmin.State;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +43,7 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
   private void transfer(Context ctx) {
     Optional<String> asked = Query.of(ctx, List.of("to")).find("to");
     Registrar registrar = Changes.registrar(leader);
-    Optional<String> to = prepare(asked);
+    Optional<String> to = prepareSoon(asked);
     LOG.info("'{}' requested a leadership transfer {}", Caller.of(ctx), to.orElse(""));
     String from = leader.address().orElseThrow().toString();
     registrar
@@ -61,6 +63,20 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
           }
         });
     leader.elector().ifPresent(LeaderElector::handOver);
+  }
+
+  /** Members report once a second whether they are in order, so a refusal may be out of date. */
+  private Optional<String> prepareSoon(Optional<String> to) {
+    Deadline reported = Deadline.after(Duration.ofSeconds(2));
+    while (storageInfo.members().isPresent() && !reported.hasPassed()) {
+      try {
+        return prepare(to);
+      } catch (RequestException notYet) {
+        LOG.debug("no successor is ready yet", notYet);
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+      }
+    }
+    return prepare(to);
   }
 
   /**
@@ -88,15 +104,9 @@ record LeaderResource(Leader leader, StorageInfo storageInfo) implements Resourc
     }
   }
 
-  /** A voter whose health is unknown counts as a possible leader. */
   private static boolean hasAnother(MembershipAdmin members, Election election) {
     return members.members().stream()
         .filter(it -> !(election instanceof Succession told && told.wouldRefuse(it.id())))
-        .anyMatch(LeaderResource::couldLead);
-  }
-
-  static boolean couldLead(MemberReport member) {
-    return member.role() == Role.VOTER
-        && member.health().filter(health -> health.state() != State.HEALTHY).isEmpty();
+        .anyMatch(it -> it.role() == Role.VOTER && Succession.votesAndKeepsUp(it));
   }
 }

@@ -19,7 +19,8 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.internal.LocationFlags;
 import io.registrar.internal.StorageLocation;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorTap;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.Placement;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
@@ -66,11 +67,11 @@ final class MigrateResource implements Resource {
     JsonBody body = JsonBody.parse(RequestBody.read(ctx), FIELDS);
     boolean keepLeading = body.isTrue("keepLeading");
     Registrar registrar = Changes.registrar(leader);
-    ElectorTap tap = leader.elector().orElseThrow().tap();
-    Destination target = target(body, tap, keepLeading);
+    Placement here = ElectorView.of(leader.elector().orElseThrow()).placement();
+    Destination target = target(body, here, keepLeading);
     StorageLocation location = target.location();
-    if (keepLeading && tap.workDirectory().isPresent()) {
-      requireOwnDirectory(location.settings().workDirectory(), tap.workDirectory().get());
+    if (keepLeading && here.workDirectory().isPresent()) {
+      requireOwnDirectory(location.settings().workDirectory(), here.workDirectory().get());
     }
     try (ProgressLines lines = ProgressLines.answer(ctx)) {
       if (!moving.tryLock()) {
@@ -83,7 +84,7 @@ final class MigrateResource implements Resource {
         if (keepLeading) {
           moveAndLead(target, lines);
         } else {
-          moveAndExit(registrar, target, tap.options().storeTimeout(), lines);
+          moveAndExit(registrar, target, here.options().storeTimeout(), lines);
         }
       } catch (StorageException | RegistrarException | IllegalArgumentException e) {
         lines.failed("the registry was not moved: " + e.getMessage());
@@ -124,12 +125,13 @@ final class MigrateResource implements Resource {
   private void moveAndLead(Destination target, ProgressLines lines)
       throws StorageException, RegistrarException, InterruptedException {
     LeaderElector elector = leader.elector().orElseThrow();
-    ElectorTap tap = elector.tap();
+    ElectorView view = ElectorView.of(elector);
     CompletableFuture<Void> nextTerm = leader.nextTerm();
     Moved moved =
         elector.move(target, target.place(), (done, all) -> reportProgress(lines, done, all));
     CompletableFuture.anyOf(nextTerm, elector.ended())
-        .completeOnTimeout(false, tap.options().storeTimeout().toNanos(), TimeUnit.NANOSECONDS)
+        .completeOnTimeout(
+            false, view.placement().options().storeTimeout().toNanos(), TimeUnit.NANOSECONDS)
         .join();
     lines.waitingFor(summary(moved));
     lines.waitingFor(target.sharing().advice());
@@ -140,7 +142,7 @@ final class MigrateResource implements Resource {
       return;
     }
     lines.waitingFor(
-        "this master leads there after another " + tap.terms().lastGap().toMillis() + " ms");
+        "this master leads there after another " + view.terms().lastGap().toMillis() + " ms");
     lines.waitingFor("from now on, " + target.sharing().start(target.flags()));
     lines.done();
   }
@@ -160,7 +162,7 @@ final class MigrateResource implements Resource {
     }
   }
 
-  private Destination target(JsonBody body, ElectorTap tap, boolean keepLeading) {
+  private Destination target(JsonBody body, Placement here, boolean keepLeading) {
     try {
       StorageProvider provider = StorageCatalog.discover().named(body.text("registry"));
       RegistryName name =
@@ -168,7 +170,7 @@ final class MigrateResource implements Resource {
       Path directory =
           body.findText("workDir")
               .map(Path::of)
-              .or(tap::workDirectory)
+              .or(here::workDirectory)
               .orElseThrow(
                   () ->
                       RequestException.malformed(
@@ -179,7 +181,7 @@ final class MigrateResource implements Resource {
       Consumer<Storage> check =
           keepLeading ? open -> extension.requireFit(provider.name(), open) : open -> {};
       return new Destination(
-          new StorageLocation(provider, settings), options, tap.options(), check);
+          new StorageLocation(provider, settings), options, here.options(), check);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw RequestException.malformed(String.valueOf(e.getMessage()));
     }

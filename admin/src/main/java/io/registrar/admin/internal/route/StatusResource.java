@@ -13,6 +13,8 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.BackupInterval;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.LastBackup;
@@ -82,7 +84,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
             ? "leading"
             : leader.standby().isPresent() ? "standby" : "starting");
     Optional<LeaderElector> elector = leader.elector();
-    Instant since = elector.map(it -> it.tap().terms().since()).orElseGet(Instant::now);
+    Instant since = elector.map(it -> ElectorView.of(it).terms().since()).orElseGet(Instant::now);
     json.writeStringField("since", since.toString());
     String trouble = elector.map(it -> it.health().explanation()).orElse("");
     if (!trouble.isEmpty()) {
@@ -119,7 +121,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     }
     json.writeEndObject();
     Optional<LastBackup> last = records.flatMap(LastBackup::of);
-    Optional<Duration> interval = leader.elector().flatMap(it -> it.tap().backupInterval());
+    Optional<Duration> interval = leader.elector().flatMap(it -> BackupInterval.of(it).get());
     if (last.isPresent() || interval.isPresent()) {
       json.writeObjectFieldStart("backup");
       if (interval.isPresent()) {

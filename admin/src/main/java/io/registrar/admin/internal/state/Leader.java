@@ -4,23 +4,18 @@ import io.registrar.Registrar;
 import io.registrar.admin.internal.access.AccessHistory;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.config.RetentionFlags;
-import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds what serves this master's requests: nothing during startup, then a standby's copy or, while
@@ -34,8 +29,6 @@ public final class Leader implements AutoCloseable {
   private volatile Optional<URI> address = Optional.empty();
   private final AtomicReference<@Nullable Registrar> serving = new AtomicReference<>();
   private volatile boolean led;
-  private final AtomicReference<@Nullable FutureTask<RegistryCopy>> refresh =
-      new AtomicReference<>();
   private volatile boolean ownPort;
   private CompletableFuture<Void> termOver = new CompletableFuture<>();
   private CompletableFuture<Void> nextTerm = new CompletableFuture<>();
@@ -50,7 +43,10 @@ public final class Leader implements AutoCloseable {
   /** Sets the elector, and the address at which operators reach this master. */
   public synchronized void attach(LeaderElector running, URI advertised) {
     address = Optional.of(advertised);
-    ownPort = !advertised.toString().equals(running.tap().options().master().address());
+    ownPort =
+        !advertised
+            .toString()
+            .equals(ElectorView.of(running).placement().options().master().address());
     if (!closed) {
       leave = OpenPorts.of(running).add(advertised, retention);
     }
@@ -87,7 +83,8 @@ public final class Leader implements AutoCloseable {
 
   /** The elector, if this master is a standby. */
   public Optional<LeaderElector> standby() {
-    return elector.filter(it -> (led || !it.tap().terms().isStarting()) && registrar().isEmpty());
+    return elector.filter(
+        it -> (led || !ElectorView.of(it).terms().isStarting()) && registrar().isEmpty());
   }
 
   /**
@@ -130,24 +127,7 @@ public final class Leader implements AutoCloseable {
 
   /** The copy, refreshed if that takes under a second: status and probes must not hang. */
   public Optional<RegistryCopy> currentCopy(LeaderElector standby) {
-    if (standby
-        .lastCopy()
-        .filter(it -> it.age().compareTo(standby.tap().copyAge()) < 0)
-        .isEmpty()) {
-      FutureTask<RegistryCopy> next = new FutureTask<>(standby::copy);
-      FutureTask<RegistryCopy> read =
-          refresh.updateAndGet(last -> last == null || last.isDone() ? next : last);
-      if (read == next) {
-        Daemons.start("admin-refresh", next);
-      }
-      try {
-        Objects.requireNonNull(read).get(1, TimeUnit.SECONDS);
-      } catch (ExecutionException | TimeoutException e) {
-        LoggerFactory.getLogger(Leader.class).debug("the copy stays as old as it is", e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    ElectorView.of(standby).copy().refresh(Duration.ofSeconds(1));
     return standby.lastCopy();
   }
 

@@ -3,7 +3,8 @@ package io.registrar.admin.internal.state;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.config.RetentionFlags;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorTap;
+import io.registrar.leader.internal.BackupInterval;
+import io.registrar.leader.internal.ElectorView;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Optional;
  */
 final class OpenPorts {
   private final LeaderElector elector;
-  private final ElectorTap tap;
+  private final ElectorView view;
   private final List<Port> ports = new ArrayList<>();
   private final Retention retention = new Retention();
   private volatile Optional<URI> newest = Optional.empty();
@@ -27,11 +28,11 @@ final class OpenPorts {
 
   private OpenPorts(LeaderElector elector) {
     this.elector = elector;
-    this.tap = elector.tap();
+    this.view = ElectorView.of(elector);
   }
 
   static OpenPorts of(LeaderElector elector) {
-    return elector.tap().shared(OpenPorts.class, () -> new OpenPorts(elector));
+    return ElectorView.of(elector).shared(OpenPorts.class, () -> new OpenPorts(elector));
   }
 
   /** Adds a port until the result is run. */
@@ -39,12 +40,12 @@ final class OpenPorts {
     Port port = new Port(address, Retention.Wanted.by(flags));
     ports.forEach(other -> port.wanted().warnOfOverlap(other.wanted(), other.address()));
     ports.add(port);
-    recorded |= !address.toString().equals(tap.options().master().address());
+    recorded |= !address.toString().equals(view.placement().options().master().address());
     if (following) {
       update();
     } else {
       following = true;
-      tap.follow(this::update);
+      view.follow(this::update);
     }
     return () -> remove(port);
   }
@@ -60,20 +61,20 @@ final class OpenPorts {
   }
 
   private String shown() {
-    return newest.map(URI::toString).orElse(tap.options().master().address());
+    return newest.map(URI::toString).orElse(view.placement().options().master().address());
   }
 
   private synchronized void update() {
     String before = shown();
     newest = ports.stream().map(Port::address).reduce((older, newer) -> newer);
-    if (!shown().equals(before) && !tap.closing().isDone()) {
-      tap.showAs(shown());
+    if (!shown().equals(before) && !view.closing().isDone()) {
+      view.showAs(shown());
     }
     List<Retention.Wanted> wanted = ports.stream().map(Port::wanted).toList();
     wanted.stream()
         .flatMap(it -> it.backups().stream())
         .findFirst()
-        .ifPresent(backups -> tap.backsUpEvery(backups.interval()));
+        .ifPresent(backups -> BackupInterval.of(elector).set(backups.interval()));
     Optional<Registrar> leads = elector.registrar().filter(it -> !it.terminated().isDone());
     if (leads.isPresent()) {
       if (recorded) {

@@ -2,8 +2,8 @@ package io.registrar.admin.internal.state;
 
 import io.registrar.Registrar;
 import io.registrar.RegistryHead;
-import io.registrar.leader.LeaderElector;
-import io.registrar.leader.internal.ElectorTap;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.Placement;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MembershipAdmin;
@@ -25,18 +25,18 @@ public record StorageInfo(Leader leader) {
 
   /** The storage's name; empty before startup. */
   public String name() {
-    return tap().map(ElectorTap::storageName).orElse("");
+    return placement().map(Placement::storageName).orElse("");
   }
 
   public RegistryName registry() {
-    return tap()
-        .flatMap(ElectorTap::location)
+    return placement()
+        .flatMap(Placement::location)
         .map(known -> known.settings().registry())
         .orElse(RegistryName.DEFAULT);
   }
 
   public Optional<Path> workDirectory() {
-    return tap().flatMap(ElectorTap::workDirectory);
+    return placement().flatMap(Placement::workDirectory);
   }
 
   /** The membership API; empty if the storage has none, or is not open yet. */
@@ -46,7 +46,7 @@ public record StorageInfo(Leader leader) {
 
   /** The storage; empty if it is not open yet. */
   public Optional<Storage> storage() {
-    return tap().flatMap(ElectorTap::storage);
+    return leader.elector().map(ElectorView::of).flatMap(ElectorView::lastStorage);
   }
 
   /** Empty while the storage is empty or out of reach. */
@@ -84,7 +84,7 @@ public record StorageInfo(Leader leader) {
     public void close() {}
   }
 
-  private Optional<ElectorTap> tap() {
-    return leader.elector().map(LeaderElector::tap);
+  private Optional<Placement> placement() {
+    return leader.elector().map(ElectorView::of).map(ElectorView::placement);
   }
 }

@@ -4,6 +4,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.admin.internal.watch.WatchFeed.Latest;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -20,7 +21,11 @@ record LostPosition(String registry, long version, long askedAt) {
 
   /** Whether commits that the client has seen are gone, and not merely unknown to this master. */
   boolean wasUndone(LeaderElector elector, Latest now) throws InterruptedException {
-    if (elector.tap().lineage().undoes(registry, version)) {
+    if (ElectorView.of(elector)
+        .copy()
+        .last()
+        .filter(it -> it.lineage().undoes(registry, version))
+        .isPresent()) {
       return true;
     }
     long here = now.registry().version();

@@ -43,7 +43,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ class KilledMoveTest {
   private static final int SYNC_LIMIT_TICKS = 40;
 
   @TempDir private Path home;
-  private @Nullable Quorum zooKeeper;
+  @AutoClose private @Nullable Quorum zooKeeper;
   private final long seed = System.nanoTime();
   private final Random random = new Random(seed);
   private Path many;
@@ -93,13 +93,6 @@ class KilledMoveTest {
       try (Snapshot all = memory.read(TIMEOUT)) {
         SnapshotFile.save(all, many, Progress.NONE);
       }
-    }
-  }
-
-  @AfterEach
-  void stop() throws IOException {
-    if (zooKeeper != null) {
-      zooKeeper.close();
     }
   }
 

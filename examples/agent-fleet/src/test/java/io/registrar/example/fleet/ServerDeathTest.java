@@ -8,7 +8,6 @@ import io.registrar.jdbc.PostgresServer;
 import io.registrar.login.MasterAccess;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.Requests;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,7 +15,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,18 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ServerDeathTest {
   @TempDir private Path directory;
-  private PostgresServer server;
+  @AutoClose private PostgresServer server;
   private String database;
 
   @BeforeEach
   void start() throws Exception {
     server = PostgresServer.startNew();
     database = server.createDatabase();
-  }
-
-  @AfterEach
-  void end() throws IOException {
-    server.close();
   }
 
   @Test

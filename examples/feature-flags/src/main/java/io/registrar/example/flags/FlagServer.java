@@ -7,17 +7,11 @@ import static java.util.stream.Collectors.joining;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.registrar.Outcome;
-import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarOptions;
-import io.registrar.Witness;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
-import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
@@ -25,13 +19,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
@@ -66,8 +58,6 @@ public final class FlagServer {
     InetSocketAddress here =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(given[0]));
     HttpServer http = HttpServer.create(here, 0);
-    String storage = given[1];
-    Path work = Files.createDirectories(Path.of(given[2]));
     Map<String, String> settings = new HashMap<>();
     Map<String, String> admin = new HashMap<>(Map.of("port", "0"));
     for (String option : List.of(given).subList(3, given.length)) {
@@ -76,17 +66,12 @@ public final class FlagServer {
     }
 
     String address = "http://127.0.0.1:" + here.getPort();
-    MasterInfo me = new MasterInfo(UUID.randomUUID().toString(), "", address, "");
-    RegistrarOptions options =
-        RegistrarOptions.leading(me)
-            .types(List.of(Flag.TYPE))
-            .witness(Witness.in(work, storage))
-            .build();
     LeaderElector elector =
-        LeaderElector.start(
-            StorageSource.named(storage, work, settings),
-            LeaderOptions.of(options),
-            registrar -> System.out.println("leads at " + address));
+        LeaderElector.on(given[1], Path.of(given[2]), settings)
+            .types(Flag.TYPE)
+            .address(address)
+            .listener(registrar -> System.out.println("leads at " + address))
+            .start();
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
     System.out.println("admin port at " + AdminServer.start(elector, admin).address());
     http.setExecutor(Executors.newCachedThreadPool()); // each event stream keeps a thread
@@ -159,7 +144,7 @@ public final class FlagServer {
     String value = new String(request.getRequestBody().readAllBytes(), UTF_8);
     Flag flag = new Flag(request.getRequestURI().getPath().substring(1), value);
     try {
-      Outcome<Flag> outcome = registrar.applyAndWait(new SetFlag(flag), Principal.MASTER);
+      Outcome<Flag> outcome = registrar.applyAndWait(new SetFlag(flag));
       send(request, outcome instanceof Outcome.Refused<Flag> ? 400 : OK, outcome.toString());
     } catch (RegistrarException e) { // its message says whether this may have taken effect
       send(request, COME_AGAIN, String.valueOf(e.getMessage()));

@@ -1,14 +1,9 @@
 package io.registrar.example.flags;
 
-import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
-import io.registrar.leader.StorageSource;
-import io.registrar.record.MasterInfo;
-import io.registrar.spi.Storage;
-import java.nio.file.Files;
+import io.registrar.leader.LeaderElector;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 
 /** The first step, a program that ends: {@code OnOneDisk WORK_DIR NAME VALUE} sets one flag. */
@@ -16,13 +11,10 @@ final class OnOneDisk {
   private OnOneDisk() {}
 
   public static void main(String[] given) throws Exception {
-    Path work = Files.createDirectories(Path.of(given[0]));
-    Flag flag = new Flag(given[1], given[2]);
-    MasterInfo me = new MasterInfo("me", "", "", "");
-    RegistrarOptions options = RegistrarOptions.leading(me).types(List.of(Flag.TYPE)).build();
-    try (Storage storage = StorageSource.named("leveldb", work, Map.of()).open();
-        Registrar registrar = Registrar.recover(storage, options)) {
-      registrar.applyAndWait(new SetFlag(flag), Principal.MASTER);
+    try (LeaderElector elector =
+        LeaderElector.on("leveldb", Path.of(given[0]), Map.of()).types(Flag.TYPE).start()) {
+      Registrar registrar = elector.awaitLead(Duration.ofSeconds(30));
+      registrar.applyAndWait(new SetFlag(new Flag(given[1], given[2]))).result();
       registrar.registry().all(Flag.TYPE).forEach(System.out::println);
     }
   }

@@ -1,17 +1,16 @@
 package io.registrar.example.master;
 
-import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.MasterFlags;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.record.MasterInfo;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.StorageSource;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.UUID;
 
-/** Builds the elector's options from the flags. */
+/** Sets the elector up from the flags. */
 final class LeaderStartup {
   private final MasterFlags flags;
 
@@ -21,29 +20,26 @@ final class LeaderStartup {
   }
 
   /**
-   * The options for this process, with a fresh master id.
-   *
    * @param directory the locked work directory
    * @param address the advertised address
    */
-  LeaderOptions options(Path directory, URI address) {
-    MasterInfo self =
-        new MasterInfo(
-            UUID.randomUUID().toString(),
-            flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname),
-            address.toString(),
-            ProgramInfo.version());
-    RegistrarOptions options =
-        RegistrarOptions.leading(self)
-            .fetchTimeout(flags.fetchTimeout())
-            .storeTimeout(flags.storeTimeout())
-            .queueCapacity(flags.queueCapacity())
-            .setAside(flags.setAside())
-            .decisionsKept(flags.decisionsKept())
-            .witness(Witness.in(directory, flags.storage().name()))
-            .build();
-    return LeaderOptions.of(options)
+  ElectorBuilder elector(StorageSource storage, Path directory, URI address) {
+    String name = flags.storage().name();
+    return LeaderElector.on(name, directory, storage)
+        .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
+        .address(address.toString())
+        .version(ProgramInfo.version())
         .afterLostLead(flags.election().afterLostLead())
-        .copyAge(flags.election().copyAge());
+        .copyAge(flags.election().copyAge())
+        .options(
+            options ->
+                options
+                    .fetchTimeout(flags.fetchTimeout())
+                    .storeTimeout(flags.storeTimeout())
+                    .queueCapacity(flags.queueCapacity())
+                    .setAside(flags.setAside())
+                    .decisionsKept(flags.decisionsKept())
+                    .witness(
+                        Witness.in(directory, name))); // one file, whatever the registry's name
   }
 }

@@ -10,6 +10,7 @@ import io.registrar.example.master.metric.AgentMeters;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -80,7 +81,7 @@ final class Master implements AutoCloseable {
     URI advertised = flags.admin().listen().advertised(address);
     Service service = new Service(address, roleListener);
     LeaderElector begun =
-        LeaderElector.start(storage, leaderStartup.options(directory.path(), advertised), service);
+        leaderStartup.elector(storage, directory.path(), advertised).listener(service).start();
     port.attach(begun, advertised);
     elector.complete(begun);
     open.push(begun::standDown);
@@ -126,7 +127,7 @@ final class Master implements AutoCloseable {
   }
 
   private ExitReason explain(LeaderEnd end) {
-    return ExitReason.of(end, elector.join().tap().storageName());
+    return ExitReason.of(end, ElectorView.of(elector.join()).placement().storageName());
   }
 
   private URI listen() throws CannotStartException {

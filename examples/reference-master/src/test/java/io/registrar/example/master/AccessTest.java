@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,18 +31,11 @@ class AccessTest {
 
   @TempDir private Path directory;
   private Keys keys;
-  private RunningMaster master;
+  @AutoClose private RunningMaster master;
 
   @BeforeEach
   void keys() throws Exception {
     keys = Keys.ofEachRole(directory.resolve("credentials"));
-  }
-
-  @AfterEach
-  void stop() {
-    if (master != null) {
-      master.close();
-    }
   }
 
   @Test

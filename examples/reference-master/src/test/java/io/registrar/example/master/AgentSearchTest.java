@@ -5,19 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Agents found by what is said of them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AgentSearchTest {
-  private static RunningMaster master;
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
+  void start() throws Exception {
     register("web-1", "Host-1", "{\"rack\":\"r1\",\"a=b\":\"c\"}");
     register("web-2", "host-2", "{\"rack\":\"r2\"}");
     register("db-1", "host-2", "{\"rack\":\"r1\",\"ssd\":\"\"}");
@@ -28,18 +29,13 @@ class AgentSearchTest {
     master.post("/agents/db-2/drained");
   }
 
-  private static void register(String id, String hostname, String attributes) {
+  private void register(String id, String hostname, String attributes) {
     String body =
         "{\"hostname\":\"%s\",\"port\":1,\"attributes\":%s}".formatted(hostname, attributes);
     assertThat(master.put("/agents/" + id, body).status()).isEqualTo(201);
   }
 
-  @AfterAll
-  static void stop() {
-    master.close();
-  }
-
-  private static List<String> found(String query) {
+  private List<String> found(String query) {
     JsonNode agents = master.get("/agents?" + query).json().get("agents");
     return StreamSupport.stream(agents.spliterator(), false)
         .map(agent -> agent.get("id").asText())

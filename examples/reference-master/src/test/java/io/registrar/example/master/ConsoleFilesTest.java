@@ -8,13 +8,14 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console is made of, without a browser. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleFilesTest {
   private static final Pattern NAMED =
       Pattern.compile("(?:src=|href=|from |import )\"(?:console/|[.]/)([a-z-]+[.][a-z]+)\"");
@@ -22,17 +23,7 @@ class ConsoleFilesTest {
   /** The name of a language, which nobody fetches. */
   private static final String DRAWINGS = "http://www.w3.org/2000/svg";
 
-  private static RunningMaster master;
-
-  @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
-  }
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @Test
   void allAssetsAreServedByTheMaster() {

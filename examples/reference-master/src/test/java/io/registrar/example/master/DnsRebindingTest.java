@@ -6,7 +6,7 @@ import io.registrar.spi.StorageCatalog;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A name that a stranger has point at this machine opens nothing, where the master knows its own.
  */
 class DnsRebindingTest {
-  private static RunningMaster master;
+  @AutoClose private static RunningMaster master;
 
   @BeforeAll
   static void start() throws Exception {
@@ -24,11 +24,6 @@ class DnsRebindingTest {
             StorageCatalog.discover(),
             "--registry=in_memory",
             "--http_hosts=ops.example,localhost");
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
   }
 
   @ParameterizedTest

@@ -3,29 +3,20 @@ package io.registrar.example.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.example.master.RunningMaster.Response;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FrameworkEndpointsTest {
   private static final String BODY =
       "{\"name\":\"builds\",\"user\":\"ci\",\"roles\":[\"eng/build\"],"
           + "\"capabilities\":[\"PARTITION_AWARE\"],\"failoverTimeout\":\"PT1H\","
           + "\"labels\":{\"team\":\"x\"}}";
 
-  private static RunningMaster master;
-
-  @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
-  }
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @Test
   void aFrameworkIsAdmittedUpdatedAndRemoved() {

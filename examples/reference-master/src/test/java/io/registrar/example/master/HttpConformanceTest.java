@@ -9,26 +9,22 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every route conforms to HTTP and to the OpenAPI document. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpConformanceTest {
-  private static RunningMaster master;
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
+  void start() throws Exception {
     assertThat(master.put("/agents/known", AGENT).status()).isEqualTo(201);
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
   }
 
   @ParameterizedTest
@@ -210,7 +206,7 @@ class HttpConformanceTest {
   }
 
   /** A request that the usual client would not send; its first lines, and a body. */
-  private static String raw(String head, String body) throws IOException {
+  private String raw(String head, String body) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     String rest =
         "Host: a\r\nConnection: close\r\nContent-Length: " + bytes.length + "\r\n\r\n" + body;

@@ -7,25 +7,16 @@ import io.registrar.example.master.RunningMaster.Response;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InvalidRequestsTest {
-  private static RunningMaster master;
-
-  @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
-  }
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @ParameterizedTest
   @CsvSource(

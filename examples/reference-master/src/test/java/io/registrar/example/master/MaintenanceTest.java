@@ -4,8 +4,7 @@ import static io.registrar.example.master.RunningMaster.AGENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.example.master.RunningMaster.Response;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,17 +13,7 @@ class MaintenanceTest {
   private static final String WHEN =
       "\"unavailability\":{\"start\":\"2030-01-01T00:00:00Z\",\"duration\":\"PT1H\"}";
 
-  private RunningMaster master;
-
-  @BeforeEach
-  void start() throws Exception {
-    master = RunningMaster.inMemory();
-  }
-
-  @AfterEach
-  void stop() {
-    master.close();
-  }
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @Test
   void aMachineIsScheduledTakenDownAndBroughtUp() {

@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PrometheusTest {
   private static final Pattern SAMPLE =
       Pattern.compile("([a-z_]+)(\\{([a-z_]+=\"[-a-zA-Z_.0-9+]*\",?)+})? (NaN|[-+.0-9E]+)");
@@ -27,17 +28,7 @@ class PrometheusTest {
           Path.of("../../package/src/files/share/prometheus/registrar-alerts.yml"),
           Path.of("../../package/src/files/share/grafana/registrar.json"));
 
-  private static RunningMaster master;
-
-  @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
-  }
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @Test
   void everySampleHasHelpTypeAndAConventionalName() {

@@ -8,27 +8,23 @@ import io.registrar.example.master.RunningMaster.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReadEndpointsTest {
-  private static RunningMaster master;
+  @AutoClose private final RunningMaster master = RunningMaster.inMemory();
 
   @BeforeAll
-  static void start() throws Exception {
-    master = RunningMaster.inMemory();
+  void start() throws Exception {
     for (int i = 0; i < 9; i++) {
       master.put("/agents/a" + i, AGENT);
     }
     master.post("/agents/a2/unreachable");
     master.post("/agents/a5/unreachable");
     master.post("/agents/a7/gone");
-  }
-
-  @AfterAll
-  static void stop() {
-    master.close();
   }
 
   @Test

@@ -35,8 +35,12 @@ final class RunningMaster implements AutoCloseable {
   }
 
   /** A master that keeps its records in memory. */
-  static RunningMaster inMemory() throws CannotStartException, UsageException {
-    return start(StorageCatalog.discover(), "--registry=in_memory");
+  static RunningMaster inMemory() {
+    try {
+      return start(StorageCatalog.discover(), "--registry=in_memory");
+    } catch (CannotStartException | UsageException e) {
+      throw new AssertionError("a master in memory does not start", e);
+    }
   }
 
   /** A master over these storages, with these flags and any free port. */

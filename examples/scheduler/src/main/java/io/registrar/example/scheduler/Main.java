@@ -4,23 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
-import io.registrar.Witness;
 import io.registrar.failover.FailoverListener;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
 import io.registrar.record.Agent;
-import io.registrar.record.MasterInfo;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -34,14 +27,14 @@ final class Main implements LeaderListener, FailoverListener {
       System.err.println("usage: scheduler STORAGE WORK_DIR [OPTION=VALUE...]");
       System.exit(2);
     }
-    Path work = Files.createDirectories(Path.of(given[1]));
     Map<String, String> settings =
         Stream.of(given).skip(2).map(s -> s.split("=", 2)).collect(toMap(s -> s[0], s -> s[1]));
-    MasterInfo me = new MasterInfo(UUID.randomUUID().toString(), "", "", "");
-    RegistrarOptions options = Scheduler.leading(me).witness(Witness.in(work, given[0])).build();
-    StorageSource storage = StorageSource.named(given[0], work, settings);
     Main main = new Main();
-    try (LeaderElector elector = LeaderElector.start(storage, LeaderOptions.of(options), main)) {
+    try (LeaderElector elector =
+        LeaderElector.on(given[0], Path.of(given[1]), settings)
+            .types(Job.TYPE, JobCount.TYPE)
+            .listener(main)
+            .start()) {
       elector.ended().thenAccept(Main::ended);
       Scanner lines = new Scanner(System.in, UTF_8);
       while (lines.hasNextLine()) {

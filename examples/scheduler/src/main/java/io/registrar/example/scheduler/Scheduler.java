@@ -4,13 +4,11 @@ import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
 import io.registrar.failover.AgentFailover;
 import io.registrar.failover.FailoverListener;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.operation.RegisterAgent;
 import io.registrar.record.AgentInfo;
-import io.registrar.record.MasterInfo;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +27,6 @@ final class Scheduler {
   Scheduler(Registrar registrar, FailoverOptions options, FailoverListener listener) {
     this.registrar = registrar;
     this.failover = AgentFailover.start(registrar, options, listener, Clock.systemUTC());
-  }
-
-  /** The options for recovering the scheduler's registrar. */
-  static RegistrarOptions.Builder leading(MasterInfo me) {
-    return RegistrarOptions.leading(me).types(List.of(Job.TYPE, JobCount.TYPE));
   }
 
   CompletableFuture<Outcome<RegisterAgent.Result>> register(String worker, AgentInfo info) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.Outcome;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
 import io.registrar.failover.FailoverListener;
 import io.registrar.failover.FailoverOptions;
 import io.registrar.failover.RemovalShare;
@@ -146,7 +147,9 @@ class SchedulerTest {
 
   private void recover(FailoverOptions options) throws Exception {
     MasterInfo me = new MasterInfo("m", "", "", "");
-    registrar = Registrar.recover(storage, Scheduler.leading(me).build());
+    registrar =
+        Registrar.recover(
+            storage, RegistrarOptions.leading(me).types(List.of(Job.TYPE, JobCount.TYPE)).build());
     scheduler = new Scheduler(registrar, options, new Counting());
   }
 

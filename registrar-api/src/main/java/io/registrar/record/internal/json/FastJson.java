@@ -18,8 +18,8 @@ public final class FastJson<V> {
    */
   public static final Set<String> CLASSES =
       Set.of(
-          "io.registrar.RegistryHeader",
-          "io.registrar.Witness$LastSeen",
+          "io.registrar.internal.header.RegistryHeader",
+          "io.registrar.internal.witness.LastSeen",
           "io.registrar.record.Agent",
           "io.registrar.record.AuditEntry",
           "io.registrar.record.Framework",

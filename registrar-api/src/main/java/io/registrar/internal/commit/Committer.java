@@ -1,0 +1,246 @@
+package io.registrar.internal.commit;
+
+import io.registrar.Refusal;
+import io.registrar.RegistrarObserver.Failure;
+import io.registrar.Termination;
+import io.registrar.internal.commit.WatchedSession.Abandoned;
+import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.record.Registry;
+import io.registrar.spi.Batch;
+import io.registrar.spi.LimitExceededException;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One round of the writer: runs the pending operations in order, commits their changes as one
+ * batch, publishes the new state and answers the callers. Also fails them when the registrar ends.
+ *
+ * <p>Sequential code: {@link CommitLoop} lets one thread in at a time.
+ */
+final class Committer {
+  /** Callbacks to the registrar. */
+  interface Owner {
+    /** A new state is durable. */
+    void published(Registry registry);
+
+    /** The registry is now active in another storage. */
+    void moved(RegistrySuccessor there);
+
+    /** The writer is terminating; further submissions must be rejected. */
+    void ending(Termination termination);
+
+    /** All submissions are answered, and no more calls are made on the session. Idempotent. */
+    void ended(Termination termination);
+  }
+
+  private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
+
+  private final CommittedState state;
+  private final WatchedSession session;
+  private final PendingOperations pending;
+  private final BatchFiller filler;
+  private final OutcomeNotifier notifier;
+  private final Owner owner;
+  private final Failures failures;
+
+  // The operations of this round, and whether they were sent to the storage.
+  private List<Submission.OfOperation<?>> taken = List.of();
+  private boolean sent;
+
+  // They let a termination resume after memory ran out in the middle of it.
+  private @Nullable Termination termination;
+  private boolean callersFailed;
+
+  Committer(
+      CommittedState state,
+      WatchedSession session,
+      PendingOperations pending,
+      OutcomeNotifier notifier,
+      Owner owner,
+      Failures failures) {
+    this.failures = failures;
+    this.state = state;
+    this.session = session;
+    this.pending = pending;
+    this.filler = new BatchFiller(state, pending, session);
+    this.notifier = notifier;
+    this.owner = owner;
+  }
+
+  boolean hasEnded() {
+    return termination != null;
+  }
+
+  /** Takes the queued submissions for the next round. */
+  void dequeue() {
+    filler.dequeue();
+  }
+
+  /** Commits one batch, or confirms leadership if no operation is pending. */
+  void round(Clock clock) throws Abandoned {
+    if (pending.operations() == 0) {
+      confirm();
+    } else {
+      commit(clock, true);
+    }
+  }
+
+  /** As {@link #round}, for one operation whose caller is this thread. */
+  void roundFor(Submission.OfOperation<?> operation, Clock clock) throws Abandoned {
+    pending.add(List.of(operation));
+    notifier.notifyInline(); // the future is unpublished, so it has no callbacks
+    try {
+      commit(clock, false);
+    } finally {
+      notifier.notifyAsync();
+    }
+  }
+
+  private void commit(Clock clock, boolean open) throws Abandoned {
+    PendingBatch batch = filler.begin();
+    taken = batch.taken();
+    filler.fill(batch, clock, open);
+    if (batch.keys() == 0) {
+      notifier.answered(batch, state.version(), Optional.empty());
+      endRound();
+      if (pending.hasConfirmations()) { // a steady stream of no-ops must not starve them
+        confirm();
+      }
+      return;
+    }
+    Batch changes = state.toCommit(batch);
+    sent = true;
+    try {
+      if (taken.size() < BatchFiller.LARGE) {
+        committed(batch, session.commit(changes));
+      } else {
+        commitAndDecideNext(batch, changes, clock);
+      }
+    } catch (LimitExceededException e) {
+      splitOrRefuse(e);
+    } catch (StorageException e) {
+      failed(taken, e);
+    }
+    endRound();
+  }
+
+  private void commitAndDecideNext(PendingBatch batch, Batch changes, Clock clock)
+      throws StorageException, Abandoned {
+    BackgroundCommit commit = session.beginCommit(changes);
+    PendingBatch next;
+    try {
+      next = filler.decideDuring(commit, batch, clock);
+    } finally { // an error in a later operation does not make this commit's outcome unknown
+      committed(batch, session.await(commit));
+      endRound();
+    }
+    filler.goOnWith(next);
+  }
+
+  private void endRound() {
+    taken = List.of();
+    sent = false;
+  }
+
+  private void committed(PendingBatch batch, WatchedSession.Durable commit) {
+    owner.published(state.advance(batch, commit.version()));
+    MoveCommit move = batch.moveCommit();
+    Termination moved = move == null ? null : activateTarget(move, commit.version());
+    notifier.answered(batch, commit.version(), Optional.of(commit.took()));
+    notifier.confirmed(pending.takeConfirmations()); // the commit proves that this session leads
+    if (moved != null) {
+      end(moved);
+    }
+  }
+
+  /** Returns the registrar's termination. */
+  private Termination activateTarget(MoveCommit move, long version) {
+    String moved = "the registry has moved " + move.note();
+    try {
+      move.activation().at(version);
+      owner.moved(move.successor());
+      LOG.info("{}; its registrar is terminating", moved);
+      return SessionFailure.moved(moved, failures);
+    } catch (StorageException e) {
+      String broken = moved + ", but could not be activated there: run the move again";
+      LOG.error("{}", broken, e);
+      return SessionFailure.moved(broken + " (" + e.getMessage() + ")", failures);
+    }
+  }
+
+  private void confirm() throws Abandoned {
+    try {
+      session.confirm();
+      notifier.confirmed(pending.takeConfirmations());
+    } catch (StorageException e) {
+      failed(pending.takeConfirmations(), e);
+    }
+  }
+
+  /**
+   * A storage may reject a batch that is within its stated limits. Retries the operations one by
+   * one to find the one that is too large.
+   */
+  private void splitOrRefuse(LimitExceededException limit) {
+    if (taken.size() > 1) {
+      pending.putBack(taken);
+    } else {
+      taken.get(0).refuse(Refusal.Cause.LIMIT, String.valueOf(limit.getMessage()));
+      notifier.refused(taken.get(0), state.version());
+    }
+  }
+
+  private void failed(List<? extends Submission> inFlight, StorageException e) {
+    if (e instanceof UnavailableException) {
+      String why = "the registry's storage could not be reached, and nothing was changed: ";
+      notifier.failed(inFlight, failures.unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
+    } else {
+      SessionFailure failure = SessionFailure.of(e);
+      LOG.error("{}; the registrar is terminating", failure.termination().explanation(), e);
+      end(inFlight, failure);
+    }
+  }
+
+  /** Ends the registrar in the middle of a storage call that was abandoned. */
+  void endOverdue(SessionFailure failure) {
+    end(taken, failure);
+  }
+
+  /** Ends the registrar after an unexpected exception in a round. */
+  void endAfter(Throwable fault) {
+    if (sent) {
+      end(taken, SessionFailure.faultDuringCommit(fault));
+    } else {
+      if (!hasEnded()) {
+        pending.putBack(taken);
+      }
+      end(SessionFailure.fault(fault));
+    }
+  }
+
+  private void end(List<? extends Submission> inFlight, SessionFailure failure) {
+    if (!hasEnded()) {
+      notifier.failed(inFlight, failure.exception().apply(failures), failure.failure());
+    }
+    end(failure.termination());
+  }
+
+  /** Rejects new submissions, fails pending ones and notifies the owner. The first reason wins. */
+  void end(Termination reason) {
+    Termination why = termination == null ? reason : termination;
+    if (!callersFailed) {
+      termination = why;
+      owner.ending(why); // from here on nothing new is accepted
+      notifier.failed(pending.end(), failures.ended(why), Failure.ENDED);
+      callersFailed = true;
+    }
+    owner.ended(why);
+  }
+}

@@ -1,0 +1,35 @@
+package io.registrar.internal.commit;
+
+import io.registrar.internal.AbstractSnapshot;
+import io.registrar.record.Registry;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.Header;
+import io.registrar.spi.StoredRecord;
+import java.util.Iterator;
+import java.util.Optional;
+
+/** A snapshot of a registry held in memory. */
+public final class InMemorySnapshot extends AbstractSnapshot {
+  private final Iterator<StoredRecord> records;
+
+  private volatile boolean closed;
+
+  public InMemorySnapshot(Registry registry, Header header) {
+    super(registry.version(), registry.epoch(), header);
+    this.records = registry.stored().iterator();
+  }
+
+  @Override
+  public Optional<StoredRecord> next() throws ClosedException {
+    if (closed) {
+      throw new ClosedException("the snapshot of version " + version() + " was closed");
+    }
+
+    return records.hasNext() ? Optional.of(records.next()) : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

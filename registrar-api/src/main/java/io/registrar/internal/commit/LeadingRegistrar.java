@@ -1,0 +1,252 @@
+package io.registrar.internal.commit;
+
+import io.registrar.Ages;
+import io.registrar.Outcome;
+import io.registrar.Principal;
+import io.registrar.RegistrarException;
+import io.registrar.RegistrarObserver.Failure;
+import io.registrar.RegistrarOptions;
+import io.registrar.Termination;
+import io.registrar.UpgradeStatus;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.outcome.Callbacks;
+import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.recovery.FormatUpgrader;
+import io.registrar.internal.recovery.Recovered;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.ClockReader;
+import io.registrar.internal.time.TwoClocks;
+import io.registrar.internal.witness.WitnessUpdater;
+import io.registrar.record.RecordType;
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.WatchLoop;
+import io.registrar.watch.internal.WatchedRecords;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** What stands behind a {@code Registrar}, whose methods document these. Thread-safe. */
+public final class LeadingRegistrar {
+  private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
+  private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
+
+  private final Setup setup;
+  private final RegistrarOptions options;
+  private final Storage storage;
+  private final Failures failures;
+  private final FormatUpgrader formats;
+  private final SubmissionQueue queue;
+  private final Waiting waiting;
+  private final Thread writer;
+  private final CommittedState state;
+  private final PendingOperations pending;
+  private final CommitLoop loop;
+  private final WitnessUpdater witness;
+  private final Ages ages;
+  private final RegistrarStatus status;
+
+  private volatile boolean closing;
+
+  /**
+   * @param clockTrusted whether the options' clock alone decides expiry
+   */
+  public LeadingRegistrar(
+      Recovered recovered, Storage storage, Setup setup, boolean clockTrusted, Failures failures) {
+    this.setup = setup;
+    this.options = setup.options();
+    this.storage = storage;
+    this.failures = failures;
+    formats = recovered.formats();
+    witness = recovered.witness();
+    status = new RegistrarStatus(recovered.registry(), witness, setup.latest());
+    waiting = status.waiting;
+    queue = new SubmissionQueue(options.queueCapacity());
+    ClockLags lags = ClockLags.of(registry().records(), save -> apply(save, Principal.MASTER));
+    TwoClocks clocks = new TwoClocks(options.clock(), System::nanoTime, lags);
+    ages = clockTrusted ? Ages.by(options.clock()) : clocks;
+    state = new CommittedState(recovered, storage, options, ages);
+    pending = new PendingOperations(queue, options.queueCapacity());
+    var session =
+        new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
+    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer());
+    var committer = new Committer(state, session, pending, notifier, status, failures);
+    loop = new CommitLoop(committer, session, pending, options.clock(), waiting.writerLock());
+    writer = Daemons.start("registrar-writer", loop);
+    status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
+    if (ages == clocks) {
+      ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
+      status.terminated.thenRun(reader::end);
+      status.timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
+    Submission.OfOperation<R> submission =
+        new Submission.OfOperation<>(operation, principal, waiting);
+    waiting.callbacks().mayAwait(submission.promise());
+    submit(submission);
+    return submission.promise();
+  }
+
+  public <R> Outcome<R> applyAndWait(DraftOperation<R> operation, Principal principal)
+      throws RegistrarException, InterruptedException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedException("interrupted before the operation was submitted");
+    }
+    waiting.requirePossible();
+    Submission.OfOperation<R> submission =
+        new Submission.OfOperation<>(operation, principal, waiting);
+    if (closing || !loop.tryCommitOnCallerThread(submission)) {
+      submit(submission);
+    }
+    return await(submission.promise());
+  }
+
+  /** Waits for an outcome, and throws its failure unwrapped. */
+  public static <T> T await(CompletableFuture<T> outcome)
+      throws RegistrarException, InterruptedException {
+    try {
+      return outcome.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RegistrarException cause) {
+        throw cause;
+      }
+      if (e.getCause() instanceof RuntimeException fault) {
+        throw fault;
+      }
+      throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  public Registry registry() {
+    return status.registry();
+  }
+
+  public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
+    return WatchLoop.start(status.latest, () -> {}, WatchedRecords.of(type), listener);
+  }
+
+  public Snapshot snapshot() {
+    Registry now = registry();
+    return new InMemorySnapshot(now, state.headerFor(now));
+  }
+
+  public RegistrarOptions options() {
+    return options;
+  }
+
+  public Ages ages() {
+    return ages;
+  }
+
+  public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
+    waiting.requirePossible();
+    Submission.OfConfirmation confirmation = new Submission.OfConfirmation(waiting);
+    submit(confirmation);
+    try {
+      confirmation.promise().getWithoutSpinning(timeout.toNanos());
+    } catch (TimeoutException e) {
+      throw failures.unreachable("leadership could not be confirmed within " + timeout, e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RegistrarException cause) {
+        throw cause;
+      }
+      throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  public UpgradeStatus upgradeStatus() {
+    return new UpgradeStatus(
+        state.level(), setup.newestLevel(), storage.olderMembers(), formats.waitsFor());
+  }
+
+  public Outcome<UpgradeStatus> finishUpgrade(Principal principal, Duration timeout)
+      throws RegistrarException, InterruptedException {
+    Outcome<Integer> raised =
+        applyAndWait(
+            edit -> formats.raiseLevel(edit, state.level(), setup.newestLevel()), principal);
+    if (raised instanceof Outcome.Refused<Integer> refused) {
+      return new Outcome.Refused<>(refused.cause(), refused.reason());
+    }
+    formats.follow(state.level(), timeout);
+    return raised instanceof Outcome.Applied<Integer> applied
+        ? new Outcome.Applied<>(upgradeStatus(), applied.version())
+        : new Outcome.Unchanged<>(upgradeStatus(), registry().version());
+  }
+
+  public CompletableFuture<Termination> terminated() {
+    return status.terminated.copy();
+  }
+
+  public int queued() {
+    return queue.size() + pending.leftOver();
+  }
+
+  public void close() {
+    waiting.requirePossible();
+    closing = true;
+    queue.close();
+    boolean interrupted = false;
+    while (true) {
+      try {
+        status.ended.await();
+        writer.join(SESSION_CLOSES_WITHIN_MILLIS);
+        witness.awaitEnd(WITNESS_ENDS_WITHIN_MILLIS);
+        break;
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  public Callbacks callbacks() {
+    return waiting.callbacks();
+  }
+
+  public void requireMayMove() {
+    waiting.requirePossible();
+    waiting.callbacks().requireOutside("a move");
+  }
+
+  public boolean isDurable() {
+    return storage.capabilities().contains(Capability.DURABLE);
+  }
+
+  private void submit(Submission submission) {
+    Termination reason = status.termination();
+    if (reason != null || closing) {
+      refuse(submission, reason != null ? reason : SessionFailure.CLOSED);
+    } else if (!queue.offer(submission)) {
+      setup.observer().failed(Failure.BUSY, submission.operations());
+      submission
+          .promise()
+          .completeExceptionally(
+              failures.busy(
+                  "the registrar's queue is full with " + options.queueCapacity() + " operations"));
+    } else {
+      reason = status.termination();
+      if (reason != null) { // terminated concurrently, possibly after its final drain
+        for (Submission late : queue.drain()) {
+          refuse(late, reason);
+        }
+      }
+    }
+  }
+
+  private void refuse(Submission submission, Termination reason) {
+    setup.observer().failed(Failure.ENDED, submission.operations());
+    submission.promise().completeExceptionally(failures.ended(reason));
+  }
+}

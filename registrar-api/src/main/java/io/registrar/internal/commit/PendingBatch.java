@@ -1,0 +1,256 @@
+package io.registrar.internal.commit;
+
+import io.registrar.Refusal;
+import io.registrar.internal.audit.AuditRing;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.edit.SoleOperation;
+import io.registrar.record.Agent;
+import io.registrar.record.Records;
+import io.registrar.spi.Batch;
+import io.registrar.spi.BatchSize;
+import io.registrar.spi.Header;
+import io.registrar.spi.Limits;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Operations gathered for one commit, each decided on the state that the ones before it leave.
+ *
+ * <p>Invariants: 1. {@code records} is the base with exactly the changes of the operations taken;
+ * 2. {@code values} has every key on which it differs from the base, with the bytes of its value,
+ * if it has one; 3. the batch that {@link #build} gives is within the limits; 4. a {@link
+ * SoleOperation} is alone in its batch, whose base is committed.
+ */
+final class PendingBatch {
+  // What a decision adds to an agent's record, and to its commit: audit entries and removals.
+  private static final int ROOM_IN_VALUE = 256;
+  private static final int ROOM_IN_BATCH = 64 * 1024;
+
+  private final Limits limits;
+  private final BatchSize usual;
+  private AuditRing ring;
+  private final List<Submission.OfOperation<?>> taken = new ArrayList<>();
+  private final Map<RecordKey, Optional<byte[]>> values = new LinkedHashMap<>();
+  private Records records;
+  private long countedBytes;
+  private long decidingNanos;
+  private int unchanged;
+  private int refused;
+  private int level;
+  private @Nullable MoveCommit moveCommit;
+  private boolean ahead;
+  private boolean closed;
+
+  PendingBatch(Records base, AuditRing ring, Limits limits, BatchSize usual) {
+    this.limits = limits;
+    this.usual = usual;
+    this.ring = ring;
+    this.records = base;
+  }
+
+  /** An empty batch on top of this one, which is valid only if this one is committed. */
+  PendingBatch following() {
+    PendingBatch next = new PendingBatch(records, ring, limits, usual);
+    next.ahead = true;
+    return next;
+  }
+
+  /** Whether an operation was added to this batch. */
+  enum Fit {
+    TAKEN,
+    /** It goes into a later batch: it would make this one too large, or cannot share it. */
+    FULL
+  }
+
+  /** Decides an operation on the state so far, and takes it into the batch if it fits. */
+  Fit offer(Submission.OfOperation<?> submission, Instant now) {
+    if (closed || (submission.isSole() && (ahead || !taken.isEmpty()))) {
+      return Fit.FULL;
+    }
+    closed = submission.isSole();
+    long start = System.nanoTime();
+    Fit fit = decide(submission, now);
+    decidingNanos += System.nanoTime() - start;
+    return fit;
+  }
+
+  private Fit decide(Submission.OfOperation<?> submission, Instant now) {
+    Draft edit = new Draft(records, submission.principal(), now, ring.ages());
+    Submission.Decision decision = submission.decide(edit);
+    if (decision != Submission.Decision.WRITE) {
+      taken.add(submission);
+      unchanged += decision == Submission.Decision.UNCHANGED ? 1 : 0;
+      refused += decision == Submission.Decision.REFUSED ? 1 : 0;
+      return Fit.TAKEN;
+    }
+    return take(submission, edit, edit.decided().size());
+  }
+
+  /**
+   * @param paced how many new decisions pruning is to keep up with
+   */
+  private Fit take(Submission.OfOperation<?> submission, Draft edit, int paced) {
+    AuditRing.Added audited;
+    try {
+      audited = ring.with(edit, paced);
+    } catch (RuntimeException fault) {
+      // Its audit notes cannot be stored. Only this operation fails.
+      submission.fault(fault);
+      taken.add(submission);
+      refused++;
+      return Fit.TAKEN;
+    }
+    Map<RecordKey, Optional<byte[]>> valuesNow = new LinkedHashMap<>();
+    Optional<String> tooLarge = collect(edit.changed(), audited, valuesNow);
+    long bytesNow = countedBytes;
+    int newKeys = 0;
+    for (Map.Entry<RecordKey, Optional<byte[]>> changed : valuesNow.entrySet()) {
+      Optional<byte[]> before = values.get(changed.getKey());
+      bytesNow += countedBytes(changed.getKey(), changed.getValue());
+      if (before == null) {
+        newKeys++;
+      } else {
+        bytesNow -= countedBytes(changed.getKey(), before);
+      }
+    }
+    int keysNow = values.size() + newKeys;
+    boolean allowed = bytesNow <= limits.maxBatchBytes() && keysNow <= limits.maxBatchKeys();
+    boolean usualNow = bytesNow <= usual.bytes() && keysNow <= usual.keys();
+    if (tooLarge.isEmpty() && !values.isEmpty() && !(allowed && usualNow)) {
+      return Fit.FULL;
+    }
+    if (tooLarge.isEmpty() && !allowed) {
+      if (paced > 0) { // faster pruning must not get an operation refused
+        return take(submission, edit, 0);
+      }
+      tooLarge = Optional.of(describe(bytesNow, keysNow));
+    }
+    taken.add(submission);
+    if (tooLarge.isPresent()) {
+      submission.refuse(Refusal.Cause.LIMIT, tooLarge.get());
+      refused++;
+      return Fit.TAKEN;
+    }
+    ring = audited.ring();
+    records = audited.records();
+    values.putAll(valuesNow);
+    level = Math.max(level, edit.level());
+    moveCommit = edit.moveCommit();
+    countedBytes = bytesNow;
+    return Fit.TAKEN;
+  }
+
+  private Optional<String> collect(
+      Set<RecordKey> edited, AuditRing.Added audited, Map<RecordKey, Optional<byte[]>> into) {
+    long agentBytes =
+        Math.min(limits.maxValueBytes() - ROOM_IN_VALUE, limits.maxBatchBytes() - ROOM_IN_BATCH);
+    for (Set<RecordKey> keys : List.of(edited, audited.changed())) {
+      for (RecordKey key : keys) {
+        Optional<StoredRecord> stored = audited.records().shared(key);
+        Optional<byte[]> value = stored.map(StoredRecord::value);
+        int size = value.isPresent() ? value.get().length : 0;
+        boolean crowded = size > agentBytes && isNewDescription(key, audited.records());
+        if (crowded || size > limits.maxValueBytes()) {
+          return Optional.of(
+              "the record "
+                  + key
+                  + " would take "
+                  + size
+                  + " bytes, and the storage's limit maxValueBytes is "
+                  + limits.maxValueBytes()
+                  + (crowded ? ", of which an agent may fill " + agentBytes : ""));
+        }
+        into.put(stored.map(StoredRecord::key).orElse(key), value);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isNewDescription(RecordKey key, Records after) {
+    Function<Records, ?> info = in -> in.get(Agent.TYPE, key.id()).map(Agent::info);
+    return key.kind().equals(Agent.TYPE.kind()) && !info.apply(after).equals(info.apply(records));
+  }
+
+  private static long countedBytes(RecordKey key, Optional<byte[]> value) {
+    return StoredRecord.countedBytes(key) + value.map(bytes -> bytes.length).orElse(0);
+  }
+
+  private String describe(long bytes, int keys) {
+    return bytes > limits.maxBatchBytes()
+        ? "the operation would write "
+            + bytes
+            + " bytes at once, and the storage's limit maxBatchBytes is "
+            + limits.maxBatchBytes()
+        : "the operation would write "
+            + keys
+            + " records at once, and the storage's limit maxBatchKeys is "
+            + limits.maxBatchKeys();
+  }
+
+  /** The operations of this batch, in their order. */
+  List<Submission.OfOperation<?>> taken() {
+    return taken;
+  }
+
+  /** The state after the batch. */
+  Records records() {
+    return records;
+  }
+
+  /** The history after the batch. */
+  AuditRing ring() {
+    return ring;
+  }
+
+  /** How long its operations took to decide. */
+  long decidingNanos() {
+    return decidingNanos;
+  }
+
+  /** How many operations in it change nothing. */
+  int unchanged() {
+    return unchanged;
+  }
+
+  /** How many operations in it are refused. */
+  int refused() {
+    return refused;
+  }
+
+  /** The feature level that it raises the registry to; 0 if it raises none. */
+  int level() {
+    return level;
+  }
+
+  /** The move that this batch commits, if any. No commit may follow it. */
+  @Nullable MoveCommit moveCommit() {
+    return moveCommit;
+  }
+
+  int keys() {
+    return values.size();
+  }
+
+  long countedBytes() {
+    return countedBytes;
+  }
+
+  /** What to commit, if there is something to write. Its arrays must not be changed. */
+  Batch build(Header header) {
+    Batch.Builder batch = Batch.of(header);
+    values.forEach(
+        (key, value) ->
+            value.ifPresentOrElse(bytes -> batch.put(key, bytes), () -> batch.delete(key)));
+    return batch.build();
+  }
+}

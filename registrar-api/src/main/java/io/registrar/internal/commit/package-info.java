@@ -1,0 +1,2 @@
+/** Decides operations in batches and commits them; begin at {@code LeadingRegistrar}. */
+package io.registrar.internal.commit;

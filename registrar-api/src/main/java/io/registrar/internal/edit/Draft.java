@@ -1,0 +1,191 @@
+package io.registrar.internal.edit;
+
+import io.registrar.Ages;
+import io.registrar.Principal;
+import io.registrar.Refusal;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.record.SetAside;
+import io.registrar.spi.RecordKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One run of an operation: the records as it has left them, and its notes for the history. */
+public final class Draft {
+  private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
+
+  private final Principal principal;
+  private final Ages ages;
+  private final Instant now;
+  private final Set<RecordKey> changed = new LinkedHashSet<>();
+  private final List<AuditNote> notes = new ArrayList<>();
+  private final List<AuditNote> decided = new ArrayList<>();
+  private Records records;
+  private boolean forceAudit;
+  private volatile boolean ended;
+  private int level;
+  private @Nullable MoveCommit moveCommit;
+
+  /** An audit entry that has no sequence number yet. */
+  public record AuditNote(String action, String kind, List<String> subjects, String detail) {}
+
+  public Draft(Records records, Principal principal, Instant local, Ages ages) {
+    this.records = records;
+    this.principal = principal;
+    this.ages = ages;
+    this.now = ages.corrected(local);
+  }
+
+  public Principal principal() {
+    return principal;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  public Instant corrected(Instant local) {
+    if (local.isAfter(now)) {
+      return local;
+    }
+    Instant corrected = ages.corrected(local);
+    return corrected.isAfter(now) ? now : corrected;
+  }
+
+  public <V> void put(RecordType<V> type, V value) throws Refusal {
+    requireRunning();
+    try {
+      Records with = records.with(type, value);
+      if (with != records) {
+        records = with;
+        changed.add(type.keyOf(value));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(
+          Refusal.Cause.INVALID, "the " + type + " cannot be stored: " + e.getMessage());
+    }
+  }
+
+  public void remove(RecordType<?> type, String id) throws Refusal {
+    requireRunning();
+    try {
+      RecordKey key = type.key(id);
+      Records without = records.without(key);
+      if (without != records) {
+        records = without;
+        changed.add(key);
+      }
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
+    }
+  }
+
+  public <V> void takeBack(RecordType<V> type, String id) throws Refusal {
+    requireRunning();
+    try {
+      RecordKey aside = new RecordKey(SetAside.KIND, id);
+      byte[] value =
+          records
+              .bytes(aside)
+              .filter(kept -> id.startsWith(type.kind() + "/"))
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException("no record of this type and id was set aside"));
+      RecordKey place = type.keyOf(type.codec().decode(value));
+      if (records.bytes(place).isPresent()) {
+        throw new IllegalArgumentException("there is a record " + place + " already");
+      }
+      records = records.withMoved(aside, place);
+      changed.add(aside);
+      changed.add(place);
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(
+          Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + e.getMessage());
+    }
+  }
+
+  public void audit(String action, RecordType<?> type, Collection<String> ids, String detail) {
+    requireRunning();
+    List<String> subjects = new ArrayList<>();
+    int length = 0;
+    for (String id : ids) {
+      if (length > 0 && length + id.length() > MAX_SUBJECTS_LENGTH) {
+        notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
+        subjects.clear();
+        length = 0;
+      }
+      subjects.add(id);
+      length += id.length();
+    }
+    if (!subjects.isEmpty()) {
+      notes.add(new AuditNote(action, type.kind(), List.copyOf(subjects), detail));
+    }
+  }
+
+  public void keepNotes() {
+    forceAudit = !notes.isEmpty();
+  }
+
+  public void decisions(String action, RecordType<?> type, Collection<String> ids, String detail) {
+    int before = notes.size();
+    audit(action, type, ids, detail);
+    decided.addAll(notes.subList(before, notes.size()));
+  }
+
+  public void end() {
+    ended = true;
+  }
+
+  private void requireRunning() {
+    if (ended) {
+      throw new IllegalStateException("this edit's operation has returned; apply a new operation");
+    }
+  }
+
+  /** The audit notes that are decisions. */
+  public List<AuditNote> decided() {
+    return decided;
+  }
+
+  /** Raises the registry's feature level in this operation's commit. */
+  public void raiseLevel(int wanted) {
+    level = wanted;
+  }
+
+  /** Makes this operation's commit the final one in the current storage. */
+  public void commitMove(MoveCommit where) {
+    moveCommit = where;
+    changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
+  }
+
+  public @Nullable MoveCommit moveCommit() {
+    return moveCommit;
+  }
+
+  /** The level to raise the registry to; 0 if it is to stay where it is. */
+  public int level() {
+    return level;
+  }
+
+  public boolean isChanged() {
+    return !changed.isEmpty() || forceAudit || level > 0;
+  }
+
+  public Set<RecordKey> changed() {
+    return changed;
+  }
+
+  public Records records() {
+    return records;
+  }
+
+  public List<AuditNote> notes() {
+    return notes;
+  }
+}

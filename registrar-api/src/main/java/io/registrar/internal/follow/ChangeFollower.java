@@ -1,0 +1,161 @@
+package io.registrar.internal.follow;
+
+import io.registrar.RegistryState;
+import io.registrar.internal.header.HeaderLineage;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.recovery.RegistryValidation;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.record.Records;
+import io.registrar.record.RecordsFollower;
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.ChangeEvent;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.MergedChanges;
+import io.registrar.spi.SharedArrays;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.watch.internal.LatestRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies a storage's change feed to a warm copy, and verifies each step by the digest. */
+final class ChangeFollower {
+  static final long PAUSE_MILLIS = 200;
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
+
+  private final Storage storage;
+  private final Setup setup;
+  private final WarmCopy copy;
+  private final LatestRegistry latest;
+  private final RecordsFollower records;
+  private volatile @Nullable ChangeFeed open;
+
+  // Confined to the thread that follows.
+  private ChangeEvent.@Nullable Committed unrecorded;
+  private long recordedAt = System.nanoTime() - PERIOD.toNanos();
+
+  /** Why a copy cannot be continued. */
+  enum Break {
+    TOO_OLD("the storage cannot tell what has changed since this master's copy"),
+    MISMATCH("this master's copy did not match the registry's digest after a change");
+
+    final String explanation;
+
+    Break(String explanation) {
+      this.explanation = explanation;
+    }
+  }
+
+  ChangeFollower(Storage storage, Setup setup, WarmCopy copy) {
+    this.storage = storage;
+    this.setup = setup;
+    this.copy = copy;
+    this.latest = setup.latest();
+    this.records = new RecordsFollower(setup.options().types());
+  }
+
+  /** Whether the feed merges commits. Such a storage may be unable to serve it for a long time. */
+  boolean merges() {
+    return storage instanceof MergedChanges && !storage.capabilities().contains(Capability.CHANGES);
+  }
+
+  /** Follows until the copy cannot be continued, or is closed. */
+  Break follow(Registry from)
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    Registry now = from;
+    copy.keep(now);
+    try (ChangeFeed feed = feedAfter(now.version())) {
+      open = feed; // either a concurrent close sees the feed, or this thread sees the close
+      while (!copy.isClosed()) {
+        ChangeEvent event = next(feed).orElse(null);
+        if (event instanceof ChangeEvent.StartFromSnapshot) {
+          break;
+        }
+        if (event instanceof ChangeEvent.Committed commit) {
+          RegistryHeader header = activeHeader(commit);
+          Records after = records.after(now.records(), commit.batch());
+          if (!header.describes(after)) {
+            return Break.MISMATCH;
+          }
+          now = new Registry(commit.version(), commit.epoch(), after);
+          latest.advance(now, new HeaderLineage(header));
+          copy.keep(now);
+          unrecorded = commit;
+        }
+        recordIfDue();
+      }
+    }
+    return Break.TOO_OLD;
+  }
+
+  /** Whether the feed has the latest commit. It has not while an older release leads. */
+  boolean isFeedKept() throws StorageException, InterruptedException {
+    long version = StoredRegistry.head(storage, setup.options().fetchTimeout()).version();
+    if (version == 0) {
+      return true;
+    }
+    try (ChangeFeed feed = feedAfter(version - 1)) {
+      return next(feed).orElse(null) instanceof ChangeEvent.Committed;
+    }
+  }
+
+  /** Records the latest commit in the witness, once a period at most. */
+  private synchronized void recordIfDue() throws UnfitRegistryException {
+    ChangeEvent.Committed last = unrecorded;
+    if (last != null && !copy.isClosed() && System.nanoTime() - recordedAt >= PERIOD.toNanos()) {
+      unrecorded = null;
+      RegistryValidation.of(storage, setup)
+          .saw(new HeadLookup.Head(last.version(), last.epoch(), last.batch().header()));
+      recordedAt = System.nanoTime();
+    }
+  }
+
+  /**
+   * Call it after closing the copy. It waits for the witness, so the work directory is then free.
+   */
+  synchronized void close() {
+    ChangeFeed feed = open;
+    if (feed != null) {
+      feed.close();
+    }
+  }
+
+  private ChangeFeed feedAfter(long version) throws StorageException {
+    return merges() ? ((MergedChanges) storage).mergedChanges(version) : storage.changes(version);
+  }
+
+  /**
+   * A move's final commit must be noticed here. Its leader is terminating, and if that costs the
+   * source its quorum, the header can no longer be read from the storage.
+   */
+  private RegistryHeader activeHeader(ChangeEvent.Committed commit) throws UnfitRegistryException {
+    RegistryHeader header = RegistryHeader.read(commit.batch().header());
+    if (header.state() != RegistryState.ACTIVE || header.level() > setup.newestLevel()) {
+      RegistryValidation.of(storage, setup)
+          .check(commit.batch().header(), commit.epoch(), commit.version());
+    }
+    return header;
+  }
+
+  /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
+  private Optional<ChangeEvent> next(ChangeFeed feed)
+      throws StorageException, InterruptedException {
+    try {
+      return Optional.of(SharedArrays.next(feed, PERIOD));
+    } catch (UnavailableException e) {
+      LOG.debug("the change feed is temporarily unavailable", e);
+      copy.pause(PAUSE_MILLIS);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.registrar.internal.follow;
+
+import io.registrar.RegistrarObserver;
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MergedChanges;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
+import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.WatchLoop;
+import io.registrar.watch.internal.WatchedRecords;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns what this master holds: its copy of the records, how old that is, and, while it stands by,
+ * its witness. It outlives terms and the reopening of the storage. Thread-safe.
+ *
+ * <p>A leader's commits advance the copy. On a standby, a {@link Follower} does so if the storage
+ * has a feed, and a {@link HeadWatch} confirms the age and the witness each second. A copy that is
+ * too old all the same is read again, but only when somebody asks for it.
+ */
+public final class LocalCopy {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalCopy.class);
+
+  /** How far beyond its maximum age a copy may be while a confirmation is under way. */
+  private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(3);
+
+  private final LatestRegistry latest = new LatestRegistry();
+  private final Duration maxAge;
+  private final CachedValue<Long> versionRead;
+  private volatile Optional<Source> source = Optional.empty();
+  private volatile Optional<Follower> follower = Optional.empty();
+  private volatile Optional<HeadWatch> watch = Optional.empty();
+  private volatile boolean standsBy;
+
+  private record Source(Storage storage, Setup setup) {
+    VerifyingReader reader() {
+      return new VerifyingReader(storage, setup);
+    }
+  }
+
+  public LocalCopy(Duration maxAge) {
+    this.maxAge = maxAge;
+    this.versionRead = new CachedValue<>(this::read, maxAge);
+  }
+
+  /** With the result, whatever is read or committed becomes this copy. */
+  public Setup setup(RegistrarOptions options, RegistrarObserver observer) {
+    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer);
+  }
+
+  /** Makes this storage the source of the copy. */
+  public void attach(Storage storage, Setup setup) {
+    source = Optional.of(new Source(storage, setup));
+  }
+
+  /**
+   * Keeps the copy and the witness current until the next takeover. Idempotent.
+   *
+   * @param eachSecond more for the thread that watches the header
+   */
+  public synchronized void standBy(Runnable eachSecond) {
+    Source from = source.orElse(null);
+    if (from == null) {
+      return;
+    }
+    Storage storage = from.storage();
+    boolean feeds =
+        storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
+    boolean watched =
+        feeds || storage instanceof MembershipAdmin || from.setup().options().witness().isPresent();
+    if (watched && watch.filter(HeadWatch::isRunning).isEmpty()) {
+      watch = Optional.of(HeadWatch.start(from.reader(), eachSecond));
+    }
+    if (feeds && follower.isEmpty()) {
+      follower = Optional.of(Follower.start(storage, from.setup(), Optional.empty()));
+    }
+    standsBy = true;
+  }
+
+  /** Ends the standby. The caller recovers with the follower, if there is one, and closes it. */
+  public synchronized Optional<Follower> takeOver() {
+    standsBy = false;
+    watch.ifPresent(HeadWatch::stop);
+    Optional<Follower> last = follower;
+    follower = Optional.empty();
+    return last;
+  }
+
+  /** Leaves the storage, and runs its closing. The witness is not written after this returns. */
+  public void detach(Runnable closeStorage) {
+    Optional<HeadWatch> last;
+    Optional<Follower> followed;
+    synchronized (this) {
+      source = Optional.empty();
+      followed = takeOver();
+      last = watch;
+      watch = Optional.empty();
+    }
+    followed.ifPresent(Follower::close);
+    closeStorage.run();
+    last.ifPresent(HeadWatch::awaitEnd);
+  }
+
+  /** The copy, however old. Does not block. */
+  public Optional<State> last() {
+    return latest.state();
+  }
+
+  /**
+   * The copy, read again if it is too old; the old one if that fails.
+   *
+   * @throws UnavailableException if there is none
+   */
+  public State get() throws UnavailableException {
+    try {
+      if (isOlderThan(maxAge)) {
+        versionRead.get();
+      }
+      return last().orElseThrow();
+    } catch (UnavailableException e) {
+      LOG.debug("cannot refresh the copy", e); // callers see its age
+      return last().orElseThrow(() -> e);
+    }
+  }
+
+  /** Has a standby's copy read again if it is too old, and waits for that at most this long. */
+  public void refresh(Duration wait) {
+    if (standsBy && isOlderThan(maxAge)) {
+      versionRead.refreshInBackground(wait);
+    }
+  }
+
+  /** Why a standby with this copy is not in order; empty if it is. Does not block. */
+  public String trouble() {
+    // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
+    boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
+    refresh(Duration.ZERO);
+    if (last().isEmpty()) {
+      return "it has no copy of the records yet";
+    }
+    boolean stale = !readable && isOlderThan(maxAge.plus(CONFIRMED_WITHIN));
+    return stale ? "it has no current copy of the records" : "";
+  }
+
+  /** Why this master, if elected, would refuse the registry; empty if it would not. */
+  public String refusal() {
+    return watch.map(HeadWatch::refusal).orElse("");
+  }
+
+  /**
+   * @throws UnfitRegistryException if the registry is known to have moved; it names the target
+   */
+  public void requireStillHere() throws UnfitRegistryException {
+    Optional<Follower> followed = follower;
+    if (followed.isPresent()) {
+      followed.get().requireStillHere();
+    }
+    Optional<HeadWatch> watched = watch;
+    if (watched.isPresent()) {
+      watched.get().requireStillHere();
+    }
+  }
+
+  /** Waits for a followed copy, and briefly for any {@link #refusal}; false if none has come. */
+  public boolean await(Duration timeout) throws InterruptedException {
+    Optional<HeadWatch> watched = watch;
+    if (watched.isPresent()) {
+      watched.get().awaitReading();
+    }
+    Optional<Follower> followed = follower;
+    return followed.isEmpty() || followed.get().awaitCopy(timeout);
+  }
+
+  public <V> Watch watch(WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
+    return WatchLoop.start(latest, () -> refresh(Duration.ZERO), selection, listener);
+  }
+
+  /** Lets each watch end. */
+  public void close() {
+    latest.close();
+  }
+
+  private boolean isOlderThan(Duration age) {
+    return last().filter(copy -> copy.age().compareTo(age) < 0).isEmpty();
+  }
+
+  /** What it reads arrives in {@link #latest}. */
+  private Long read() throws StorageException, UnfitRegistryException {
+    Source from = source.orElseThrow(() -> new UnavailableException("the storage is not open"));
+    Optional<Follower> followed = follower;
+    if (followed.isPresent()) {
+      return followed.get().read().version();
+    }
+    Optional<Registry> known = last().map(State::registry);
+    Duration timeout = from.setup().options().fetchTimeout();
+    return from.reader().read(timeout, at -> known.filter(it -> it.version() == at)).version();
+  }
+}

@@ -1,0 +1,45 @@
+package io.registrar.internal.header;
+
+import io.registrar.RegistryImport;
+import io.registrar.RegistryLoss;
+import io.registrar.spi.Floor;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The other registries that an operator has declared lost, and that this one replaces. Part of the
+ * header.
+ *
+ * @param by the registry that replaces them; a release that does not know this field hands it on to
+ *     copies, for which it does not hold
+ * @param losses the latest first
+ */
+public record AcceptedLosses(String by, List<RegistryLoss> losses) {
+  /** Keeps the header within its limit. */
+  private static final int KEPT = 8;
+
+  public AcceptedLosses with(RegistryLoss loss) {
+    return new AcceptedLosses(
+        by, Stream.concat(Stream.of(loss), losses.stream()).distinct().limit(KEPT).toList());
+  }
+
+  /** Whether what a master has seen is part of an accepted loss. */
+  boolean cover(RegistryLoss seen) {
+    return losses.stream()
+        .anyMatch(
+            loss -> isWithin(seen, loss.registry(), beyond(loss).epoch(), beyond(loss).version()));
+  }
+
+  /**
+   * A position beyond what any master can have seen of the lost commits. A rolled-back registry
+   * continues from there, so every witness is satisfied and no version is used twice.
+   */
+  public static Floor beyond(RegistryLoss loss) {
+    return new Floor(loss.epoch() + RegistryImport.AHEAD, loss.version() + RegistryImport.AHEAD);
+  }
+
+  /** Whether what was seen is of that registry, and no further than that position. */
+  static boolean isWithin(RegistryLoss seen, String id, long lastEpoch, long lastVersion) {
+    return seen.registry().equals(id) && seen.epoch() <= lastEpoch && seen.version() <= lastVersion;
+  }
+}

@@ -1,0 +1,363 @@
+package io.registrar.internal.header;
+
+import io.registrar.RegistryLoss;
+import io.registrar.RegistryOrigin;
+import io.registrar.RegistryState;
+import io.registrar.record.Digest;
+import io.registrar.record.JsonCodec;
+import io.registrar.record.Records;
+import io.registrar.spi.Header;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RecordKey;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metadata that the registrar stores as JSON in the storage's header and updates with each
+ * commit.
+ *
+ * @param registry the registry's id, generated randomly at creation
+ * @param format how the header and the records are laid out; another format cannot be read at all
+ * @param level the feature level: a program that does not know it must not lead
+ * @param state whether the registry may be led
+ * @param note more about the state, such as where the registry has moved to; may be empty
+ * @param records how many records there are
+ * @param digest the digest of all records
+ * @param locator a weighted digest that, with the digest, identifies an externally modified record
+ * @param origin where it was copied from; absent if it was created empty
+ * @param successor where it has moved to, if it has
+ * @param replaces the other registries whose loss was accepted here, if any
+ * @param takeovers the latest {@link Takeovers}, if any were recorded
+ * @param acceptances the latest losses that were accepted, of this registry or of others, if any
+ */
+public record RegistryHeader(
+    String registry,
+    int format,
+    int level,
+    RegistryState state,
+    String note,
+    long records,
+    Digest digest,
+    Digest locator,
+    @Nullable RegistryOrigin origin,
+    @Nullable RegistrySuccessor successor,
+    @Nullable AcceptedLosses replaces,
+    @Nullable String takeovers,
+    @Nullable List<Acceptance> acceptances) {
+  /** The format that this program writes, and the only one that it reads. */
+  public static final int FORMAT = 1;
+
+  /**
+   * The highest feature level that this program supports. It versions all stored data: any new
+   * format raises it, and is written only once the registry's level allows it.
+   */
+  public static final int NEWEST_LEVEL = 1;
+
+  /** A key that never exists. Deleting it makes a commit that changes only the header. */
+  public static final RecordKey NO_RECORD = new RecordKey("registrar-no-record", "none");
+
+  private static final JsonCodec<RegistryHeader> CODEC = JsonCodec.of(RegistryHeader.class);
+
+  /** The header of a new, empty registry at this level. */
+  public static RegistryHeader founding(int level) {
+    return new RegistryHeader(
+        UUID.randomUUID().toString(),
+        FORMAT,
+        level,
+        RegistryState.ACTIVE,
+        "",
+        0,
+        Digest.EMPTY,
+        Digest.EMPTY,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  /**
+   * @throws IllegalArgumentException if the bytes are not a valid header
+   */
+  public static RegistryHeader read(Header header) {
+    RegistryHeader read = CODEC.decode(header.bytes());
+    if (read.registry == null
+        || read.state == null
+        || read.digest == null
+        || read.locator == null) {
+      throw new IllegalArgumentException("it lacks the registry's id, state, digest or locator");
+    }
+    return read;
+  }
+
+  /**
+   * As {@link #read}, for a storage that an operator has named.
+   *
+   * @throws IncompatibleException if the storage is empty or was written by another program
+   */
+  public static RegistryHeader of(Header stored) throws IncompatibleException {
+    if (stored.isEmpty()) {
+      throw new IncompatibleException(
+          "there is no registry: nothing was ever written there; check the storage, its"
+              + " options, the registry's name and the work directory");
+    }
+    RegistryHeader header;
+    try {
+      header = read(stored);
+    } catch (IllegalArgumentException e) {
+      throw new IncompatibleException(
+          "the stored data is not a registry of this program: its header cannot be read ("
+              + e.getMessage()
+              + ")",
+          e);
+    }
+    if (header.format() != FORMAT) {
+      throw new IncompatibleException(
+          "the registry is of format "
+              + header.format()
+              + ", and this program reads format "
+              + FORMAT
+              + "; use the program that wrote it");
+    }
+    return header;
+  }
+
+  public void requireKnownLevel() throws IncompatibleException {
+    if (level > NEWEST_LEVEL) {
+      throw new IncompatibleException(
+          "the records are at feature level "
+              + level
+              + ", and this program knows levels up to "
+              + NEWEST_LEVEL
+              + "; use a newer program");
+    }
+  }
+
+  /** Describes a state other than active. */
+  public String inactivity() {
+    return "the registry is not active but "
+        + state
+        + (note == null || note.isEmpty() ? "" : " (" + note + ")");
+  }
+
+  /**
+   * Whether this registry, at this position, has all that a master has seen, or an operator has
+   * accepted that it does not.
+   *
+   * @param takeover the newest that the master saw, if it is known
+   */
+  public boolean covers(RegistryLoss seen, @Nullable String takeover, long epoch, long version) {
+    boolean reaches =
+        AcceptedLosses.isWithin(seen, registry, epoch, version)
+            || (origin != null
+                && succeeds(seen.registry())
+                && AcceptedLosses.isWithin(
+                    seen, origin.registry(), origin.epoch(), origin.version()));
+    return (reaches && history().contradicting(seen, takeover).isEmpty()) || accepted().cover(seen);
+  }
+
+  /** Whether the loss of this or another registry was accepted here. */
+  public boolean hasAccepted(RegistryLoss loss, long epoch, long version) {
+    return loss.registry().equals(registry)
+        ? epoch > AcceptedLosses.beyond(loss).epoch()
+            && version > AcceptedLosses.beyond(loss).version()
+        : accepted().cover(loss);
+  }
+
+  public Takeovers history() {
+    return Takeovers.of(takeovers);
+  }
+
+  /** A copy that records a takeover, in this epoch, of this version. */
+  public RegistryHeader takenOver(long epoch, long version) {
+    return with(replaces, history().with(epoch, version).toString(), acceptances);
+  }
+
+  /** Whether this registry was made to take the place of that one. */
+  public boolean succeeds(String id) {
+    return origin != null
+        && origin.role() != RegistryOrigin.Role.COPY
+        && origin.registry().equals(id);
+  }
+
+  /**
+   * A copy that accepts the loss. One of this registry itself also needs a higher version.
+   *
+   * @param version the storage's version so far
+   */
+  public RegistryHeader accepting(RegistryLoss loss, long version) {
+    boolean own = loss.registry().equals(registry);
+    long kept = own ? history().lastShared(loss, version) : 0;
+    List<Acceptance> all = new Acceptance(registry, loss, kept, false).after(ownAcceptances());
+    return own ? with(replaces, null, all) : with(accepted().with(loss), takeovers, all);
+  }
+
+  public List<Acceptance> ownAcceptances() {
+    return Acceptance.of(registry, acceptances);
+  }
+
+  /** A copy whose accepted losses are all in the history. */
+  public RegistryHeader withLossesNoted() {
+    List<Acceptance> all = ownAcceptances().stream().map(Acceptance::asNoted).toList();
+    return with(replaces, takeovers, all.isEmpty() ? null : all);
+  }
+
+  private RegistryHeader with(
+      @Nullable AcceptedLosses losses, @Nullable String latest, @Nullable List<Acceptance> all) {
+    return new RegistryHeader(
+        registry, format, level, state, note, records, digest, locator, origin, successor, losses,
+        latest, all);
+  }
+
+  private AcceptedLosses accepted() {
+    return replaces != null && registry.equals(replaces.by())
+        ? replaces
+        : new AcceptedLosses(registry, List.of());
+  }
+
+  /** Whether the records match this header's count and digest. */
+  public boolean describes(Records found) {
+    return records == found.size() && digest.equals(found.digest());
+  }
+
+  /** A copy with at least the given level. */
+  public RegistryHeader raisedTo(int wanted) {
+    return new RegistryHeader(
+        registry,
+        format,
+        Math.max(level, wanted),
+        state,
+        note,
+        records,
+        digest,
+        locator,
+        origin,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /** A copy that describes these records. */
+  public RegistryHeader describing(Records now) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        state,
+        note,
+        now.size(),
+        now.digest(),
+        now.locator(),
+        origin,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /** A copy with another state and no successor. */
+  public RegistryHeader as(RegistryState now, String why) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        now,
+        why,
+        records,
+        digest,
+        locator,
+        origin,
+        null,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /** A copy that marks the registry as moved. */
+  public RegistryHeader movedTo(RegistrySuccessor there, String why) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        RegistryState.MOVED,
+        why,
+        records,
+        digest,
+        locator,
+        origin,
+        there,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /** A copy with the given count and digest. */
+  public RegistryHeader describing(CountAndDigest countAndDigest) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        state,
+        note,
+        countAndDigest.records(),
+        countAndDigest.digest(),
+        locator,
+        origin,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /** The header of a still empty copy of this registry. */
+  public RegistryHeader copiedTo(String id, RegistryOrigin from) {
+    return new RegistryHeader(
+        id,
+        format,
+        level,
+        state,
+        note,
+        0,
+        Digest.EMPTY,
+        locator,
+        from,
+        null,
+        null,
+        takeovers,
+        null);
+  }
+
+  /** This header with another origin. */
+  public RegistryHeader from(RegistryOrigin now) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        state,
+        note,
+        records,
+        digest,
+        locator,
+        now,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  /**
+   * Returns the stored header if it has unknown fields from a later release, which subsequent
+   * headers must preserve; otherwise the empty header.
+   */
+  public static Header unknownFields(Header stored) {
+    boolean known = stored.isEmpty() || read(stored).write(Header.EMPTY).equals(stored);
+    return known ? Header.EMPTY : stored;
+  }
+
+  /** Encodes this header, preserving the unknown fields of {@code stored}. */
+  public Header write(Header stored) {
+    return Header.of(CODEC.encode(this, stored.isEmpty() ? null : stored.bytes()));
+  }
+}

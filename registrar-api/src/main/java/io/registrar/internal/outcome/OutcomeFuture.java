@@ -1,0 +1,188 @@
+package io.registrar.internal.outcome;
+
+import io.registrar.spi.Patience;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A future whose value is visible to {@code get} and {@code join} as soon as the writer sets it. It
+ * completes, and runs its dependent stages, later on the notification thread.
+ *
+ * <p>Callbacks thus never delay the writer, a blocked caller avoids two thread wake-ups, and a
+ * callback can wait for a value whose completion is queued behind it.
+ */
+public final class OutcomeFuture<T> extends CompletableFuture<T> {
+  /** How soon a waiting callback notices that the future was cancelled or completed by its user. */
+  private static final long RECHECK_NANOS = 10_000_000;
+
+  private final Waiting waiting;
+  private volatile @Nullable T early;
+  private volatile @Nullable Throwable failure;
+
+  // Guarded by this.
+  private boolean cancelled;
+  private boolean awaitedByCallback;
+
+  public OutcomeFuture(Waiting waiting) {
+    this.waiting = waiting;
+  }
+
+  /** Publishes the value, and wakes only a waiting callback; {@link #deliver} follows. */
+  public synchronized void settle(T value) {
+    if (!cancelled) {
+      early = value;
+    }
+    if (awaitedByCallback) {
+      notifyAll();
+    }
+  }
+
+  /** As {@link #settle}, for a failure. Other threads see it only after {@link #deliver}. */
+  public synchronized void settleExceptionally(Throwable why) {
+    failure = why;
+    if (awaitedByCallback) {
+      notifyAll();
+    }
+  }
+
+  boolean isSettled() {
+    return early != null || failure != null;
+  }
+
+  /** Completes the future as it was settled, which runs its callbacks. Idempotent. */
+  public void deliver() {
+    T value = early;
+    Throwable why = failure;
+    if (value != null) {
+      complete(value);
+    } else if (why != null) {
+      completeExceptionally(why);
+    }
+  }
+
+  /** Fails once the value is visible, as it does on any future that is done. */
+  @Override
+  public boolean cancel(boolean mayInterruptIfRunning) {
+    synchronized (this) {
+      if (early != null) {
+        return false;
+      }
+      cancelled = true;
+    }
+    return super.cancel(mayInterruptIfRunning); // runs dependent stages, so outside the monitor
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    T value = isAwaitedInCallback() ? awaitSettled(Long.MAX_VALUE) : awaitEarlyValue();
+    return value != null ? value : super.get();
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    long nanos = unit.toNanos(timeout);
+    if (isAwaitedInCallback()) {
+      return getWithoutSpinning(nanos);
+    }
+    T value = nanos > Patience.MOST_NANOS ? awaitEarlyValue() : earlyValue();
+    return value != null ? value : super.get(timeout, unit);
+  }
+
+  /** For a result whose delay is unrelated to that of commits. */
+  public T getWithoutSpinning(long nanos)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (!waiting.callbacks().isInside()) {
+      return super.get(nanos, TimeUnit.NANOSECONDS);
+    }
+    T value = awaitSettled(nanos);
+    return value != null ? value : super.get(0, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
+  public T getNow(T absent) {
+    T value = earlyValue();
+    return value != null ? value : super.getNow(absent);
+  }
+
+  @Override
+  public T join() {
+    T value = isAwaitedInCallback() ? awaitSettledUninterruptibly() : awaitEarlyValue();
+    return value != null ? value : super.join();
+  }
+
+  @Override
+  public boolean isDone() {
+    return early != null || super.isDone();
+  }
+
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    return new OutcomeStage<>(this);
+  }
+
+  /** The current thread is about to wait for a stage that depends on this future. */
+  void beforeWaitForStage() {
+    if (!isDone()) {
+      waiting.requirePossible();
+    }
+    waiting.callbacks().mayAwait(this);
+  }
+
+  private boolean isAwaitedInCallback() {
+    if (!isDone()) {
+      waiting.requirePossible();
+    }
+    return waiting.callbacks().isInside();
+  }
+
+  /** Returns the early value; null if the future is complete by now, or the time is up. */
+  private @Nullable T awaitSettled(long nanos) throws InterruptedException {
+    long start = System.nanoTime();
+    synchronized (this) {
+      awaitedByCallback = true;
+      long left = nanos;
+      while (left > 0 && !isSettled() && !super.isDone()) {
+        TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK_NANOS));
+        left = nanos - (System.nanoTime() - start);
+      }
+    }
+    if (failure != null) {
+      deliver();
+    }
+    return earlyValue();
+  }
+
+  private @Nullable T awaitSettledUninterruptibly() {
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          return awaitSettled(Long.MAX_VALUE);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private @Nullable T awaitEarlyValue() {
+    if (super.isDone()) {
+      return null;
+    }
+    waiting.patience().await(() -> isDone() || Thread.currentThread().isInterrupted());
+    return Thread.currentThread().isInterrupted() ? null : earlyValue();
+  }
+
+  /** The early value; null once the future is complete, as it may have been cancelled first. */
+  private @Nullable T earlyValue() {
+    return super.isDone() ? null : early;
+  }
+}

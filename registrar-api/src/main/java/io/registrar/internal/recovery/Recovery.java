@@ -1,0 +1,208 @@
+package io.registrar.internal.recovery;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
+import io.registrar.internal.HangGuard;
+import io.registrar.internal.header.HeaderLineage;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.WitnessUpdater;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.Records;
+import io.registrar.record.Registry;
+import io.registrar.record.SetAside;
+import io.registrar.spi.Batch;
+import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.DurationText;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Header;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.SharedArrays;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import io.registrar.watch.internal.LatestRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes over a registry: validates the header before fencing, acquires a session, reads and
+ * verifies every record, and commits the new leader's identity. Each error states what was found
+ * and what to do.
+ *
+ * <p>The caller may hold a lease, so every call to the storage or the witness is watched: if one
+ * hangs, recovery fails and another master can lead.
+ */
+public final class Recovery {
+  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+
+  private final Storage storage;
+  private final RegistrarOptions options;
+  private final Setup setup;
+  private final KnownRecords warm;
+  private final HangGuard<UnfitRegistryException> guard = new HangGuard<>();
+
+  private Recovery(Storage storage, Setup setup, KnownRecords warm) {
+    this.storage = storage;
+    this.options = setup.options();
+    this.setup = setup;
+    this.warm = warm;
+  }
+
+  /**
+   * @param start makes a registrar of the result
+   * @param release closes one that was made after this call had given up
+   * @throws UnfitRegistryException if the registry may not or cannot be led; no session is left
+   *     open
+   */
+  public static <T> T run(
+      Storage storage,
+      Setup setup,
+      KnownRecords warm,
+      Function<Recovered, T> start,
+      Consumer<T> release)
+      throws UnfitRegistryException {
+    warm.prepare();
+    Recovery recovery = new Recovery(storage, setup, warm);
+    return recovery.guard.run("registrar-recovery", () -> recovery.recover(start), release);
+  }
+
+  private <T> T recover(Function<Recovered, T> start) throws UnfitRegistryException {
+    LatestRegistry.Mark mark = setup.latest().mark();
+    RegistryValidation validation = onWitness(() -> RegistryValidation.of(storage, setup));
+    try {
+      // A master that may not lead must not fence the current leader.
+      validation.check(reading(() -> StoredRegistry.head(storage, options.fetchTimeout())));
+      StorageSession session =
+          reading(() -> storage.acquire(options.master().id(), Floor.NONE, options.fetchTimeout()));
+      return takeOver(session, validation, mark, start);
+    } catch (CommitUnknownException e) {
+      throw new UnfitRegistryException(
+          "it is not known whether the first commit took effect; restart to find out: "
+              + e.getMessage(),
+          e);
+    } catch (StorageException e) {
+      throw new UnfitRegistryException("the registry cannot be recovered: " + e.getMessage(), e);
+    }
+  }
+
+  private <T> T takeOver(
+      StorageSession session,
+      RegistryValidation validation,
+      LatestRegistry.Mark mark,
+      Function<Recovered, T> start)
+      throws StorageException, UnfitRegistryException {
+    try {
+      FetchedRegistry fetched;
+      long found;
+      try (Snapshot snapshot = session.snapshot()) {
+        found = snapshot.version();
+        fetched = fetch(snapshot, validation);
+      }
+      Records records = fetched.records();
+      Duration took = Duration.ofNanos(System.nanoTime() - mark.nanos());
+      setup.observer().recovered(took, records.size(), records.sizeBytes());
+      Recovered led = lead(session, fetched, fetched.header().takenOver(session.epoch(), found));
+      setup.latest().read(mark, led.registry(), new HeaderLineage(led.header()));
+      return start.apply(led);
+    } catch (StorageException | UnfitRegistryException | RuntimeException | Error e) {
+      guard.cleanUp(options.storeTimeout(), Recovery::storageHangs, session::close);
+      throw e;
+    }
+  }
+
+  private <T> T reading(HangGuard.Call<T, StorageException> call) throws StorageException {
+    return guard.watch(options.fetchTimeout(), Recovery::storageHangs, call);
+  }
+
+  private <T> T writing(HangGuard.Call<T, StorageException> call) throws StorageException {
+    return guard.watch(options.storeTimeout(), Recovery::storageHangs, call);
+  }
+
+  private <T> T onWitness(HangGuard.Call<T, UnfitRegistryException> call)
+      throws UnfitRegistryException {
+    return guard.watch(options.storeTimeout(), this::witnessHangs, call);
+  }
+
+  private static UnfitRegistryException storageHangs(Duration waited) {
+    String why = "the storage has not answered within " + DurationText.format(waited);
+    return new UnfitRegistryException(
+        "the registry cannot be recovered: " + why + ", long after its timeout; check its disk",
+        new TimeoutException(why));
+  }
+
+  private UnfitRegistryException witnessHangs(Duration waited) {
+    return new UnfitRegistryException(
+        "the witness "
+            + options.witness().map(Witness::file).map(String::valueOf).orElse("")
+            + " was not read or written within "
+            + DurationText.format(waited)
+            + ": check whether its disk is hung",
+        null);
+  }
+
+  /** Cached records are verified against the header, just like fetched ones. */
+  private FetchedRegistry fetch(Snapshot snapshot, RegistryValidation registryValidation)
+      throws StorageException, UnfitRegistryException {
+    Optional<Records> known = warm.at(snapshot.version());
+    Optional<FetchedRegistry> fetched =
+        known.isPresent()
+            ? FetchedRegistry.known(snapshot, registryValidation, known.get())
+            : Optional.empty();
+    boolean hasHeader = snapshot.version() > 0; // version 0 has no header to verify a copy
+    if (known.isPresent() && fetched.isEmpty() && hasHeader) {
+      LOG.warn("the warm copy does not match the registry; reading all records");
+    }
+    return fetched.isPresent()
+        ? fetched.get()
+        : FetchedRegistry.read(
+            snapshot,
+            () -> reading(() -> SharedArrays.next(snapshot)),
+            registryValidation,
+            options);
+  }
+
+  private Recovered lead(StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
+      throws StorageException, UnfitRegistryException {
+    LossEntries losses = LossEntries.addTo(setUnreadAside(session, fetched, taken), taken, options);
+    Records led = losses.records().with(MasterInfo.TYPE, options.master());
+    RecordKey key = MasterInfo.TYPE.keyOf(options.master());
+    RegistryHeader noted = taken.withLossesNoted();
+    Batch.Builder first = Batch.of(noted.describing(led).write(fetched.unknownFields()));
+    for (RecordKey entry : losses.changed()) {
+      led.bytes(entry).ifPresentOrElse(value -> first.put(entry, value), () -> first.delete(entry));
+    }
+    Batch batch = first.put(key, led.bytes(key).orElseThrow()).build();
+    long version = writing(() -> session.commit(batch, options.storeTimeout()));
+    Registry registry = new Registry(version, session.epoch(), led);
+    FormatUpgrader formats = new FormatUpgrader(storage);
+    writing(() -> formats.follow(noted.level(), options.storeTimeout()));
+    WitnessUpdater witness =
+        onWitness(() -> WitnessUpdater.start(noted, registry, storage, options));
+    return new Recovered(session, registry, noted, fetched.unknownFields(), formats, witness);
+  }
+
+  /** Uses one commit per record, so that no batch exceeds the storage's limits. */
+  private Records setUnreadAside(
+      StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
+      throws StorageException {
+    Records records = fetched.records();
+    for (RecordKey key : fetched.unread()) {
+      byte[] value = records.bytes(key).orElseThrow();
+      RecordKey aside = SetAside.keyOf(key, value);
+      records = records.withMoved(key, aside);
+      Header header = taken.describing(records).write(fetched.unknownFields());
+      Batch batch = Batch.of(header).delete(key).put(aside, value).build();
+      writing(() -> session.commit(batch, options.storeTimeout()));
+      LOG.warn("the record {} cannot be read by this program, and is kept as {}", key, aside);
+    }
+    return records;
+  }
+}

@@ -1,0 +1,113 @@
+package io.registrar.internal.recovery;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.header.HeaderLineage;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.record.Records;
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Header;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.watch.internal.LatestRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Reads a registry without leading it, with the same checks as recovery. What it sees goes to the
+ * witness and to this master's latest state. Thread-safe.
+ */
+public final class VerifyingReader {
+  private final Storage storage;
+  private final Setup setup;
+  private final RegistrarOptions options;
+
+  public VerifyingReader(Storage storage, Setup setup) {
+    this.storage = storage;
+    this.setup = setup;
+    this.options = setup.options();
+  }
+
+  /** Validates the header alone. */
+  public void check() throws StorageException, UnfitRegistryException {
+    LatestRegistry.Mark mark = setup.latest().mark();
+    RegistryValidation validation = RegistryValidation.of(storage, setup);
+    HeadLookup.Head head = StoredRegistry.head(storage, backgroundTimeout());
+    Optional<RegistryHeader> header = validation.check(head);
+    validation.saw(head);
+    setup.latest().readHead(mark, head.version(), records -> describes(header, records));
+  }
+
+  /** Short for a replica, whose reads wait for a quorum and delay the closing of its storage. */
+  public Duration backgroundTimeout() {
+    return storage.capabilities().contains(Capability.CHANGES)
+        ? Duration.ofSeconds(1)
+        : options.fetchTimeout();
+  }
+
+  /** Reads all records. */
+  public Registry read(Duration timeout) throws StorageException, UnfitRegistryException {
+    return read(timeout, version -> Optional.empty());
+  }
+
+  /**
+   * Reads the registry unless a cached copy is current.
+   *
+   * @param known returns a copy at the given version or later, if there is one
+   */
+  public Registry read(Duration timeout, LongFunction<Optional<Registry>> known)
+      throws StorageException, UnfitRegistryException {
+    LatestRegistry.Mark mark = setup.latest().mark();
+    RegistryValidation validation = RegistryValidation.of(storage, setup);
+    Optional<Found> copy = Optional.empty();
+    if (storage instanceof HeadLookup lookup) {
+      HeadLookup.Head head = lookup.readHead(timeout);
+      copy = validCopy(head, validation, known).map(it -> new Found(it, head.header()));
+    }
+    Found found = copy.isPresent() ? copy.get() : readSnapshot(timeout, validation, known);
+    setup.latest().read(mark, found.registry(), HeaderLineage.of(found.header()));
+    return found.registry();
+  }
+
+  private record Found(Registry registry, Header header) {}
+
+  private Found readSnapshot(
+      Duration timeout, RegistryValidation validation, LongFunction<Optional<Registry>> known)
+      throws StorageException, UnfitRegistryException {
+    try (Snapshot snapshot = storage.read(timeout)) {
+      HeadLookup.Head head = StoredRegistry.head(snapshot);
+      Optional<Registry> copy =
+          storage instanceof HeadLookup ? Optional.empty() : validCopy(head, validation, known);
+      if (copy.isPresent()) {
+        return new Found(copy.get(), head.header());
+      }
+      Records records = FetchedRegistry.read(snapshot, validation, options).readable();
+      validation.saw(head);
+      return new Found(new Registry(head.version(), head.epoch(), records), head.header());
+    }
+  }
+
+  /** A newer copy cannot match this header, but was verified against its own. */
+  private static Optional<Registry> validCopy(
+      HeadLookup.Head head, RegistryValidation validation, LongFunction<Optional<Registry>> known)
+      throws UnfitRegistryException {
+    Optional<RegistryHeader> header = validation.check(head);
+    Optional<Registry> copy =
+        known
+            .apply(head.version())
+            .filter(it -> it.version() > head.version() || describes(header, it.records()));
+    if (copy.isPresent()) {
+      validation.saw(head);
+    }
+    return copy;
+  }
+
+  private static boolean describes(Optional<RegistryHeader> header, Records records) {
+    return header.map(found -> found.describes(records)).orElse(records.size() == 0);
+  }
+}

@@ -1,0 +1,143 @@
+package io.registrar.internal.time;
+
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.StoredRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * By how much stamps turned out to be behind after they were written. Those records cannot be told
+ * from old ones, so all expiry waits by the lag until they too are old. Thread-safe.
+ */
+public final class ClockLags {
+  private static final Logger LOG = LoggerFactory.getLogger(ClockLags.class);
+  private static final String KIND = "registrar-clock-lag";
+  private static final long TOLERATED_SECONDS = 60;
+
+  private final LongSupplier nanoTime;
+  private final Function<DraftOperation<Boolean>, CompletableFuture<?>> submit;
+  private final Map<Long, Known> bySeconds = new TreeMap<>();
+  private long current;
+  private volatile List<Lag> saved;
+
+  /**
+   * @param seconds rounded up to a power of two, so that there are never many
+   * @param until no record that it concerns was written later
+   */
+  record Lag(long seconds, Instant until) {
+    static final RecordType<Lag> TYPE =
+        RecordType.json(KIND, Lag.class, lag -> Long.toString(lag.seconds()));
+
+    Lag {
+      if (until == null) {
+        throw new IllegalArgumentException("a lag must have an 'until' time");
+      }
+    }
+  }
+
+  /** A lag, and the monotonic time since which it is known. */
+  private record Known(Lag lag, long since) {}
+
+  public ClockLags(
+      List<Lag> stored,
+      LongSupplier nanoTime,
+      Function<DraftOperation<Boolean>, CompletableFuture<?>> submit) {
+    this.nanoTime = nanoTime;
+    this.submit = submit;
+    saved = stored;
+    stored.forEach(lag -> bySeconds.put(lag.seconds(), new Known(lag, nanoTime.getAsLong())));
+  }
+
+  /** The lags that earlier leaders found. New ones are saved through the registrar. */
+  public static ClockLags of(
+      Records records, Function<DraftOperation<Boolean>, CompletableFuture<?>> submit) {
+    List<Lag> stored = List.of();
+    try {
+      // Without any, recovery need not wait for the type's codec to load.
+      stored = records.count(KIND) == 0 ? stored : records.all(Lag.TYPE).toList();
+    } catch (IllegalArgumentException e) {
+      LOG.warn("{}; expiry does not allow for clocks that were behind", e.getMessage());
+    }
+    return new ClockLags(stored, System::nanoTime, submit);
+  }
+
+  /** Notes what the slowest clock that has stamped in this term would show now. */
+  synchronized void found(Instant slowest, Instant now) {
+    long behind = seconds(slowest, now);
+    long rounded = behind < TOLERATED_SECONDS ? 0 : Long.highestOneBit(behind) << 1;
+    if (rounded != current && rounded > 0) {
+      note(new Lag(rounded, now));
+    }
+    current = rounded;
+  }
+
+  /** Prolongs the current lag for as long as new stamps are behind. */
+  synchronized void stamped(Instant stamp, Instant now) {
+    Known known = bySeconds.get(current);
+    if (known != null
+        && seconds(stamp, now) >= TOLERATED_SECONDS
+        && seconds(known.lag().until(), now) >= TOLERATED_SECONDS) {
+      note(new Lag(current, now));
+    }
+  }
+
+  private void note(Lag lag) {
+    bySeconds.put(lag.seconds(), new Known(lag, nanoTime.getAsLong()));
+  }
+
+  /** Forgets lags that lie in the future: the clock that showed them was ahead. */
+  synchronized void forgetAfter(Instant now) {
+    bySeconds.values().removeIf(it -> seconds(now, it.lag().until()) >= TOLERATED_SECONDS);
+  }
+
+  /** Moves a cutoff back by the greatest lag whose records may be younger than {@code kept}. */
+  synchronized Instant allowFor(Instant cutoff, Duration kept) {
+    long greatest = 0;
+    for (Known known : bySeconds.values()) {
+      Duration watched = Duration.ofNanos(nanoTime.getAsLong() - known.since());
+      if (known.lag().until().isAfter(cutoff) && watched.compareTo(kept) < 0) {
+        greatest = Math.max(greatest, known.lag().seconds());
+      }
+    }
+    return TwoClocks.shift(cutoff, Duration.ofSeconds(-greatest));
+  }
+
+  /** Submits what has changed, without blocking. After a failure the next call tries again. */
+  public void save() {
+    List<Lag> now = all();
+    if (!Set.copyOf(now).equals(Set.copyOf(saved))) {
+      submit.apply(edit -> replace(edit, now)).thenRun(() -> saved = now);
+    }
+  }
+
+  private synchronized List<Lag> all() {
+    return bySeconds.values().stream().map(Known::lag).toList();
+  }
+
+  private static boolean replace(Draft edit, List<Lag> lags) throws Refusal {
+    for (StoredRecord stored : edit.records().stored(KIND).toList()) {
+      edit.remove(Lag.TYPE, stored.key().id());
+    }
+    for (Lag lag : lags) {
+      edit.put(Lag.TYPE, lag);
+    }
+    return true;
+  }
+
+  private static long seconds(Instant from, Instant to) {
+    return to.getEpochSecond() - from.getEpochSecond();
+  }
+}

@@ -1,0 +1,2 @@
+/** Tells what is old by two clocks, of which one may be wrong. */
+package io.registrar.internal.time;

@@ -1,0 +1,185 @@
+package io.registrar.internal.witness;
+
+import io.registrar.RegistryOrigin;
+import io.registrar.RegistryState;
+import io.registrar.internal.HangGuard;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares a storage's header with what the witness recorded before that was read, and records what
+ * a master that does not lead has seen there.
+ */
+public final class WitnessCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(WitnessCheck.class);
+
+  private final WitnessFile witness;
+  private final Storage storage;
+  private final Optional<LastSeen> last;
+
+  private WitnessCheck(WitnessFile witness, Storage storage, Optional<LastSeen> last) {
+    this.witness = witness;
+    this.storage = storage;
+    this.last = last;
+  }
+
+  public static WitnessCheck of(WitnessFile witness, Storage storage)
+      throws UnfitRegistryException {
+    Optional<LastSeen> last = witness.lastInAnyBackend();
+    last.filter(witness::isSameBackend).ifPresent(seen -> storage.recall(seen.remembered()));
+    return new WitnessCheck(witness, storage, last);
+  }
+
+  /** Only a machine that knows no registry may found one. */
+  public void requireNothingSeen() throws UnfitRegistryException {
+    if (last.isEmpty()) {
+      return;
+    }
+    LastSeen seen = last.get();
+    if (!witness.isSameBackend(seen)) {
+      throw witness.backendMismatch(seen);
+    }
+    throw new UnfitRegistryException(
+        "the registry storage is empty, but this machine has seen registry "
+            + seen.registry()
+            + " in it at version "
+            + seen.version()
+            + " (see "
+            + witness.file()
+            + "); check the storage's settings. If another machine has the registry on its disk, join its"
+            + " replicated log as a member; no other local storage can be shared. If the registry"
+            + " is lost, run 'registrar snapshot restore --replace'. For a new, empty registry, use a new work"
+            + " directory",
+        null);
+  }
+
+  /** Refuses a registry that lacks anything that this machine has seen. */
+  public void requireCovered(RegistryHeader header, long epoch, long version)
+      throws UnfitRegistryException {
+    if (isCovered(header, epoch, version)) {
+      return;
+    }
+    LastSeen seen = last.orElseThrow();
+    if (isMisnamed(header, seen)) {
+      throw witness.backendMismatch(seen);
+    }
+    RegistryOrigin origin = header.origin();
+    String found;
+    if (origin != null && header.succeeds(seen.registry())) {
+      found =
+          holds(header)
+              + ", which replaces registry "
+              + seen.registry()
+              + " as it was at "
+              + position(origin.version(), origin.epoch())
+              + butSeen(seen)
+              + ": the commits acknowledged in between would be lost; restore a later snapshot, or ";
+    } else if (seen.registry().equals(header.registry())) {
+      found =
+          "the storage has been rolled back: it "
+              + header
+                  .history()
+                  .contradicting(seen.loss(), seen.takeover())
+                  .map(fork -> "went on with other commits after version " + fork.from() + ", and ")
+                  .orElse("")
+              + "is at "
+              + position(version, epoch)
+              + butSeen(seen)
+              + "; restore the newer storage, or ";
+    } else if (witness.isSameBackend(seen)) {
+      found =
+          holds(header)
+              + ", but this machine has seen registry "
+              + seen.registry()
+              + " (see "
+              + witness.file()
+              + "); point it to the right storage, or, only if that registry is lost for good, ";
+    } else {
+      found = witness.describeMismatch(seen) + ", or, only if they are lost for good, ";
+    }
+    throw new UnfitRegistryException(
+        found
+            + "accept the loss for all masters: run 'registrar accept-loss "
+            + seen.loss()
+            + "' once, with this master's storage, registry name and --work_dir while it is stopped, and start the masters again",
+        null,
+        seen.loss(),
+        false);
+  }
+
+  private static String holds(RegistryHeader header) {
+    return "the storage holds registry " + header.registry();
+  }
+
+  private String butSeen(LastSeen seen) {
+    return ", but this machine has seen "
+        + position(seen.version(), seen.epoch())
+        + " (see "
+        + witness.file()
+        + ")";
+  }
+
+  private static String position(long version, long epoch) {
+    return "version " + version + ", epoch " + epoch;
+  }
+
+  private boolean isCovered(RegistryHeader header, long epoch, long version) {
+    return last.isEmpty()
+        || (!isMisnamed(header, last.get())
+            && header.covers(last.get().loss(), last.get().takeover(), epoch, version));
+  }
+
+  /** A registry keeps its id only within one backend. */
+  private boolean isMisnamed(RegistryHeader header, LastSeen seen) {
+    return seen.registry().equals(header.registry()) && !witness.isSameBackend(seen);
+  }
+
+  /** Records an active registry that has all that this machine has seen; ignores any other. */
+  public void saw(RegistryHeader header, long epoch, long version) {
+    if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
+      record(witness.lastSeen(header, epoch, version, storage));
+    }
+  }
+
+  /**
+   * Records a move, so that this machine accepts only the moved registry in the target.
+   *
+   * @return what became of the witness, for a message
+   */
+  public String sawMove(RegistryHeader header, RegistrySuccessor there, long epoch, long version) {
+    if (isCovered(header, epoch, version)) {
+      return record(LastSeen.of(there))
+          ? witness.file() + " now points to the new location"
+          : "first let this master run again with these settings, since "
+              + witness.file()
+              + " could not be updated";
+    }
+    LastSeen seen = last.orElseThrow();
+    return seen.registry().equals(there.registry())
+        ? witness.file() + " points to the new location"
+        : "but " + witness.file() + " records another or a later registry: " + seen.loss();
+  }
+
+  /** The witness may lag, so a failure stops no reader. */
+  private boolean record(LastSeen now) {
+    if (last.equals(Optional.of(now))) {
+      return true;
+    }
+    try {
+      return HangGuard.<Boolean, IOException>limit(
+          "registrar-witness",
+          Duration.ZERO,
+          waited -> new IOException("its disk hangs"),
+          () -> witness.advance(last, now));
+    } catch (IOException e) {
+      LOG.warn("the witness {} cannot be written: {}", witness.file(), e.toString());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.registrar.internal.witness;
+
+import io.registrar.Witness;
+import io.registrar.internal.SyncedFiles;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.record.JsonCodec;
+import io.registrar.spi.Storage;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Reads and writes the file of a {@link Witness}. Thread-safe. */
+public final class WitnessFile {
+  /** The newest format that this program reads; without the field, a witness is of format 1. */
+  public static final int FORMAT = 1;
+
+  private static final JsonCodec<LastSeen> CODEC = JsonCodec.of(LastSeen.class);
+
+  /** A master's reader and its registrar may each have an instance for the same file. */
+  private static final Map<Path, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
+
+  private final Path file;
+  private final String backend;
+  private final Lock writeLock;
+
+  public WitnessFile(Witness witness) {
+    file = witness.file();
+    backend = witness.backend();
+    writeLock =
+        WRITE_LOCKS.computeIfAbsent(file.toAbsolutePath().normalize(), any -> new ReentrantLock());
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  /**
+   * The last recorded state, if any.
+   *
+   * @throws IOException if the file cannot be read, or is malformed
+   */
+  public Optional<LastSeen> last() throws IOException {
+    byte[] bytes;
+    try {
+      bytes = Files.readAllBytes(file);
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+    try {
+      LastSeen seen = CODEC.decode(bytes);
+      if (seen.backend() == null || seen.registry() == null) {
+        throw new IllegalArgumentException("it lacks the backend or the registry's id");
+      }
+      if (seen.format() > FORMAT) {
+        throw new IllegalArgumentException(
+            "it is of format "
+                + seen.format()
+                + ", and this program reads format "
+                + FORMAT
+                + ": start the newer program");
+      }
+      return Optional.of(seen);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("it is not a valid witness file: " + e.getMessage(), e);
+    }
+  }
+
+  /** The backend that the registry was last seen in, if it is not the one in use. */
+  public Optional<String> otherBackend() throws UnfitRegistryException {
+    return lastInAnyBackend().filter(seen -> !isSameBackend(seen)).map(LastSeen::backend);
+  }
+
+  /** The last recorded state, which must belong to the backend in use. */
+  public Optional<LastSeen> lastInThisBackend() throws UnfitRegistryException {
+    Optional<LastSeen> seen = lastInAnyBackend();
+    if (seen.isPresent() && !isSameBackend(seen.get())) {
+      throw backendMismatch(seen.get());
+    }
+    return seen;
+  }
+
+  /** The state to record for a registry in the backend in use. */
+  public LastSeen lastSeen(RegistryHeader header, long epoch, long version, Storage storage) {
+    return new LastSeen(
+        backend,
+        header.registry(),
+        epoch,
+        version,
+        storage.toRemember(),
+        FORMAT,
+        header.history().newest());
+  }
+
+  /** Whether this was seen in the backend in use. */
+  boolean isSameBackend(LastSeen seen) {
+    return seen.backend().equals(backend);
+  }
+
+  /** The error for a start with a backend other than the recorded one. */
+  UnfitRegistryException backendMismatch(LastSeen seen) {
+    return new UnfitRegistryException(
+        describeMismatch(seen) + ", or, for a new, empty registry, a new work directory", null);
+  }
+
+  String describeMismatch(LastSeen seen) {
+    return "the records that this work directory belongs to are in the registry storage '"
+        + seen.backend()
+        + "' (see "
+        + file
+        + "), but the configured storage is '"
+        + backend
+        + "'; configure the former (on a command line, use --registry="
+        + seen.backend()
+        + "; if they have moved, that run reports the new location, after which this"
+        + " configuration works)";
+  }
+
+  /** The last recorded state, in any backend. */
+  Optional<LastSeen> lastInAnyBackend() throws UnfitRegistryException {
+    try {
+      return last();
+    } catch (IOException e) {
+      throw new UnfitRegistryException(
+          "the witness "
+              + file
+              + " cannot be read ("
+              + e.getMessage()
+              + "); if the storage is known to be the right one, move that file aside and start again",
+          e);
+    }
+  }
+
+  /** Syncs and atomically replaces the file, so a crash leaves either the old or the new one. */
+  public void write(LastSeen seen) throws IOException {
+    writeLock.lock();
+    try {
+      replace(seen);
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  /**
+   * Writes what a standby has seen, unless the file has changed since that was validated against
+   * it. So a slow reader never sets the file back.
+   *
+   * @return whether the file now names that registry
+   */
+  boolean advance(Optional<LastSeen> from, LastSeen to) throws IOException {
+    // Writers must not pile up behind a hung disk.
+    if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
+      throw new IOException("an earlier write has not ended");
+    }
+    try {
+      Optional<LastSeen> now = last();
+      if (now.equals(from)) {
+        replace(to);
+        return true;
+      }
+      return now.filter(seen -> seen.registry().equals(to.registry())).isPresent();
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  private void replace(LastSeen seen) throws IOException {
+    Path fresh = file.resolveSibling(file.getFileName() + ".new");
+    SyncedFiles.replace(file, fresh, ByteBuffer.wrap(CODEC.encode(seen, null)));
+  }
+}

@@ -1,0 +1,120 @@
+package io.registrar.internal.witness;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.record.Registry;
+import io.registrar.spi.Capability;
+import io.registrar.spi.Storage;
+import java.io.IOException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the {@link Witness} up to date while a registrar leads: once at the start, then at most
+ * once a second, on a thread of its own, and at the end. A hung disk must not block anything else.
+ */
+public final class WitnessUpdater {
+  private static final Logger LOG = LoggerFactory.getLogger(WitnessUpdater.class);
+  private static final long PERIOD_MILLIS = 1_000;
+
+  private final @Nullable WitnessFile witness;
+  private final RegistryHeader header;
+  private final Storage storage;
+
+  private final ScheduledExecutorService writer = Daemons.scheduler("registrar-witness");
+
+  private volatile Registry latest;
+  private volatile @Nullable RegistrySuccessor successor;
+  private @Nullable LastSeen written; // confined to the writer thread after start
+
+  private WitnessUpdater(
+      @Nullable WitnessFile witness, RegistryHeader header, Registry registry, Storage storage) {
+    this.witness = witness;
+    this.storage = storage;
+    this.header = header;
+    this.latest = registry;
+  }
+
+  /**
+   * @throws UnfitRegistryException if the witness cannot be written
+   */
+  public static WitnessUpdater start(
+      RegistryHeader header, Registry registry, Storage storage, RegistrarOptions options)
+      throws UnfitRegistryException {
+    WitnessFile witness =
+        storage.capabilities().contains(Capability.DURABLE)
+            ? options.witness().map(WitnessFile::new).orElse(null)
+            : null;
+    WitnessUpdater updater = new WitnessUpdater(witness, header, registry, storage);
+    if (witness != null) {
+      try {
+        updater.write(witness);
+      } catch (IOException e) {
+        throw new UnfitRegistryException(
+            "the witness " + witness.file() + " cannot be written: " + e.getMessage(), e);
+      }
+      updater.writer.scheduleWithFixedDelay(
+          updater::catchUp, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return updater;
+  }
+
+  /** A commit was acknowledged. Does not block. */
+  public void saw(Registry registry) {
+    latest = registry;
+  }
+
+  /** Records the move's target from now on. */
+  public void moved(RegistrySuccessor there) {
+    successor = there;
+  }
+
+  /** Schedules a final write and stops. Does not block. */
+  public void end() {
+    if (witness != null) {
+      writer.execute(this::catchUp);
+    }
+    writer.shutdown();
+  }
+
+  /** Waits for the final write, up to the timeout. */
+  public void awaitEnd(long millis) throws InterruptedException {
+    if (!writer.awaitTermination(millis, TimeUnit.MILLISECONDS) && witness != null) {
+      LOG.warn(
+          "the witness {} was not written within {} ms: check whether its disk is hung",
+          witness.file(),
+          millis);
+    }
+  }
+
+  private void catchUp() {
+    if (witness != null) {
+      try {
+        write(witness);
+      } catch (IOException e) {
+        // The witness is allowed to lag; the next period retries.
+        LOG.warn("the witness {} cannot be written", witness.file(), e);
+      }
+    }
+  }
+
+  private void write(WitnessFile file) throws IOException {
+    Registry last = latest;
+    RegistrySuccessor there = successor;
+    LastSeen seen =
+        there != null
+            ? LastSeen.of(there)
+            : file.lastSeen(header, last.epoch(), last.version(), storage);
+    // The first call of a record's equals is slow, and the first write delays a failover.
+    if (written == null || !seen.equals(written)) {
+      file.write(seen);
+      written = seen;
+    }
+  }
+}

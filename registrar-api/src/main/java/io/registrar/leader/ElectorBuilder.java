@@ -1,0 +1,156 @@
+package io.registrar.leader;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.spi.OptionSpelling;
+import io.registrar.spi.RegistryName;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * [For embedders] Collects the settings of a {@link LeaderElector}; each of them is optional. The
+ * master gets an id of its own, and a {@link Witness} in its work directory, so that it refuses a
+ * storage that is empty, rolled back or not its own. Not thread-safe.
+ */
+public final class ElectorBuilder {
+  private final String storage;
+  private final Path workDirectory;
+  private final Function<ElectorBuilder, StorageSource> source;
+  private Consumer<RegistrarOptions.Builder> adjust = options -> {};
+  private LeaderListener listener = registrar -> {};
+  private RegistryName name = RegistryName.DEFAULT;
+  private CompletableFuture<String> address = CompletableFuture.completedFuture("");
+  private OptionSpelling spelling = OptionSpelling.KEYS;
+  private String hostname = "";
+  private String version = "";
+  private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
+  private Duration copyAge = ElectorSettings.COPY_AGE;
+  private Duration patience = ElectorSettings.PATIENCE;
+
+  ElectorBuilder(String storage, Path workDirectory, Map<String, String> options) {
+    this.storage = storage;
+    this.workDirectory = workDirectory;
+    this.source = now -> NamedStorage.of(storage, now.name, workDirectory, options, now.spelling);
+  }
+
+  ElectorBuilder(String storage, Path workDirectory, StorageSource own) {
+    this.storage = storage;
+    this.workDirectory = workDirectory;
+    this.source = now -> own;
+  }
+
+  /**
+   * Adds the application's types of records. The kinds of {@link RegistrarOptions#BUILT_IN}, such
+   * as {@code agent}, {@code machine} and {@code quota}, are reserved.
+   */
+  public ElectorBuilder types(RecordType<?>... types) {
+    List<RecordType<?>> more = List.of(types);
+    return options(options -> options.types(more));
+  }
+
+  /** Sets who is told when this master begins and ceases to lead. */
+  public ElectorBuilder listener(LeaderListener told) {
+    listener = Objects.requireNonNull(told, "listener");
+    return this;
+  }
+
+  /** Sets where clients reach this master; {@link LeaderElector#leader} tells the others. */
+  public ElectorBuilder address(String url) {
+    return address(CompletableFuture.completedFuture(Objects.requireNonNull(url, "address")));
+  }
+
+  /**
+   * As {@link #address(String)}, for a framework that needs the elector before its server has a
+   * port. The elector opens nothing until the address is known.
+   */
+  public ElectorBuilder address(CompletableFuture<String> listening) {
+    address = listening;
+    return this;
+  }
+
+  /** Sets the name of this master's machine, which operators see. */
+  public ElectorBuilder hostname(String machine) {
+    hostname = machine;
+    return this;
+  }
+
+  /** Sets the application's own version, which operators see. */
+  public ElectorBuilder version(String ofApplication) {
+    version = ofApplication;
+    return this;
+  }
+
+  /**
+   * Chooses one of the storage's registries, in place of {@code registry}. The witness is the file
+   * {@code NAME.witness}.
+   *
+   * @throws IllegalArgumentException if it is not a {@link RegistryName}
+   */
+  public ElectorBuilder name(String registry) {
+    name = new RegistryName(registry);
+    return this;
+  }
+
+  /** Has messages name the storage's options as the application's users write them. */
+  public ElectorBuilder spelling(OptionSpelling ofUsers) {
+    spelling = ofUsers;
+    return this;
+  }
+
+  /** Changes any other option of the registrar, such as its timeouts or the size of its queue. */
+  public ElectorBuilder options(Consumer<RegistrarOptions.Builder> change) {
+    adjust = adjust.andThen(change);
+    return this;
+  }
+
+  /** Sets what this master does after it has lost the lead. By default it stands by again. */
+  public ElectorBuilder afterLostLead(AfterLostLead choice) {
+    afterLostLead = choice;
+    return this;
+  }
+
+  /** Sets the age at which a standby's copy is read again; zero or more, 5 seconds by default. */
+  public ElectorBuilder copyAge(Duration most) {
+    copyAge = ElectorSettings.notNegative(most, "copy's age");
+    return this;
+  }
+
+  /**
+   * Bounds the lease's grace period on busy machines; zero or more, 5 seconds by default. The
+   * period is ten times this master's longest recent scheduling delay, so it is negligible on an
+   * idle machine. A leader whose lease expires keeps leading for that long while it tries to regain
+   * it. If the period is a second or more, a standby waits as long for a silent leader. Fencing is
+   * unaffected.
+   */
+  public ElectorBuilder patience(Duration most) {
+    patience = ElectorSettings.notNegative(most, "patience");
+    return this;
+  }
+
+  /**
+   * Starts an elector on daemon threads. Does not block.
+   *
+   * @throws IllegalArgumentException if the storage or one of its options is unknown or malformed,
+   *     or a kind is taken; the message lists the choices
+   */
+  public LeaderElector start() {
+    String known = address.isCompletedExceptionally() ? "" : address.getNow("");
+    MasterInfo self = new MasterInfo(UUID.randomUUID().toString(), hostname, known, version);
+    RegistrarOptions.Builder options = RegistrarOptions.leading(self);
+    if (!storage.equals("in_memory")) { // so that a test can run beside a real work directory
+      options.witness(Witness.in(workDirectory, storage, name));
+    }
+    adjust.accept(options);
+    var settings = new ElectorSettings(options.build(), afterLostLead, copyAge, patience, address);
+    return LeaderElector.begin(source.apply(this), settings, listener);
+  }
+}

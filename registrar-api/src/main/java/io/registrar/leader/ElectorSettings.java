@@ -1,0 +1,27 @@
+package io.registrar.leader;
+
+import io.registrar.RegistrarOptions;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What {@link ElectorBuilder} has collected.
+ *
+ * @param address nothing is opened before it is known
+ */
+record ElectorSettings(
+    RegistrarOptions registrar,
+    AfterLostLead afterLostLead,
+    Duration copyAge,
+    Duration patience,
+    CompletableFuture<String> address) {
+  static final Duration COPY_AGE = Duration.ofSeconds(5);
+  static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  static Duration notNegative(Duration length, String name) {
+    if (length.isNegative()) {
+      throw new IllegalArgumentException("a " + name + " must be zero or more; got " + length);
+    }
+    return length;
+  }
+}

@@ -1,0 +1,185 @@
+package io.registrar.leader;
+
+import io.registrar.internal.StorageLocation;
+import io.registrar.internal.follow.CachedValue;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.Placement;
+import io.registrar.leader.internal.Terms;
+import io.registrar.record.MasterInfo;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Election;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What an elector's threads share: who this master is, its storage and its copy. Thread-safe. */
+final class ElectorState implements ElectorView {
+  /** Lets concurrent callers share one query. */
+  private static final Duration LEADER_AGE = Duration.ofMillis(250);
+
+  private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
+
+  final Observers observers = new Observers();
+  private final LocalCopy copy;
+  private final Terms terms = new Terms();
+  private final CachedValue<Optional<Candidate>> leader =
+      new CachedValue<>(this::queryLeader, LEADER_AGE);
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
+  private final CompletableFuture<Void> closing = new CompletableFuture<>();
+  private volatile Placement placement;
+  private volatile Optional<Storage> lastStorage = Optional.empty();
+  private volatile Optional<String> shownAs = Optional.empty();
+  private volatile @Nullable OpenStorage storage;
+  private boolean closed;
+
+  ElectorState(StorageSource source, ElectorSettings settings) {
+    placement = new Placement(StorageLocation.of(source), settings.registrar());
+    copy = new LocalCopy(settings.copyAge());
+    observers.add(settings.registrar().observer());
+  }
+
+  /** Sets this master's address, before the storage is first opened. */
+  void listensAt(String address) {
+    placement = new Placement(placement.location(), placement.options().listeningAt(address));
+  }
+
+  /** This master, as it stands for election. */
+  Candidate self() {
+    MasterInfo master = placement.options().master();
+    return new Candidate(master.id(), master.address());
+  }
+
+  /** This master, as operators see it. */
+  Candidate shown() {
+    return new Candidate(self().id(), shownAs.orElse(self().address()));
+  }
+
+  @Override
+  public void showAs(String address) {
+    shownAs = Optional.of(address);
+    announce();
+  }
+
+  synchronized void announce() {
+    storage().flatMap(OpenStorage::election).ifPresent(election -> election.announce(shown()));
+  }
+
+  /**
+   * Takes ownership of a storage, in place of any other.
+   *
+   * @return the one to close: that other, or this one after shutdown
+   */
+  Optional<OpenStorage> use(StorageSource source, OpenStorage next) {
+    Optional<OpenStorage> unused;
+    synchronized (this) {
+      if (closed) {
+        return Optional.of(next);
+      }
+      unused = storage();
+      placement = new Placement(StorageLocation.of(source), next.options());
+      copy.attach(next.storage(), copy.setup(next.options(), observers));
+      lastStorage = Optional.of(next.storage());
+      storage = next;
+    }
+    changed();
+    return unused;
+  }
+
+  /** The storage, if it is open. */
+  Optional<OpenStorage> storage() {
+    return Optional.ofNullable(storage);
+  }
+
+  /** Closes the storage, which may be reopened later. */
+  void closeStorage() {
+    Optional<OpenStorage> last;
+    synchronized (this) {
+      last = storage();
+      storage = null;
+    }
+    // Outside the lock: this takes seconds if the engine hangs.
+    last.ifPresent(open -> copy.detach(open::close));
+  }
+
+  /** Closes the storage permanently. */
+  void close() {
+    closing.complete(null);
+    synchronized (this) {
+      closed = true;
+    }
+    copy.close();
+    closeStorage();
+  }
+
+  /**
+   * The leader, if it is another master. Ignores an unexpired lease left by an earlier process at
+   * this master's address.
+   */
+  Optional<Candidate> leader() throws UnavailableException {
+    return leader.get().value().filter(one -> !isSelf(one));
+  }
+
+  private boolean isSelf(Candidate one) {
+    Candidate self = self();
+    boolean sameAddress = !self.address().isEmpty() && one.address().equals(self.address());
+    return one.id().equals(self.id()) || sameAddress;
+  }
+
+  private Optional<Candidate> queryLeader() throws StorageException {
+    Optional<Election> election =
+        storage().orElseThrow(() -> new UnavailableException("the storage is not open")).election();
+    return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
+  }
+
+  void changed() {
+    listeners.forEach(Runnable::run);
+  }
+
+  @Override
+  public Runnable follow(Runnable listener) {
+    listeners.add(listener);
+    listener.run();
+    return () -> listeners.remove(listener);
+  }
+
+  @Override
+  public Placement placement() {
+    return placement;
+  }
+
+  @Override
+  public Optional<Storage> lastStorage() {
+    return lastStorage;
+  }
+
+  @Override
+  public LocalCopy copy() {
+    return copy;
+  }
+
+  @Override
+  public Terms terms() {
+    return terms;
+  }
+
+  @Override
+  public CompletableFuture<Void> closing() {
+    return closing;
+  }
+
+  @Override
+  public <T> T shared(Class<T> type, Supplier<T> first) {
+    return type.cast(shared.computeIfAbsent(type, absent -> first.get()));
+  }
+}

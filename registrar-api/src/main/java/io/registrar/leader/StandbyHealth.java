@@ -1,0 +1,62 @@
+package io.registrar.leader;
+
+import io.registrar.internal.Succession;
+import io.registrar.internal.follow.LocalCopy;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MembershipAdmin.MemberReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Defines when a standby is in order: it could take over now, so that the leader may be stopped.
+ * Thread-safe.
+ */
+final class StandbyHealth {
+  private final ElectorState state;
+  private final List<Supplier<String>> failures;
+  private volatile boolean votes;
+
+  /**
+   * @param failures why the last attempt to open, campaign or lead failed; empty if it did not
+   */
+  StandbyHealth(ElectorState state, List<Supplier<String>> failures) {
+    this.state = state;
+    this.failures = failures;
+  }
+
+  /** The first reason why it is not in order; empty if there is none. Does not block. */
+  String trouble() {
+    LocalCopy copy = state.copy();
+    return Stream.of(
+            Stream.<Supplier<String>>of(copy::refusal),
+            failures.stream(),
+            Stream.<Supplier<String>>of(copy::trouble, this::vote))
+        .flatMap(reasons -> reasons)
+        .map(Supplier::get)
+        .filter(reason -> !reason.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  private String vote() {
+    boolean needed = state.storage().flatMap(OpenStorage::members).isPresent();
+    return needed && !votes ? "it does not vote, or is behind" : "";
+  }
+
+  /** Asks the storage's members, which may block briefly. */
+  void checkVote() {
+    state.storage().ifPresent(open -> open.members().ifPresent(all -> votes = votes(open, all)));
+  }
+
+  private boolean votes(OpenStorage open, MembershipAdmin all) {
+    Optional<String> address = Optional.of(state.shown().address());
+    Predicate<MemberReport> isOwn =
+        open.election().orElse(null) instanceof Succession told
+            ? member -> member.id() == told.member()
+            : member -> member.master().equals(address);
+    return all.members().stream().filter(isOwn).allMatch(Succession::votesAndKeepsUp);
+  }
+}

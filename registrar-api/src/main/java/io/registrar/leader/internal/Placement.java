@@ -1,0 +1,29 @@
+package io.registrar.leader.internal;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.Witness;
+import io.registrar.internal.StorageLocation;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where an elector's registry is, and the options that it is led with there.
+ *
+ * @param location empty if the embedder's source does not tell
+ */
+public record Placement(Optional<StorageLocation> location, RegistrarOptions options) {
+  /** The name of the storage, as far as the source or the witness tells. */
+  public String storageName() {
+    return location
+        .map(known -> known.provider().name())
+        .or(() -> options.witness().map(Witness::backend))
+        .orElse("custom");
+  }
+
+  /** The work directory, as far as the source or the witness tells. */
+  public Optional<Path> workDirectory() {
+    return location
+        .map(known -> known.settings().workDirectory())
+        .or(() -> options.witness().map(witness -> witness.file().toAbsolutePath().getParent()));
+  }
+}
