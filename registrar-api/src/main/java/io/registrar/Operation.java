@@ -12,7 +12,7 @@ package io.registrar;
  * <p>It must therefore have no side effects beyond the edit: return what the caller needs, and act
  * on the {@link Outcome}. It must not block or wait for the registrar, and must take times and
  * random numbers as inputs. It runs on the registrar's writer thread, or on the caller's thread in
- * {@link Registrar#applyAndWait}.
+ * {@link Registrar#applyAndWait}; in both cases with the caller's SLF4J MDC.
  *
  * @param <R> the type of the result, which is never null
  */

@@ -16,9 +16,11 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.MDC;
 
 /**
  * [For embedders] Changes the records while this master leads. A {@code LeaderElector} gives one to
@@ -162,7 +164,19 @@ public final class Registrar implements AutoCloseable {
   }
 
   private static <R> DraftOperation<R> drafting(Operation<R> operation) {
-    return draft -> operation.perform(new RegistryEdit(draft));
+    Map<String, String> callers = MDC.getCopyOfContextMap();
+    if (callers == null || callers.isEmpty()) {
+      return draft -> operation.perform(new RegistryEdit(draft));
+    }
+    return draft -> {
+      Map<String, String> writers = MDC.getCopyOfContextMap();
+      MDC.setContextMap(callers);
+      try {
+        return operation.perform(new RegistryEdit(draft));
+      } finally {
+        MDC.setContextMap(writers == null ? Map.of() : writers);
+      }
+    };
   }
 
   /**

@@ -7,6 +7,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.RecordType;
+import io.registrar.record.Registry;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
@@ -32,8 +33,9 @@ import java.util.function.Consumer;
  * Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
  * }</pre>
  *
- * <p>The leader writes through its {@link #registrar}. Every instance can read its {@link #copy},
- * {@link #watch} the records, ask for the {@link #leader} and report its {@link #health}.
+ * <p>The leader writes through its {@link #registrar}. Every instance can read the {@link #current}
+ * records or its {@link #copy}, {@link #watch} the records, ask for the {@link #leader} and report
+ * its {@link #health}.
  *
  * <p>The elector opens the storage, waiting if it is unreachable, and keeps a copy of the records
  * while it stands for election. Once elected, it recovers the registry and calls the {@link
@@ -139,8 +141,22 @@ public class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * The records, on the leader or a standby. A standby refreshes a copy that is too old, and
-   * returns the stale copy with its age if the storage is unreachable.
+   * The records with every write that was acknowledged anywhere before this call began. That holds
+   * on a standby and on a deposed leader too, provided that a database has one primary.
+   *
+   * <p>It costs one question to the storage, which concurrent callers share. If a third party's
+   * storage cannot be followed, a standby reads all records whenever they have changed.
+   *
+   * @param timeout more than zero; it includes any failover that the call must wait for
+   * @throws UnavailableException if they cannot be had in that time
+   */
+  public Registry current(Duration timeout) throws UnavailableException, InterruptedException {
+    return CurrentRead.within(timeout, loop, state);
+  }
+
+  /**
+   * The records without a question to the storage, and so possibly stale. A standby refreshes a
+   * copy that is too old, and returns the stale copy with its age if the storage is unreachable.
    *
    * @throws UnavailableException if the read fails and there is no earlier copy
    */

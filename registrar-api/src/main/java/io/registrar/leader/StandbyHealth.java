@@ -2,6 +2,8 @@ package io.registrar.leader;
 
 import io.registrar.internal.Succession;
 import io.registrar.internal.follow.LocalCopy;
+import io.registrar.record.MasterInfo;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
 import java.util.List;
@@ -33,11 +35,31 @@ final class StandbyHealth {
     return Stream.of(
             Stream.<Supplier<String>>of(copy::refusal),
             failures.stream(),
-            Stream.<Supplier<String>>of(copy::trouble, this::vote))
+            Stream.<Supplier<String>>of(copy::trouble, this::vote, this::twin))
         .flatMap(reasons -> reasons)
         .map(Supplier::get)
         .filter(reason -> !reason.isEmpty())
         .findFirst()
+        .orElse("");
+  }
+
+  /** Such a standby takes the leader for an earlier process of its own, and sends nobody there. */
+  private String twin() {
+    Candidate self = state.self();
+    return state
+        .copy()
+        .last()
+        .flatMap(last -> last.registry().get(MasterInfo.TYPE, MasterInfo.LEADING))
+        .filter(
+            it ->
+                !self.address().isEmpty()
+                    && it.address().equals(self.address())
+                    && !it.id().equals(self.id()))
+        .map(
+            it ->
+                "the last leader has this master's address, "
+                    + it.address()
+                    + "; unless it was an earlier process here, give each master an address of its own")
         .orElse("");
   }
 

@@ -1,6 +1,10 @@
 package io.registrar.record;
 
 import io.registrar.spi.RecordKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +27,18 @@ public final class RecordType<V> {
   private final Codec<V> codec;
   private final Function<V, String> id;
   private final Retained retained;
+  private final @Nullable Expiry<V> expiry;
 
   // The first value always gets a full round trip; see isKnownToRoundTrip.
   private volatile boolean roundTripVerified;
 
-  private RecordType(String kind, Codec<V> codec, Function<V, String> id, Retained retained) {
+  private RecordType(
+      String kind,
+      Codec<V> codec,
+      Function<V, String> id,
+      Retained retained,
+      @Nullable Expiry<V> expiry) {
+    this.expiry = expiry;
     this.kind = RecordKey.requireKind(kind);
     this.codec = codec;
     this.id = id;
@@ -43,7 +54,7 @@ public final class RecordType<V> {
    * @throws IllegalArgumentException if the kind is malformed
    */
   public static <V> RecordType<V> of(String kind, Codec<V> codec, Function<V, String> id) {
-    return new RecordType<>(kind, codec, id, Retained.BYTES_AND_VALUE);
+    return new RecordType<>(kind, codec, id, Retained.BYTES_AND_VALUE, null);
   }
 
   /** A type stored as JSON; see {@link JsonCodec}. */
@@ -57,7 +68,43 @@ public final class RecordType<V> {
    * arguments.
    */
   static <V> RecordType<V> compactJson(String kind, Class<V> type, Function<V, String> id) {
-    return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES);
+    return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES, null);
+  }
+
+  /**
+   * This type, with records that the leader removes once their stamp is older than the retention.
+   * Listeners see the removal. A record is never removed early while one of two clocks is right,
+   * and so it may stay longer; a record that is renewed in time stays.
+   *
+   * <p>Turn this on only once every running version of the application renews the stamp.
+   *
+   * @param stamp a pure function that gives the time which an operation took from {@code
+   *     RegistryEdit.now}; empty for a record that must stay
+   * @throws IllegalArgumentException unless the retention is positive
+   */
+  public RecordType<V> expiring(Function<V, Optional<Instant>> stamp, Duration retention) {
+    return new RecordType<>(kind, codec, id, retained, new Expiry<>(stamp, retention));
+  }
+
+  /** What {@link #expiring} was given; empty if records of this type do not expire. */
+  public Optional<Expiry<V>> expiry() {
+    return Optional.ofNullable(expiry);
+  }
+
+  /**
+   * When records expire.
+   *
+   * @param stamp a record's time, or empty if it must stay
+   * @param retention how long after that time it is kept at least; positive
+   * @param <V> the type of the values
+   */
+  public record Expiry<V>(Function<V, Optional<Instant>> stamp, Duration retention) {
+    public Expiry {
+      Objects.requireNonNull(stamp, "stamp");
+      if (retention.isNegative() || retention.isZero()) {
+        throw new IllegalArgumentException("a retention must be positive; got " + retention);
+      }
+    }
   }
 
   /** Whether a decoded value stays in memory beside its bytes. */

@@ -10,6 +10,7 @@ import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.expiry.Expirer;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.FormatUpgrader;
@@ -82,6 +83,13 @@ public final class LeadingRegistrar {
     loop = new CommitLoop(committer, session, pending, options.clock(), waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
+    new Expirer(
+            options.types(),
+            storage.usualBatch(),
+            this::registry,
+            ages,
+            removal -> apply(removal, Principal.MASTER))
+        .runUntil(status.terminated);
     if (ages == clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
       status.terminated.thenRun(reader::end);

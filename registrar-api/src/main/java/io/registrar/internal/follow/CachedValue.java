@@ -4,7 +4,6 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
-import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,9 +25,6 @@ public final class CachedValue<T> {
   /** How long other callers wait for the first value. */
   private static final long FIRST_WITHIN_MILLIS = 1_000;
 
-  /** A registry may have been read whole before it was refused, so that is not repeated at once. */
-  private static final Duration UNFIT_FOR = Duration.ofSeconds(5);
-
   private static final Logger LOG = LoggerFactory.getLogger(CachedValue.class);
 
   private final Source<T> source;
@@ -37,9 +33,8 @@ public final class CachedValue<T> {
   private volatile Optional<Reading<T>> latest = Optional.empty();
   private final AtomicReference<@Nullable FutureTask<Reading<T>>> background =
       new AtomicReference<>();
-  private volatile @Nullable UnavailableException failure;
+  private volatile boolean failed;
   private volatile long begun;
-  private Deadline retry = Deadline.after(Duration.ZERO); // guarded by the lock
 
   public CachedValue(Source<T> source, Duration maxAge) {
     this.source = source;
@@ -103,8 +98,7 @@ public final class CachedValue<T> {
 
   /** Whether the last read succeeded, and none has been under way for longer than this. */
   public boolean isWorking(Duration slowest) {
-    return failure == null
-        && !(reading.isLocked() && System.nanoTime() - begun > slowest.toNanos());
+    return !failed && !(reading.isLocked() && System.nanoTime() - begun > slowest.toNanos());
   }
 
   private Optional<Reading<T>> fresh() {
@@ -112,21 +106,15 @@ public final class CachedValue<T> {
   }
 
   private Reading<T> read() throws UnavailableException {
-    UnavailableException last = failure;
-    if (last != null && !retry.hasPassed()) {
-      throw last;
-    }
     begun = System.nanoTime();
     try {
       Reading<T> now = new Reading<>(source.read(), begun);
       latest = Optional.of(now);
-      failure = null;
+      failed = false;
       return now;
     } catch (StorageException | UnfitRegistryException e) {
-      UnavailableException failed = new UnavailableException(String.valueOf(e.getMessage()), e);
-      retry = Deadline.after(e instanceof UnfitRegistryException ? UNFIT_FOR : Duration.ZERO);
-      failure = failed;
-      throw failed;
+      failed = true;
+      throw new UnavailableException(String.valueOf(e.getMessage()), e);
     }
   }
 

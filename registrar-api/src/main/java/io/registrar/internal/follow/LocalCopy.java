@@ -13,6 +13,7 @@ import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.LatestRegistry.State;
@@ -21,6 +22,7 @@ import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +40,9 @@ public final class LocalCopy {
   /** How far beyond its maximum age a copy may be while a confirmation is under way. */
   private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(3);
 
+  /** A registry may have been read whole before it was refused, so that is not repeated at once. */
+  private static final Duration UNFIT_FOR = Duration.ofSeconds(5);
+
   private final LatestRegistry latest = new LatestRegistry();
   private final Duration maxAge;
   private final CachedValue<Long> versionRead;
@@ -45,8 +50,10 @@ public final class LocalCopy {
   private volatile Optional<Follower> follower = Optional.empty();
   private volatile Optional<HeadWatch> watch = Optional.empty();
   private volatile boolean standsBy;
+  private volatile @Nullable UnfitRegistryException unfit;
+  private volatile Deadline readAgain = Deadline.after(Duration.ZERO);
 
-  private record Source(Storage storage, Setup setup) {
+  private record Source(Storage storage, Setup setup, CurrentReads current) {
     VerifyingReader reader() {
       return new VerifyingReader(storage, setup);
     }
@@ -54,7 +61,7 @@ public final class LocalCopy {
 
   public LocalCopy(Duration maxAge) {
     this.maxAge = maxAge;
-    this.versionRead = new CachedValue<>(this::read, maxAge);
+    this.versionRead = new CachedValue<>(() -> read().version(), maxAge);
   }
 
   /** With the result, whatever is read or committed becomes this copy. */
@@ -64,7 +71,11 @@ public final class LocalCopy {
 
   /** Makes this storage the source of the copy. */
   public void attach(Storage storage, Setup setup) {
-    source = Optional.of(new Source(storage, setup));
+    unfit = null;
+    source =
+        Optional.of(
+            new Source(
+                storage, setup, new CurrentReads(storage, latest, feeds(storage), this::read)));
   }
 
   /**
@@ -78,8 +89,7 @@ public final class LocalCopy {
       return;
     }
     Storage storage = from.storage();
-    boolean feeds =
-        storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
+    boolean feeds = feeds(storage);
     boolean watched =
         feeds || storage instanceof MembershipAdmin || from.setup().options().witness().isPresent();
     if (watched && watch.filter(HeadWatch::isRunning).isEmpty()) {
@@ -135,6 +145,15 @@ public final class LocalCopy {
       LOG.debug("cannot refresh the copy", e); // callers see its age
       return last().orElseThrow(() -> e);
     }
+  }
+
+  /** The records with every commit that was acknowledged before the call, by one attempt. */
+  public Registry current(Deadline deadline) throws StorageException, InterruptedException {
+    String refusal = refusal();
+    if (!refusal.isEmpty()) {
+      throw new UnavailableException(refusal);
+    }
+    return source().current().read(deadline);
   }
 
   /** Has a standby's copy read again if it is too old, and waits for that at most this long. */
@@ -198,15 +217,32 @@ public final class LocalCopy {
     return last().filter(copy -> copy.age().compareTo(age) < 0).isEmpty();
   }
 
-  /** What it reads arrives in {@link #latest}. */
-  private Long read() throws StorageException, UnfitRegistryException {
-    Source from = source.orElseThrow(() -> new UnavailableException("the storage is not open"));
-    Optional<Follower> followed = follower;
-    if (followed.isPresent()) {
-      return followed.get().read().version();
+  private static boolean feeds(Storage storage) {
+    return storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
+  }
+
+  private Source source() throws UnavailableException {
+    return source.orElseThrow(() -> new UnavailableException("the storage is not open"));
+  }
+
+  /** What it reads also arrives in {@link #latest}. */
+  private Registry read() throws StorageException, UnfitRegistryException {
+    UnfitRegistryException last = unfit;
+    if (last != null && !readAgain.hasPassed()) {
+      throw last;
     }
+    Source from = source();
+    Optional<Follower> followed = follower;
     Optional<Registry> known = last().map(State::registry);
     Duration timeout = from.setup().options().fetchTimeout();
-    return from.reader().read(timeout, at -> known.filter(it -> it.version() == at)).version();
+    try {
+      return followed.isPresent()
+          ? followed.get().read()
+          : from.reader().read(timeout, at -> known.filter(it -> it.version() == at));
+    } catch (UnfitRegistryException e) {
+      readAgain = Deadline.after(UNFIT_FOR);
+      unfit = e;
+      throw e;
+    }
   }
 }

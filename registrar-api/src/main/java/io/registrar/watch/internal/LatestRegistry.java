@@ -8,6 +8,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +104,17 @@ public final class LatestRegistry {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** The state, once it has at least this version; empty if it has not in time. */
+  public Optional<Registry> awaitVersion(long version, Duration timeout)
+      throws InterruptedException {
+    Supplier<Optional<Registry>> reached =
+        () -> state().map(State::registry).filter(it -> it.version() >= version);
+    if (reached.get().isEmpty()) {
+      await(() -> reached.get().isPresent(), timeout);
+    }
+    return reached.get();
   }
 
   /** Lets each watch end once it has delivered the last state. */

@@ -4,6 +4,7 @@ import io.javalin.config.Key;
 import io.javalin.http.Context;
 import io.registrar.admin.internal.access.Authorizer;
 import io.registrar.admin.internal.access.Permission;
+import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Records;
 import io.registrar.record.SetAside;
@@ -45,7 +46,7 @@ public record PrivateKinds(Set<String> kinds, Authorizer authorizer) {
 
   /** Kinds whose values may contain those of any other. */
   private static final Set<String> QUOTING =
-      Set.of(SetAside.KIND, AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
+      Set.of(SetAside.KIND, Receipt.KIND, AuditEntry.TYPE.kind(), AuditEntry.DECISION.kind());
 
   private static final String NEEDED = PrivateKinds.class.getName();
 

@@ -1,0 +1,19 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.record.RecordType;
+import java.time.Instant;
+
+/**
+ * Proves that a request has taken effect. A stored format: never rename a component.
+ *
+ * @param id a hash of the key and its scope
+ * @param fingerprint a hash of what the caller gave
+ * @param result the operation's, as JSON
+ * @param keptSeconds its own retention, so that no tool or other version removes it early
+ */
+public record Receipt(String id, String fingerprint, String result, Instant at, long keptSeconds) {
+  /** A constant, so that naming it loads no codec. */
+  public static final String KIND = "registrar-receipt";
+
+  public static final RecordType<Receipt> TYPE = RecordType.json(KIND, Receipt.class, Receipt::id);
+}

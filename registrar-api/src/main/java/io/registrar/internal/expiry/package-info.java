@@ -1,0 +1,2 @@
+/** Removes the records whose time is up, among them the receipts of requests. */
+package io.registrar.internal.expiry;

@@ -1,0 +1,99 @@
+package io.registrar.internal.follow;
+
+import io.registrar.RegistryState;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.header.RegistryHeader;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.record.Registry;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.watch.internal.LatestRegistry;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Reads that include every commit acknowledged before they began, on a master that does not lead.
+ * Each asks the storage for its head, and waits until the copy has reached it. Thread-safe.
+ */
+final class CurrentReads {
+  /** Longer than a feed takes, and than a master takes from its term to following. */
+  private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(2);
+
+  private final Storage storage;
+  private final LatestRegistry latest;
+  private final Duration catchUp;
+  private final Callable<Registry> verifiedRead;
+  private final SharedQuestion<Seen> head = new SharedQuestion<>(this::askForHead);
+  private final SharedQuestion<Registry> reading = new SharedQuestion<>(this::readInBackground);
+  private volatile CompletableFuture<?> lastRead = CompletableFuture.completedFuture(null);
+
+  /**
+   * @param continuesCopy false if the registry has left, or has gone another way than the copy
+   */
+  private record Seen(long version, boolean continuesCopy) {}
+
+  /**
+   * @param feeds whether the copy catches up by itself
+   * @param verifiedRead checks the registry as recovery does, and may read it whole
+   */
+  CurrentReads(
+      Storage storage, LatestRegistry latest, boolean feeds, Callable<Registry> verifiedRead) {
+    this.storage = storage;
+    this.latest = latest;
+    this.catchUp = feeds ? CATCHES_UP_WITHIN : Duration.ZERO;
+    this.verifiedRead = verifiedRead;
+  }
+
+  Registry read(Deadline deadline) throws StorageException, InterruptedException {
+    Seen seen = head.answer(deadline);
+    if (seen.continuesCopy()) {
+      Duration wait = Duration.ofNanos(Math.min(catchUp.toNanos(), deadline.leftNanos() / 2));
+      Optional<Registry> copy = latest.awaitVersion(seen.version(), wait);
+      if (copy.isPresent()) {
+        return copy.get();
+      }
+    }
+    return reading.answer(deadline);
+  }
+
+  private Seen askForHead(Deadline deadline) throws StorageException {
+    LatestRegistry.State known = latest.mark().known();
+    HeadLookup.Head now =
+        StoredRegistry.head(storage, Duration.ofNanos(Math.max(1_000_000, deadline.leftNanos())));
+    return new Seen(
+        now.version(), known != null && !now.header().isEmpty() && continues(now, known));
+  }
+
+  private static boolean continues(HeadLookup.Head head, LatestRegistry.State known)
+      throws IncompatibleException {
+    RegistryHeader header = RegistryHeader.of(head.header());
+    Registry copy = known.registry();
+    return header.state() == RegistryState.ACTIVE
+        && header.registry().equals(known.lineage().registry())
+        && (head.version() > copy.version()
+            || (head.version() == copy.version() && header.describes(copy.records())));
+  }
+
+  /** A whole read may outlast its callers, but two never run side by side. */
+  private Registry readInBackground(Deadline deadline)
+      throws UnavailableException, InterruptedException {
+    SharedQuestion.await(lastRead, deadline);
+    CompletableFuture<?> over = new CompletableFuture<>();
+    FutureTask<Registry> read = new FutureTask<>(verifiedRead);
+    Daemons.start(
+        "registrar-refresh",
+        () -> {
+          read.run();
+          over.complete(null);
+        });
+    lastRead = over;
+    return SharedQuestion.await(read, deadline);
+  }
+}

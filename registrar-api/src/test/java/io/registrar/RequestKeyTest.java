@@ -1,0 +1,105 @@
+package io.registrar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.internal.expiry.Receipt;
+import io.registrar.record.RecordType;
+import io.registrar.testing.TestRegistrar;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class RequestKeyTest {
+  record Count(String id, long value) {
+    static final RecordType<Count> TYPE = RecordType.json("count", Count.class, Count::id);
+  }
+
+  private static final Operation<Count> ADD =
+      edit -> {
+        Count next = new Count("c", edit.get(Count.TYPE, "c").map(Count::value).orElse(0L) + 1);
+        edit.put(Count.TYPE, next);
+        return next;
+      };
+
+  @AutoClose private final TestRegistrar registry = TestRegistrar.of(Count.TYPE);
+
+  private long add(RequestKey key) {
+    return registry.apply(key.once(Count.class, ADD)).value();
+  }
+
+  @Test
+  void aRepeatGetsTheFirstResultAlsoAfterAFailover() {
+    assertThat(add(RequestKey.of("ann", "k", "add"))).isEqualTo(1);
+    assertThat(add(RequestKey.of("an", "nk", "add"))).as("another scope").isEqualTo(2);
+    registry.failOver();
+    assertThat(registry.perform(RequestKey.of("ann", "k", "add").once(Count.class, ADD)))
+        .isEqualTo(new Outcome.Unchanged<>(new Count("c", 1), registry.registry().version()));
+    assertThat(registry.registry().get(Count.TYPE, "c")).contains(new Count("c", 2));
+  }
+
+  @Test
+  void theSameKeyWithAnotherFingerprintOrResultTypeIsRefused() {
+    add(RequestKey.of("ann", "k", "add"));
+    assertThat(registry.refuse(RequestKey.of("ann", "k", "sub").once(Count.class, ADD)).reason())
+        .contains("used for another request");
+    assertThat(
+            registry.refuse(RequestKey.of("ann", "k", "add").once(Long.class, edit -> 1L)).reason())
+        .contains("has taken effect before");
+  }
+
+  @Test
+  void aRefusalIsNotRemembered() {
+    RequestKey key = RequestKey.of("ann", "k", "add");
+    registry.refuse(
+        key.once(
+            Count.class,
+            edit -> {
+              throw new Refusal(Refusal.Cause.CONFLICT, "not yet");
+            }));
+    assertThat(add(key)).isEqualTo(1);
+  }
+
+  @Test
+  void plainValuesAreResultsToo() {
+    RequestKey key = RequestKey.of("", "k", "");
+    assertThat(registry.apply(key.once(String.class, edit -> "first \"\u00e4")))
+        .isEqualTo("first \"\u00e4");
+    assertThat(registry.apply(key.once(String.class, edit -> "second")))
+        .isEqualTo("first \"\u00e4");
+  }
+
+  @Test
+  void aResultThatWouldComeBackDifferentChangesNothing() {
+    var once = RequestKey.of("", "k", "").once(Object.class, ADD::perform);
+    assertThatThrownBy(() -> registry.perform(once)).hasMessageContaining("would not get the same");
+    assertThat(registry.registry().count(Count.TYPE)).isZero();
+  }
+
+  @Test
+  void eachReceiptIsKeptForItsOwnTime() {
+    RequestKey brief = RequestKey.of("", "brief", "").keptFor(Duration.ofHours(1));
+    RequestKey usual = RequestKey.of("", "usual", "");
+    add(usual);
+    add(brief);
+    registry.failOver();
+    registry.clock().advance(Duration.ofHours(23));
+    await().until(() -> registry.registry().records().count(Receipt.KIND) < 2);
+    assertThat(add(usual)).isEqualTo(1);
+    assertThat(add(brief)).isEqualTo(3);
+  }
+
+  @Test
+  void theStoredFormStays() {
+    add(RequestKey.of("ann", "k", "add"));
+    assertThat(registry.registry().records().stored("registrar-receipt"))
+        .map(it -> new String(it.value(), UTF_8))
+        .containsExactly(
+"""
+{"id":"819b17503d17943200552a26cdb5da0792a3edc6a52d6a4f747e800d5c4a3d95",\
+"fingerprint":"96a659d3804e3bbc86af03764bc3f1136a8b51c3efcaae729f1e37876f2c704a",\
+"result":"{\\"id\\":\\"c\\",\\"value\\":1}","at":"2030-01-01T00:00:00Z","keptSeconds":86400}""");
+  }
+}

@@ -1,0 +1,133 @@
+package io.registrar.internal.expiry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.Ages;
+import io.registrar.Operation;
+import io.registrar.Principal;
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.TwoClocks;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.testing.SettableClock;
+import io.registrar.testing.TestRegistrar;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ExpiryTest {
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+
+  record Lease(String id, Optional<Instant> renewed) {}
+
+  private final AtomicInteger stampsRead = new AtomicInteger();
+  private final RecordType<Lease> type =
+      RecordType.json("lease", Lease.class, Lease::id).expiring(this::stamp, HOUR);
+
+  private Optional<Instant> stamp(Lease lease) {
+    stampsRead.incrementAndGet();
+    if (lease.id().equals("broken")) {
+      throw new IllegalStateException("a fault of the application");
+    }
+    return lease.renewed();
+  }
+
+  private Operation<Boolean> renew(String... ids) {
+    return edit -> {
+      for (String id : ids) {
+        edit.put(type, new Lease(id, Optional.of(edit.now()).filter(now -> !id.equals("kept"))));
+      }
+      return true;
+    };
+  }
+
+  @Test
+  void theLeaderRemovesWhatIsDueAndListenersSeeIt() {
+    try (TestRegistrar registry = TestRegistrar.of(type)) {
+      registry.apply(renew("old", "renewed", "kept", "broken"));
+      registry.apply(renew(IntStream.range(0, 1200).mapToObj(i -> "n" + i).toArray(String[]::new)));
+      Set<String> heard = ConcurrentHashMap.newKeySet();
+      registry
+          .registrar()
+          .watch(
+              type,
+              update ->
+                  update
+                      .changes()
+                      .forEach(
+                          it ->
+                              it.after()
+                                  .ifPresentOrElse(
+                                      now -> heard.add(it.id()), () -> heard.remove(it.id()))));
+      await().until(() -> heard.size() == 1204);
+      registry.clock().advance(Duration.ofMinutes(40));
+      registry.apply(renew("renewed"));
+      registry.clock().advance(Duration.ofMinutes(40));
+      await().untilAsserted(() -> assertThat(heard).containsOnly("renewed", "kept", "broken"));
+    }
+  }
+
+  @Test
+  void aRecordThatIsRenewedAfterItWasFoundDueStays() throws Refusal {
+    Records records = with(with(Records.EMPTY, "a", START), "b", START);
+    Instant later = START.plus(HOUR).plusSeconds(1);
+    Ages ages = Ages.by(new SettableClock(later));
+    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    queue.catchUp(records);
+    Draft edit = new Draft(with(records, "a", later), Principal.MASTER, later, ages);
+    queue.removal(ages, 10).orElseThrow().perform(edit);
+    assertThat(edit.records().all(type)).map(Lease::id).containsExactly("a");
+  }
+
+  @Test
+  void onlyTheFirstLookReadsAllRecords() {
+    Records records = Records.EMPTY;
+    for (int i = 0; i < 1000; i++) {
+      records = with(records, "n" + i, START);
+    }
+    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    queue.catchUp(records);
+    stampsRead.set(0);
+    queue.catchUp(with(records, "n5", START.plusSeconds(1)));
+    assertThat(queue.removal(Ages.by(new SettableClock(START.plus(HOUR))), 10)).isEmpty();
+    assertThat(stampsRead).hasValue(2);
+  }
+
+  @Test
+  void oneClockThatIsAheadExpiresNothing() {
+    SettableClock wrong = new SettableClock(START.plus(Duration.ofDays(365)));
+    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    queue.catchUp(with(Records.EMPTY, "a", START));
+    Ages ages =
+        new TwoClocks(
+            wrong,
+            System::nanoTime,
+            ClockLags.of(Records.EMPTY, CompletableFuture::completedFuture));
+    assertThat(queue.removal(ages, 10)).as("without a second clock").isEmpty();
+    ages.confirm(START);
+    assertThat(queue.removal(ages, 10)).as("against a second clock").isEmpty();
+    ages.confirm(wrong.instant());
+    assertThat(queue.removal(ages, 10)).isPresent();
+  }
+
+  @Test
+  void aRetentionMustBePositive() {
+    assertThatThrownBy(() -> type.expiring(this::stamp, Duration.ZERO))
+        .hasMessageContaining("must be positive");
+  }
+
+  private Records with(Records records, String id, Instant at) {
+    return records.with(type, new Lease(id, Optional.of(at)));
+  }
+}
