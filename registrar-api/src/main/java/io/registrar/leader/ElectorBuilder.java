@@ -45,7 +45,11 @@ public final class ElectorBuilder {
   ElectorBuilder(String storage, Path workDirectory, StorageSource own) {
     this.storage = storage;
     this.workDirectory = workDirectory;
-    this.source = now -> own;
+    this.source =
+        now -> {
+          NamedStorage.makeWorkDirectory(workDirectory); // for the witness
+          return own;
+        };
   }
 
   /**

@@ -66,7 +66,9 @@ final class ElectorLoop {
     this.listener = listener;
     this.state = state;
     this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options.patience());
-    this.standbyHealth = new StandbyHealth(state, List.of(warning::latest, candidacy::trouble));
+    this.standbyHealth =
+        new StandbyHealth(
+            state, List.of(this::missingAddress, warning::latest, candidacy::trouble));
   }
 
   void begin() {
@@ -82,6 +84,10 @@ final class ElectorLoop {
     return term.filter(now -> !now.isOver())
         .map(now -> new LeaderHealth(State.LEADING, now.callbacks.trouble()))
         .orElseGet(() -> new LeaderHealth(State.STANDING_BY, standbyHealth.trouble()));
+  }
+
+  private String missingAddress() {
+    return options.address().isDone() ? "" : "it waits for its address before it opens the storage";
   }
 
   /** The registrar, until the current term is told to end. */

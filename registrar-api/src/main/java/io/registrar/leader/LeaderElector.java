@@ -71,7 +71,6 @@ public class LeaderElector implements AutoCloseable {
    * As {@link #on(String, Path, Map)}, for a storage that the application opens itself.
    *
    * @param storage the name under which the witness remembers it, which must never change
-   * @param workDirectory an existing directory
    */
   public static ElectorBuilder on(String storage, Path workDirectory, StorageSource source) {
     return new ElectorBuilder(storage, workDirectory, source);

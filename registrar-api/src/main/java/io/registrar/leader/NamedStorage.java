@@ -28,13 +28,17 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
     return new NamedStorage(new StorageLocation(provider, settings));
   }
 
-  @Override
-  public Storage open() throws StorageException {
+  static void makeWorkDirectory(Path work) {
     try {
-      DurableNames.make(location.settings().workDirectory());
+      DurableNames.make(work);
     } catch (IOException e) { // a remote storage without a witness needs none
       LoggerFactory.getLogger(NamedStorage.class).warn("cannot create the work directory: " + e);
     }
+  }
+
+  @Override
+  public Storage open() throws StorageException {
+    makeWorkDirectory(location.settings().workDirectory());
     Duration timeout = Duration.ofMinutes(1);
     return location.provider().open(location.settings(), timeout);
   }

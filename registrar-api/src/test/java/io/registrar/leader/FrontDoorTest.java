@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,25 @@ class FrontDoorTest {
       assertThat(elector.ended().get().cause().orElseThrow())
           .isInstanceOf(RecoveryException.class)
           .hasMessageContaining("are in the registry storage 'own'");
+    }
+  }
+
+  @Test
+  void theWorkDirectoryIsCreatedForAStorageOfOnesOwnToo() throws Exception {
+    Path missing = work.resolve("not/yet");
+    try (var elector = LeaderElector.on("own", missing, FrontDoorTest::durable).start()) {
+      elector.awaitLead(LONG);
+    }
+    assertThat(missing.resolve("registry.witness")).isRegularFile();
+  }
+
+  @Test
+  void aMasterSaysThatItWaitsForItsAddress() throws Exception {
+    CompletableFuture<String> address = new CompletableFuture<>();
+    try (var elector = LeaderElector.on("memory", work, memory::open).address(address).start()) {
+      assertThat(elector.health().explanation()).contains("waits for its address");
+      address.complete("http://127.0.0.1:1");
+      elector.awaitLead(LONG);
     }
   }
 
