@@ -73,7 +73,7 @@ public final class ElectorMeters {
         "1 while this master leads.",
         () -> Optional.of(elector.registrar().isPresent() ? 1 : 0));
     gauges.add(
-        "master.in.order",
+        "master.in_order",
         "1 while this master leads and answers, or could take over.",
         () -> Optional.of(elector.health().isInOrder() ? 1 : 0));
     String help = "Age of a standby's copy of the records; 0 on the leader.";

@@ -111,7 +111,8 @@ class StandbyTest {
     assertThat(second.get("/metrics/snapshot").json().get("master/elected").asInt()).isZero();
     assertThat(second.get("/metrics/snapshot").json().has("registrar/copy_age_ms")).isTrue();
     assertThat(first.get("/metrics/snapshot").json().get("master/elected").asInt()).isOne();
-    assertThat(first.text("/metrics").body()).contains("\nmaster_elected 1");
+    assertThat(first.get("/metrics/snapshot").json().path("master/in_order").asInt()).isOne();
+    assertThat(first.text("/metrics").body()).contains("\nmaster_elected 1", "\nmaster_in_order 1");
     assertThat(second.text("/metrics").body())
         .contains("\nmaster_elected 0")
         .contains("\nregistrar_storage_timeline 7");
