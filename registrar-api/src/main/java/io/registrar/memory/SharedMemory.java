@@ -9,8 +9,9 @@ import io.registrar.spi.UnavailableException;
  *
  * <pre>{@code
  * SharedMemory memory = new SharedMemory();
- * LeaderElector first = LeaderElector.start(memory::open, options, this::lead);
- * LeaderElector second = LeaderElector.start(memory::open, others, this::lead);
+ * LeaderElector first = LeaderElector.on("memory", work, memory::open).start();
+ * first.awaitLead(Duration.ofSeconds(30));
+ * LeaderElector second = LeaderElector.on("memory", work, memory::open).start();
  * memory.depose();
  * }</pre>
  */

@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 
 /**
  * [For embedders] The meters that the shipped alerts and dashboard use, in a Micrometer registry of
- * your own. Register it as the registrar's observer, and have it watch the rest:
+ * your own. Have it observe the elector's commits, and watch the rest:
  *
  * <pre>{@code
  * RegistrarMeters meters = new RegistrarMeters(meterRegistry);
- * RegistrarOptions options = RegistrarOptions.leading(me).observer(meters).build();
+ * elector.observe(meters);
  * meters.watch(elector);
  * }</pre>
  *

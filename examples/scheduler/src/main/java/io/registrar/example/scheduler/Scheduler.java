@@ -62,6 +62,6 @@ final class Scheduler {
   }
 
   private <R> CompletableFuture<Outcome<R>> perform(Operation<R> operation) {
-    return registrar.apply(operation, Principal.MASTER);
+    return registrar.apply(operation);
   }
 }

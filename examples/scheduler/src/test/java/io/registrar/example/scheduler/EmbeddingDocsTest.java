@@ -12,11 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * What {@code docs/embedding.md} shows is in the source, line by line; only indentation differs.
- */
+/** What the README and {@code docs/embedding.md} show is in the source, but for indentation. */
 class EmbeddingDocsTest {
   private static final Path PAGE = Path.of("../../docs/embedding.md");
+  private static final Path README = Path.of("../../README.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path FLAGS = Path.of("../feature-flags/src");
   private static final Path GUICE = Path.of("../../registrar-api/src/test/java/io/registrar/guice");
@@ -28,8 +27,8 @@ class EmbeddingDocsTest {
 
   @Test
   void everySnippetIsInTheSource() throws IOException {
-    List<String> snippets =
-        SNIPPET.matcher(Files.readString(PAGE)).results().map(EmbeddingDocsTest::lines).toList();
+    String pages = Files.readString(README) + Files.readString(PAGE);
+    List<String> snippets = SNIPPET.matcher(pages).results().map(EmbeddingDocsTest::lines).toList();
     assertThat(snippets).hasSizeGreaterThan(4);
     String sources =
         sources(SOURCE) + sources(FLAGS) + sources(GUICE) + sources(GROWING) + sources(TESTING);
