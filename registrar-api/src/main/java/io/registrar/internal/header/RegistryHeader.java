@@ -171,7 +171,7 @@ public record RegistryHeader(
 
   /** A copy that records a takeover, in this epoch, of this version. */
   public RegistryHeader takenOver(long epoch, long version) {
-    return with(replaces, history().with(epoch, version).toString(), acceptances);
+    return withHistory(replaces, history().with(epoch, version).toString(), acceptances);
   }
 
   /** Whether this registry was made to take the place of that one. */
@@ -190,7 +190,9 @@ public record RegistryHeader(
     boolean own = loss.registry().equals(registry);
     long kept = own ? history().lastShared(loss, version) : 0;
     List<Acceptance> all = new Acceptance(registry, loss, kept, false).after(ownAcceptances());
-    return own ? with(replaces, null, all) : with(accepted().with(loss), takeovers, all);
+    return own
+        ? withHistory(replaces, null, all)
+        : withHistory(accepted().with(loss), takeovers, all);
   }
 
   public List<Acceptance> ownAcceptances() {
@@ -200,14 +202,7 @@ public record RegistryHeader(
   /** A copy whose accepted losses are all in the history. */
   public RegistryHeader withLossesNoted() {
     List<Acceptance> all = ownAcceptances().stream().map(Acceptance::asNoted).toList();
-    return with(replaces, takeovers, all.isEmpty() ? null : all);
-  }
-
-  private RegistryHeader with(
-      @Nullable AcceptedLosses losses, @Nullable String latest, @Nullable List<Acceptance> all) {
-    return new RegistryHeader(
-        registry, format, level, state, note, records, digest, locator, origin, successor, losses,
-        latest, all);
+    return withHistory(replaces, takeovers, all.isEmpty() ? null : all);
   }
 
   private AcceptedLosses accepted() {
@@ -223,92 +218,27 @@ public record RegistryHeader(
 
   /** A copy with at least the given level. */
   public RegistryHeader raisedTo(int wanted) {
-    return new RegistryHeader(
-        registry,
-        format,
-        Math.max(level, wanted),
-        state,
-        note,
-        records,
-        digest,
-        locator,
-        origin,
-        successor,
-        replaces,
-        takeovers,
-        acceptances);
+    return withContent(Math.max(level, wanted), records, digest, locator);
   }
 
   /** A copy that describes these records. */
   public RegistryHeader describing(Records now) {
-    return new RegistryHeader(
-        registry,
-        format,
-        level,
-        state,
-        note,
-        now.size(),
-        now.digest(),
-        now.locator(),
-        origin,
-        successor,
-        replaces,
-        takeovers,
-        acceptances);
+    return withContent(level, now.size(), now.digest(), now.locator());
   }
 
   /** A copy with another state and no successor. */
   public RegistryHeader as(RegistryState now, String why) {
-    return new RegistryHeader(
-        registry,
-        format,
-        level,
-        now,
-        why,
-        records,
-        digest,
-        locator,
-        origin,
-        null,
-        replaces,
-        takeovers,
-        acceptances);
+    return withPlace(now, why, origin, null);
   }
 
   /** A copy that marks the registry as moved. */
   public RegistryHeader movedTo(RegistrySuccessor there, String why) {
-    return new RegistryHeader(
-        registry,
-        format,
-        level,
-        RegistryState.MOVED,
-        why,
-        records,
-        digest,
-        locator,
-        origin,
-        there,
-        replaces,
-        takeovers,
-        acceptances);
+    return withPlace(RegistryState.MOVED, why, origin, there);
   }
 
   /** A copy with the given count and digest. */
   public RegistryHeader describing(CountAndDigest countAndDigest) {
-    return new RegistryHeader(
-        registry,
-        format,
-        level,
-        state,
-        note,
-        countAndDigest.records(),
-        countAndDigest.digest(),
-        locator,
-        origin,
-        successor,
-        replaces,
-        takeovers,
-        acceptances);
+    return withContent(level, countAndDigest.records(), countAndDigest.digest(), locator);
   }
 
   /** The header of a still empty copy of this registry. */
@@ -331,20 +261,7 @@ public record RegistryHeader(
 
   /** This header with another origin. */
   public RegistryHeader from(RegistryOrigin now) {
-    return new RegistryHeader(
-        registry,
-        format,
-        level,
-        state,
-        note,
-        records,
-        digest,
-        locator,
-        now,
-        successor,
-        replaces,
-        takeovers,
-        acceptances);
+    return withPlace(state, note, now, successor);
   }
 
   /**
@@ -359,5 +276,50 @@ public record RegistryHeader(
   /** Encodes this header, preserving the unknown fields of {@code stored}. */
   public Header write(Header stored) {
     return Header.of(CODEC.encode(this, stored.isEmpty() ? null : stored.bytes()));
+  }
+
+  private RegistryHeader withContent(int level, long records, Digest digest, Digest locator) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        state,
+        note,
+        records,
+        digest,
+        locator,
+        origin,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  private RegistryHeader withPlace(
+      RegistryState state,
+      String note,
+      @Nullable RegistryOrigin origin,
+      @Nullable RegistrySuccessor successor) {
+    return new RegistryHeader(
+        registry,
+        format,
+        level,
+        state,
+        note,
+        records,
+        digest,
+        locator,
+        origin,
+        successor,
+        replaces,
+        takeovers,
+        acceptances);
+  }
+
+  private RegistryHeader withHistory(
+      @Nullable AcceptedLosses losses, @Nullable String latest, @Nullable List<Acceptance> all) {
+    return new RegistryHeader(
+        registry, format, level, state, note, records, digest, locator, origin, successor, losses,
+        latest, all);
   }
 }
