@@ -8,6 +8,7 @@ import io.registrar.RegistryMove;
 import io.registrar.RegistryReader;
 import io.registrar.Witness;
 import io.registrar.disk.FlagLine;
+import io.registrar.disk.internal.Directories;
 import io.registrar.internal.LocationFlags;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
@@ -20,7 +21,6 @@ import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
-import io.registrar.tck.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,7 +188,7 @@ public final class RegistryLocation {
       return opened;
     } catch (IOException e) {
       opened.close();
-      FileDamage.deleteTree(none);
+      Directories.delete(none);
       throw new CannotRunException(
           "--work_dir=PATH is needed: --registry="
               + provider.name()

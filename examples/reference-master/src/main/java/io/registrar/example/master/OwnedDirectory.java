@@ -4,11 +4,11 @@ import io.registrar.Witness;
 import io.registrar.disk.DurableNames;
 import io.registrar.disk.HeldException;
 import io.registrar.disk.OwnerFile;
+import io.registrar.disk.internal.Directories;
 import io.registrar.example.master.flag.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -76,7 +76,7 @@ final class OwnedDirectory implements AutoCloseable {
     try {
       lock.close();
       if (directory instanceof WorkDirectory.Temporary temporary) {
-        remove(temporary.path());
+        Directories.delete(temporary.path());
       }
     } catch (IOException e) {
       throw new IllegalStateException("cannot release " + path(), e);
@@ -117,15 +117,6 @@ final class OwnedDirectory implements AutoCloseable {
               + holder
               + "; stop that one first, or give another directory",
           e);
-    }
-  }
-
-  /** Removes a directory recursively. */
-  static void remove(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.example.master;
 
 import com.google.inject.Guice;
+import io.registrar.disk.internal.Directories;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.spi.StorageCatalog;
@@ -26,7 +27,7 @@ public final class Training {
     try {
       lead("--work_dir=" + directory, "--port=0");
     } finally {
-      OwnedDirectory.remove(directory);
+      Directories.delete(directory);
     }
     System.exit(0); // do not wait for idle library threads
   }
