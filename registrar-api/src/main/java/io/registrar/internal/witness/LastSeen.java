@@ -46,20 +46,7 @@ public record LastSeen(
   }
 
   /** Files from earlier releases lack {@code remembered}. */
-  public LastSeen(
-      String backend,
-      String registry,
-      long epoch,
-      long version,
-      @Nullable Map<String, Long> remembered,
-      int format,
-      @Nullable String takeover) {
-    this.takeover = takeover;
-    this.backend = backend;
-    this.registry = registry;
-    this.epoch = epoch;
-    this.version = version;
-    this.remembered = remembered == null ? Map.of() : Map.copyOf(remembered);
-    this.format = format;
+  public LastSeen {
+    remembered = remembered == null ? Map.of() : Map.copyOf(remembered);
   }
 }

@@ -20,10 +20,4 @@ public record NetworkCounters(
     long framesDropped,
     int strangers,
     int connections,
-    SortedMap<MemberId, PeerState> peers) {
-
-  /** The number of connections rejected for this reason. */
-  public long refused(RejectReason why) {
-    return refused.getOrDefault(why, 0L);
-  }
-}
+    SortedMap<MemberId, PeerState> peers) {}

@@ -127,7 +127,7 @@ final class TestPeer implements AutoCloseable {
   }
 
   long refused(RejectReason why) {
-    return network.counters().refused(why);
+    return network.counters().refused().getOrDefault(why, 0L);
   }
 
   static Bytes bytes(String text) {

@@ -28,10 +28,6 @@ final class Population {
     this.prefix = "fleet-" + seed + "-S";
   }
 
-  long seed() {
-    return seed;
-  }
-
   String id(int number) {
     return prefix + number;
   }
