@@ -2,6 +2,7 @@ package io.registrar.jdbc;
 
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.DatabaseAddress;
+import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlFailures;
@@ -16,6 +17,7 @@ import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Limits;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.NotSupportedException;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -193,9 +195,11 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
   @Override
   public void upgrade(int level, Duration timeout) throws StorageException {
     requireOpen();
-    if (!database.dialect().hasUpgrade(level)) {
+    Dialect dialect = database.dialect();
+    if (!dialect.hasUpgrade(level)) {
       return; // opening always creates the first version
     }
+    OptionSpelling spelling = database.settings().spelling();
     Deadline deadline = Deadline.after(timeout);
     try {
       HostConnector.Login login = database.logIn(deadline);
@@ -203,14 +207,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
         connection.query(
             deadline,
             handle -> {
-              database
-                  .dialect()
-                  .upgrade(
-                      handle,
-                      login.server(),
-                      database.registry(),
-                      level,
-                      database.settings().spelling());
+              dialect.upgrade(handle, login.server(), database.registry(), level, spelling);
               return true;
             });
       }

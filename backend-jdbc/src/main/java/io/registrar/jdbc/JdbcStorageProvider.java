@@ -105,9 +105,8 @@ public final class JdbcStorageProvider implements StorageProvider {
     String url = text.strip();
     if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&])?password=.*")) {
       throw new UseOtherOptionException(
-          "a URL is visible in process lists and must not hold a password: leave it out, and give ",
-          "jdbc_password_file",
-          "=PATH");
+          "a URL is visible in process lists and must not hold a password: leave it out, and give"
+              + " {jdbc_password_file}=PATH");
     }
     return url.startsWith("jdbc:mariadb:") || url.startsWith("jdbc:mysql:")
         ? new MySqlDialect(url).address()

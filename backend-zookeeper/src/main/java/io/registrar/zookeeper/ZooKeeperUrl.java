@@ -66,8 +66,7 @@ record ZooKeeperUrl(String servers, String path, Optional<DigestCredentials> cre
     if (user.contains("\uFFFD")) {
       throw new UseOtherOptionException(
           "a percent escape in the password is not valid UTF-8; write %25 for a literal percent"
-              + " sign, or give a ",
-          "zk_credentials_file", "");
+              + " sign, or give a {zk_credentials_file}");
     }
     return DigestCredentials.parse(user);
   }

@@ -128,7 +128,7 @@ public final class StorageOption<T> {
           spelling.of(name) + ": a whole number is needed; got '" + text + "'", e);
     } catch (IllegalArgumentException e) {
       String why =
-          e instanceof UseOtherOptionException other ? other.message(spelling::of) : e.getMessage();
+          e instanceof UseOtherOptionException other ? other.message(spelling) : e.getMessage();
       throw new IllegalArgumentException(spelling.of(name) + ": " + why, e);
     }
   }

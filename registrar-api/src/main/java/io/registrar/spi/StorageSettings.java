@@ -71,7 +71,7 @@ public final class StorageSettings {
 
   private static OptionNames names(StorageProvider provider, OptionSpelling spelling) {
     List<String> known = provider.options().stream().map(StorageOption::name).toList();
-    return new OptionNames(spelling.of("registry") + "=" + provider.name(), known, spelling::of);
+    return new OptionNames(spelling.of("registry") + "=" + provider.name(), known, spelling);
   }
 
   /** Which registry in the engine. */

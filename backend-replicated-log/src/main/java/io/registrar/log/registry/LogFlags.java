@@ -1,5 +1,7 @@
 package io.registrar.log.registry;
 
+import static io.registrar.spi.internal.OptionNames.spell;
+
 import io.registrar.log.internal.port.MemberAddress;
 import io.registrar.log.net.Security;
 import io.registrar.log.node.LogOptions;
@@ -111,12 +113,10 @@ final class LogFlags {
     Map<MemberId, InetSocketAddress> members = settings.find(MEMBERS).orElse(Map.of());
     if (!members.isEmpty() && !members.containsKey(self)) {
       throw new IllegalArgumentException(
-          settings.spelling().of("log_members")
-              + " does not name "
-              + settings.spelling().of("log_replica_id")
-              + "="
-              + self.value()
-              + "; add it there");
+          spell(
+              settings.spelling(),
+              "{log_members} does not name {log_replica_id}={}; add it there",
+              self.value()));
     }
     Optional<InetSocketAddress> listen =
         settings.find(LISTEN).or(() -> Optional.ofNullable(members.get(self)));
@@ -154,19 +154,15 @@ final class LogFlags {
     boolean insecure = settings.get(INSECURE) == Choice.TRUE;
     if (!all && !none) {
       throw new IllegalArgumentException(
-          settings.spelling().of("log_tls_cert")
-              + ", "
-              + settings.spelling().of("log_tls_key")
-              + " and "
-              + settings.spelling().of("log_tls_ca")
-              + " must be given together");
+          spell(
+              settings.spelling(),
+              "{log_tls_cert}, {log_tls_key} and {log_tls_ca} must be given together"));
     }
     if (all && insecure) {
       throw new IllegalArgumentException(
-          settings.spelling().of("log_insecure")
-              + "=true contradicts "
-              + settings.spelling().of("log_tls_cert")
-              + "; give one of them");
+          spell(
+              settings.spelling(),
+              "{log_insecure}=true contradicts {log_tls_cert}; give one of them"));
     }
     if (all) {
       return new Security.MutualTls(certificate.get(), key.get(), authority.get());

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import static io.registrar.spi.internal.OptionNames.spell;
 import static java.util.stream.Collectors.joining;
 
 import io.registrar.log.node.LogOptions;
@@ -27,16 +28,12 @@ final class QuorumFlag {
     boolean begins = !Files.exists(options.memory()) && !Files.exists(options.directory());
     if (several.isPresent() && begins && options.members().size() < 2) {
       throw new IllegalArgumentException(
-          settings.spelling().of("log_quorum")
-              + "="
-              + several.get()
-              + " does not fit a new log of one member, whose quorum is 1; list all members"
-              + " with "
-              + settings.spelling().of("log_members")
-              + ", or omit "
-              + settings.spelling().of("log_quorum")
-              + " and grow the log with 'registrar"
-              + " member add'");
+          spell(
+              settings.spelling(),
+              "{log_quorum}={} does not fit a new log of one member, whose quorum is 1;"
+                  + " list all members with {log_members}, or omit {log_quorum} and grow the log"
+                  + " with 'registrar member add'",
+              several.get()));
     }
   }
 

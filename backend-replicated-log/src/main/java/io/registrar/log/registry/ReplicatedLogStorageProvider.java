@@ -1,5 +1,7 @@
 package io.registrar.log.registry;
 
+import static io.registrar.spi.internal.OptionNames.spell;
+
 import io.registrar.log.internal.Logs;
 import io.registrar.log.internal.port.IncompatibleStoreException;
 import io.registrar.log.internal.port.LogMember;
@@ -71,20 +73,15 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
     LogOptions options = LogFlags.read(settings);
     if (options.members().size() > 1) {
       throw new IncompatibleException(
-          "a registry is moved or restored into a log of one member, but "
-              + settings.spelling().of("log_members")
-              + " names "
-              + options.members().size()
-              + ". Run this again with "
-              + settings.spelling().of("log_listen")
-              + "="
-              + MemberAddress.write(options.listen().orElseThrow())
-              + " instead of "
-              + settings.spelling().of("log_members")
-              + ", and let that master lead. Then, for each other master"
-              + " in turn: run 'registrar member add ID@HOST:PORT', start it with the flags that"
-              + " this prints, and run 'registrar member promote ID'. See \"Move to a log of"
-              + " three\" in the runbook");
+          spell(
+              settings.spelling(),
+              "a registry is moved or restored into a log of one member, but {log_members}"
+                  + " names {}. Run this again with {log_listen}={} instead of {log_members}, and"
+                  + " let that master lead. Then, for each other master in turn: run 'registrar"
+                  + " member add ID@HOST:PORT', start it with the flags that this prints, and run"
+                  + " 'registrar member promote ID'. See \"Move to a log of three\" in the runbook",
+              options.members().size(),
+              MemberAddress.write(options.listen().orElseThrow())));
     }
   }
 

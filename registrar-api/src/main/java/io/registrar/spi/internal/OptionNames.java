@@ -2,12 +2,17 @@ package io.registrar.spi.internal;
 
 import static java.util.stream.Collectors.joining;
 
+import io.registrar.spi.OptionSpelling;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Matches what a caller gave with the options that a storage or the admin port has.
@@ -16,7 +21,18 @@ import java.util.function.UnaryOperator;
  * @param known their names
  * @param spelling how the caller writes a name
  */
-public record OptionNames(String owner, List<String> known, UnaryOperator<String> spelling) {
+public record OptionNames(String owner, List<String> known, OptionSpelling spelling) {
+  private static final Pattern BLANK = Pattern.compile("\\{(\\w*)}");
+
+  /** A message in which {@code {name}} becomes that option, and {@code {}} the next value. */
+  public static String spell(OptionSpelling spelling, String message, Object... values) {
+    Iterator<String> texts = Stream.of(values).map(String::valueOf).iterator();
+    UnaryOperator<String> fill = name -> name.isEmpty() ? texts.next() : spelling.of(name);
+    return BLANK
+        .matcher(message)
+        .replaceAll(it -> Matcher.quoteReplacement(fill.apply(it.group(1))));
+  }
+
   /** The name of an option that was written with {@code -} or {@code _} between words. */
   public static String normal(String written) {
     return written.replace('-', '_');
@@ -34,7 +50,7 @@ public record OptionNames(String owner, List<String> known, UnaryOperator<String
           String name = known.contains(normal(written)) ? normal(written) : written;
           if (texts.put(name, text) != null) {
             throw new IllegalArgumentException(
-                spelling.apply(name) + " is given in two spellings; remove one");
+                spelling.of(name) + " is given in two spellings; remove one");
           }
         });
     requireKnown(texts.keySet());
@@ -51,6 +67,6 @@ public record OptionNames(String owner, List<String> known, UnaryOperator<String
   }
 
   private String list(Collection<String> names) {
-    return names.isEmpty() ? "none" : names.stream().map(spelling).collect(joining(", "));
+    return names.isEmpty() ? "none" : names.stream().map(spelling::of).collect(joining(", "));
   }
 }

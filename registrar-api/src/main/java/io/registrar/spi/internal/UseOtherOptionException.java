@@ -1,25 +1,21 @@
 package io.registrar.spi.internal;
 
-import java.util.function.UnaryOperator;
+import io.registrar.spi.OptionSpelling;
 
 /** Lets the reader of a value, which does not know its caller, recommend another option. */
 public final class UseOtherOptionException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
-  private final String before;
-  private final String option;
-  private final String after;
+  private final String template;
 
-  /** The message is the three texts in a row. */
-  public UseOtherOptionException(String before, String option, String after) {
-    super(before + option + after);
-    this.before = before;
-    this.option = option;
-    this.after = after;
+  /** The template names options as {@link OptionNames#spell} takes them. */
+  public UseOtherOptionException(String template) {
+    super(OptionNames.spell(OptionSpelling.KEYS, template));
+    this.template = template;
   }
 
-  /** The message, with the option as the caller writes it. */
-  public String message(UnaryOperator<String> spelling) {
-    return before + spelling.apply(option) + after;
+  /** The message, with the options as the caller writes them. */
+  public String message(OptionSpelling spelling) {
+    return OptionNames.spell(spelling, template);
   }
 }

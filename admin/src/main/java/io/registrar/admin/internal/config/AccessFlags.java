@@ -1,5 +1,7 @@
 package io.registrar.admin.internal.config;
 
+import static io.registrar.spi.internal.OptionNames.spell;
+
 import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.access.CredentialsFile;
 import io.registrar.admin.internal.access.Permission;
@@ -87,13 +89,10 @@ public final class AccessFlags {
         && credentials.isEmpty()
         && tls.filter(TlsFiles::trustsClientCertificates).isEmpty()) {
       throw new IllegalArgumentException(
-          "nobody could log in: "
-              + spelling.of("authenticate_")
-              + "... needs "
-              + spelling.of("credentials")
-              + "=PATH, or "
-              + spelling.of("tls_ca")
-              + "=PATH");
+          spell(
+              spelling,
+              "nobody could log in: {authenticate_}... needs {credentials}=PATH, or"
+                  + " {tls_ca}=PATH"));
     }
     Set<String> hosts = new HashSet<>(texts.find(HOSTS).orElse(Set.of()));
     if (!hosts.isEmpty()) {
@@ -130,12 +129,9 @@ public final class AccessFlags {
     if (certificate.isPresent() != key.isPresent()
         || certificate.isEmpty() && authority.isPresent()) {
       throw new IllegalArgumentException(
-          spelling.of("tls_cert")
-              + " and "
-              + spelling.of("tls_key")
-              + " must be given together, and "
-              + spelling.of("tls_ca")
-              + " requires both");
+          spell(
+              spelling,
+              "{tls_cert} and {tls_key} must be given together, and {tls_ca} requires both"));
     }
     if (certificate.isEmpty() || key.isEmpty()) {
       return Optional.empty();

@@ -1,5 +1,7 @@
 package io.registrar.admin.internal.config;
 
+import static io.registrar.spi.internal.OptionNames.spell;
+
 import io.registrar.admin.internal.config.AdminSettings.Threads;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
@@ -45,7 +47,7 @@ public final class EmbedderOptions implements OptionTexts {
    */
   public static AdminSettings read(
       Map<String, String> given, OptionSpelling spelling, List<RecordType<?>> types) {
-    var texts = new OptionNames("the admin port", NAMES, spelling::of).match(given);
+    var texts = new OptionNames("the admin port", NAMES, spelling).match(given);
     try {
       return new EmbedderOptions(texts, spelling).settings(types);
     } catch (IllegalArgumentException e) {
@@ -69,38 +71,28 @@ public final class EmbedderOptions implements OptionTexts {
     ListenFlags listen = settings.listen();
     if (!listen.ip().isLoopbackAddress() && LOGINS.stream().anyMatch(it -> find(it).isEmpty())) {
       throw new IllegalArgumentException(
-          "anybody who reaches "
-              + spelling.of("ip")
-              + "="
-              + listen.ip().getHostAddress()
-              + " could read and move the registry; give "
-              + spelling.of("credentials")
-              + "=FILE, or allow that with "
-              + spelling.of("authenticate_http_readonly")
-              + "=false and "
-              + spelling.of("authenticate_http_readwrite")
-              + "=false");
+          spell(
+              spelling,
+              "anybody who reaches {ip}={} could read and move the registry; give"
+                  + " {credentials}=FILE, or allow that with {authenticate_http_readonly}=false"
+                  + " and {authenticate_http_readwrite}=false",
+              listen.ip().getHostAddress()));
     }
     if (!listen.canBeFound()) {
       throw new IllegalArgumentException(
-          spelling.of("hostname")
-              + "=NAME or "
-              + spelling.of("advertise_ip")
-              + "=ADDRESS is needed with "
-              + spelling.of("ip")
-              + "="
-              + listen.ip().getHostAddress()
-              + ", so that standbys can redirect to this master");
+          spell(
+              spelling,
+              "{hostname}=NAME or {advertise_ip}=ADDRESS is needed with {ip}={}, so that"
+                  + " standbys can redirect to this master",
+              listen.ip().getHostAddress()));
     }
     if (!settings.privateKinds().isEmpty() && !get(AccessFlags.READWRITE)) {
       throw new IllegalArgumentException(
-          spelling.of(PRIVATE_KINDS)
-              + " needs "
-              + spelling.of("credentials")
-              + "=FILE and "
-              + spelling.of("authenticate_http_readwrite")
-              + "=true; otherwise"
-              + " every caller is an administrator");
+          spell(
+              spelling,
+              "{private_kinds} needs {credentials}=FILE and"
+                  + " {authenticate_http_readwrite}=true; otherwise every caller is an"
+                  + " administrator"));
     }
     return settings;
   }
