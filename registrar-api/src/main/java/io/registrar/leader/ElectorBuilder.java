@@ -6,6 +6,7 @@ import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /**
  * [For embedders] Collects the settings of a {@link LeaderElector}; each of them is optional. The
@@ -155,6 +157,19 @@ public final class ElectorBuilder {
     }
     adjust.accept(options);
     var settings = new ElectorSettings(options.build(), afterLostLead, copyAge, patience, address);
+    settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
     return LeaderElector.begin(source.apply(this), settings, listener);
+  }
+
+  /** It cannot be taken over, because it may be that of another registry in the same directory. */
+  private static void warnOfOtherWitness(Path own) {
+    Path other = own.resolveSibling(Witness.FILE_NAME);
+    if (Files.notExists(own) && Files.exists(other)) {
+      LoggerFactory.getLogger(ElectorBuilder.class)
+          .warn(
+              "this master begins a new witness, {}; if {} is of the same registry, stop it and rename that file, or a rollback goes unnoticed",
+              own,
+              other);
+    }
   }
 }

@@ -81,8 +81,11 @@ final class ElectorLoop {
     if (end != null) {
       return new LeaderHealth(State.ENDED, end.explanation());
     }
-    return term.filter(now -> !now.isOver())
-        .map(now -> new LeaderHealth(State.LEADING, now.callbacks.trouble()))
+    return term.map(
+            now ->
+                now.isOver()
+                    ? new LeaderHealth(State.STANDING_BY, "its term is ending")
+                    : new LeaderHealth(State.LEADING, now.callbacks.trouble()))
         .orElseGet(() -> new LeaderHealth(State.STANDING_BY, standbyHealth.trouble()));
   }
 

@@ -144,7 +144,8 @@ class FrontDoorTest {
             .hasMessageContaining("it stands by");
         cutOff.set(true);
         await().atMost(LONG).until(() -> !standby.health().isInOrder());
-        assertThat(standby.health().explanation()).contains("no current copy");
+        assertThat(standby.health().explanation())
+            .contains("cannot reach its storage: the network is down");
         cutOff.set(false);
         await().atMost(LONG).until(() -> standby.health().isInOrder());
         assertThat(leader.health().isInOrder()).isTrue();

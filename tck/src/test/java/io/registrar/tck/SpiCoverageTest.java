@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.StorageCatalog;
 import java.util.ArrayDeque;
@@ -35,7 +36,10 @@ class SpiCoverageTest {
     Set<JavaCodeUnit> called = calledByRules();
     Set<String> uncalled = new TreeSet<>();
     for (JavaClass type : classes) {
-      if (type.isInterface() && type.getPackageName().equals(SPI)) {
+      // A caller implements the spelling, not a backend.
+      if (type.isInterface()
+          && type.getPackageName().equals(SPI)
+          && !type.isEquivalentTo(OptionSpelling.class)) {
         for (JavaMethod method : type.getMethods()) {
           if (isOwn(method) && !called.contains(method)) {
             uncalled.add(type.getSimpleName() + "." + method.getName());

@@ -4,6 +4,7 @@ import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.LeaderOptions;
 import io.registrar.leader.StorageSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
     return StorageSource.named(provider, Files.createDirectories(directory), options);
   }
 
-  LeaderElector elector(LeaderListener listener) {
-    return LeaderElector.on(provider, directory, options).listener(listener).start();
+  @SuppressWarnings("deprecation") // comparisons run this class on earlier builds too
+  LeaderElector elector(LeaderListener listener) throws IOException {
+    return LeaderElector.start(source(), LeaderOptions.of(RegistrarTarget.options()), listener);
   }
 }

@@ -29,6 +29,8 @@ final class HeadWatch {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private volatile Optional<UnfitRegistryException> moved = Optional.empty();
+  private volatile String outage = "it has not reached its storage yet";
+  private boolean failedLast = true; // confined to the thread
 
   private HeadWatch(VerifyingReader reader, Runnable eachPeriod) {
     this.reader = reader;
@@ -54,11 +56,17 @@ final class HeadWatch {
       reader.check();
       moved = Optional.empty();
       warning.reset();
+      outage = "";
+      failedLast = false;
     } catch (UnfitRegistryException e) {
       moved = Optional.of(e).filter(UnfitRegistryException::hasMoved);
       warning.warn("this master will refuse to lead", String.valueOf(e.getMessage()));
     } catch (StorageException e) {
       LOG.debug("cannot read the registry's header; the election reports an outage", e);
+      if (failedLast) { // one failure may be no more than a failover
+        outage = "it cannot reach its storage: " + e.getMessage();
+      }
+      failedLast = true;
     }
   }
 
@@ -82,6 +90,11 @@ final class HeadWatch {
   /** Why this master would refuse to lead; empty if it would not. */
   String refusal() {
     return isRunning() ? warning.latest() : "";
+  }
+
+  /** Why the header is not being read; empty if it is. */
+  String outage() {
+    return isRunning() ? outage : "";
   }
 
   boolean isRunning() {

@@ -165,6 +165,10 @@ public final class LocalCopy {
 
   /** Why a standby with this copy is not in order; empty if it is. Does not block. */
   public String trouble() {
+    String outage = watch.map(HeadWatch::outage).orElse("");
+    if (!outage.isEmpty()) {
+      return outage;
+    }
     // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
     boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
     refresh(Duration.ZERO);
