@@ -56,17 +56,20 @@ public final class Registrar implements AutoCloseable {
 
   final LeadingRegistrar inner;
 
-  private Registrar(Storage storage, Setup setup, KnownRecords known) throws RecoveryException {
+  private Registrar(Storage storage, RegistrarHost host) throws RecoveryException {
+    Setup setup = host.setup();
     boolean trusted = setup.options().isClockTrusted();
     try {
       inner =
           Recovery.run(
               storage,
               setup,
-              known,
+              host.known(),
               led -> new LeadingRegistrar(led, storage, setup, trusted, FAILURES),
               LeadingRegistrar::close);
+      host.callbacks().complete(inner.callbacks());
     } catch (UnfitRegistryException e) {
+      host.refusals().accept(e);
       throw new RecoveryException(e);
     }
   }
@@ -85,12 +88,11 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    if (options.observer() instanceof RegistrarHost host) {
-      Registrar hosted = new Registrar(storage, host.setup(), host.known());
-      host.callbacks().complete(hosted.inner.callbacks());
-      return hosted;
-    }
-    return new Registrar(storage, options.setup(), KnownRecords.NONE);
+    return new Registrar(
+        storage,
+        options.observer() instanceof RegistrarHost host
+            ? host
+            : RegistrarHost.none(options.setup(), KnownRecords.NONE));
   }
 
   /**
@@ -103,7 +105,7 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      return new Registrar(storage, options.setup(), warm.follower);
+      return new Registrar(storage, RegistrarHost.none(options.setup(), warm.follower));
     }
   }
 
@@ -116,7 +118,8 @@ public final class Registrar implements AutoCloseable {
   @Deprecated
   public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return new Registrar(storage, options.setup(), version -> Optional.of(known));
+    return new Registrar(
+        storage, RegistrarHost.none(options.setup(), version -> Optional.of(known)));
   }
 
   /**

@@ -165,8 +165,8 @@ class RecoveryTest {
     RecordType<Changed> changed = RecordType.json("odd", Changed.class, Changed::id);
     assertThatThrownBy(() -> Registrar.recover(storage, options().types(List.of(changed)).build()))
         .isInstanceOf(RecoveryException.class)
-        .hasMessageContainingAll(
-            "odd/o1", "it begins with {\"id\":\"o1\",\"value\":\"text\"}", "Builder.setAside")
+        .hasMessageContainingAll("odd/o1", "at the field value", "registrar set-aside")
+        .hasMessageNotContaining("text")
         .extracting(e -> ((RecoveryException) e).unreadable())
         .isEqualTo(List.of(odd.key("o1")));
     Registrar.recover(storage, options().build()).close();

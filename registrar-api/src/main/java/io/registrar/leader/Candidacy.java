@@ -32,17 +32,19 @@ final class Candidacy {
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
   private final Duration maxGracePeriod;
+  private final boolean awaitsRepair;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
 
   Candidacy(
       ElectorState state,
       StepDownSignal stepDownSignal,
       PauseDetector pauseDetector,
-      Duration maxGracePeriod) {
+      ElectorSettings settings) {
     this.state = state;
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
-    this.maxGracePeriod = maxGracePeriod;
+    this.maxGracePeriod = settings.patience();
+    this.awaitsRepair = settings.awaitsRepair();
   }
 
   /** After a handover, gives other masters time to take over. */
@@ -110,7 +112,17 @@ final class Candidacy {
     }
   }
 
+  /** Waits while this master could only fence the others and fail, unless it is to repair that. */
+  void awaitReadable() throws UnfitRegistryException, InterruptedException {
+    while (awaitsRepair && state.copy().unreadable().isPresent() && !state.repair().isAsked()) {
+      state.copy().requireStillHere();
+      state.copy().refresh(Duration.ZERO);
+      stepDownSignal.pause(POLL_MILLIS);
+    }
+  }
+
   private void awaitTurn(HoldBack holdBack) throws UnfitRegistryException, InterruptedException {
+    awaitReadable();
     state.copy().requireStillHere();
     while (holdBack.applies(System.nanoTime())) {
       if (anotherLeads()) {

@@ -35,6 +35,7 @@ public final class ElectorBuilder {
   private String hostname = "";
   private String version = "";
   private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
+  private boolean awaitsRepair = true;
   private Duration copyAge = ElectorSettings.COPY_AGE;
   private Duration patience = ElectorSettings.PATIENCE;
 
@@ -124,6 +125,15 @@ public final class ElectorBuilder {
     return this;
   }
 
+  /**
+   * Makes the elector end when it is elected and cannot read a record. By default it stands by, out
+   * of order, so that an administrator can repair the record through its admin port.
+   */
+  public ElectorBuilder endIfUnreadable() {
+    awaitsRepair = false;
+    return this;
+  }
+
   /** Sets the age at which a standby's copy is read again; zero or more, 5 seconds by default. */
   public ElectorBuilder copyAge(Duration most) {
     copyAge = ElectorSettings.notNegative(most, "copy's age");
@@ -156,7 +166,9 @@ public final class ElectorBuilder {
       options.witness(Witness.in(workDirectory, storage, name));
     }
     adjust.accept(options);
-    var settings = new ElectorSettings(options.build(), afterLostLead, copyAge, patience, address);
+    var settings =
+        new ElectorSettings(
+            options.build(), afterLostLead, copyAge, patience, address, awaitsRepair);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
     return LeaderElector.begin(source.apply(this), settings, listener);
   }

@@ -9,11 +9,11 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
 import io.registrar.internal.follow.Follower;
+import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
-import io.registrar.spi.DurationText;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +63,7 @@ final class ElectorLoop {
     this.options = options;
     this.listener = listener;
     this.state = state;
-    this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options.patience());
+    this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
     this.standbyHealth =
         new StandbyHealth(
             state, List.of(this::missingAddress, warning::latest, candidacy::trouble));
@@ -89,6 +87,14 @@ final class ElectorLoop {
         .orElseGet(() -> new LeaderHealth(State.STANDING_BY, standbyHealth.trouble()));
   }
 
+  /** Why listeners get no changes; empty if they do. */
+  String whyStale() {
+    if (ended.isDone()) {
+      return health().explanation();
+    }
+    return registrar().isPresent() ? "" : standbyHealth.staleness();
+  }
+
   private String missingAddress() {
     return options.address().isDone() ? "" : "it waits for its address before it opens the storage";
   }
@@ -96,31 +102,6 @@ final class ElectorLoop {
   /** The registrar, until the current term is told to end. */
   Optional<Registrar> registrar() {
     return term.filter(now -> !now.isOver()).map(Term::registrar);
-  }
-
-  Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
-    CompletableFuture<Optional<Registrar>> leads = ended.thenApply(end -> Optional.empty());
-    Runnable unfollow =
-        state.follow(() -> registrar().ifPresent(now -> leads.complete(Optional.of(now))));
-    try {
-      return leads
-          .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
-          .orElseThrow(this::hasEnded);
-    } catch (ExecutionException | TimeoutException e) {
-      LeaderHealth now = health();
-      String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
-      throw new UnavailableException(
-          "this master does not lead after " + DurationText.format(timeout) + ": " + why, e);
-    } finally {
-      unfollow.run();
-      leads.cancel(false);
-    }
-  }
-
-  private UnavailableException hasEnded() {
-    LeaderEnd end = ended.join();
-    return new UnavailableException(
-        "this master cannot lead: " + end.explanation(), end.cause().orElse(null));
   }
 
   CompletableFuture<LeaderEnd> ended() {
@@ -220,6 +201,12 @@ final class ElectorLoop {
     Optional<ElectionLease> lease = Optional.empty();
     try {
       lease = awaitLease(storage);
+      state
+          .repair()
+          .perform(
+              () ->
+                  Takeover.of(storage.storage(), setup().forRepair(), KnownRecords.NONE, why -> {})
+                      .registrar());
       Takeover taken = recover(storage);
       try {
         return lead(taken, lease);
@@ -230,7 +217,7 @@ final class ElectorLoop {
     } catch (UnfitRegistryException e) {
       return refused(e);
     } catch (RecoveryException e) {
-      return TermEnd.notRecovered(e);
+      return notRecovered(e);
     } catch (StorageException e) {
       return TermEnd.notElected(e);
     } finally {
@@ -254,6 +241,7 @@ final class ElectorLoop {
   private Optional<ElectionLease> awaitLease(OpenStorage storage)
       throws StorageException, UnfitRegistryException, InterruptedException {
     if (storage.election().isEmpty()) {
+      candidacy.awaitReadable();
       return Optional.empty();
     }
     Election election = storage.election().get();
@@ -328,13 +316,27 @@ final class ElectorLoop {
         LOG.info("the takeover reads all records: this storage cannot be followed");
       }
       Takeover taken =
-          Takeover.of(storage.storage(), setup(), warm != null ? warm : version -> moved);
+          Takeover.of(
+              storage.storage(),
+              setup(),
+              warm != null ? warm : version -> moved,
+              state.copy()::refused);
       LOG.info(
           "recovered {} records in {} ms",
           taken.registrar().registry().size(),
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
       return taken;
     }
+  }
+
+  private TermEnd notRecovered(RecoveryException e) {
+    if (options.awaitsRepair()
+        && state.copy().unreadable().isPresent()
+        && !e.unreadable().isEmpty()) {
+      state.changed();
+      return TermEnd.awaitingRepair(e);
+    }
+    return TermEnd.notRecovered(e);
   }
 
   private TermEnd refused(UnfitRegistryException why) {

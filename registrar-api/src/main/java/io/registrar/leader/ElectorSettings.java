@@ -8,13 +8,15 @@ import java.util.concurrent.CompletableFuture;
  * What {@link ElectorBuilder} has collected.
  *
  * @param address nothing is opened before it is known
+ * @param awaitsRepair whether an unreadable record makes the elector stand by, rather than end
  */
 record ElectorSettings(
     RegistrarOptions registrar,
     AfterLostLead afterLostLead,
     Duration copyAge,
     Duration patience,
-    CompletableFuture<String> address) {
+    CompletableFuture<String> address,
+    boolean awaitsRepair) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);
   static final Duration PATIENCE = Duration.ofSeconds(5);
 

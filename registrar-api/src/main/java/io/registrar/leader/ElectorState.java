@@ -4,6 +4,7 @@ import io.registrar.internal.StorageLocation;
 import io.registrar.internal.follow.CachedValue;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
 import io.registrar.leader.internal.Terms;
 import io.registrar.record.MasterInfo;
@@ -32,6 +33,7 @@ final class ElectorState implements ElectorView {
   final Observers observers = new Observers();
   private final LocalCopy copy;
   private final Terms terms = new Terms();
+  private final PendingRepair repair = new PendingRepair();
   private final CachedValue<Optional<Candidate>> leader =
       new CachedValue<>(this::queryLeader, LEADER_AGE);
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -166,6 +168,11 @@ final class ElectorState implements ElectorView {
   @Override
   public LocalCopy copy() {
     return copy;
+  }
+
+  @Override
+  public PendingRepair repair() {
+    return repair;
   }
 
   @Override

@@ -40,8 +40,9 @@ import java.util.function.Consumer;
  * <p>The elector opens the storage, waiting if it is unreachable, and keeps a copy of the records
  * while it stands for election. Once elected, it recovers the registry and calls the {@link
  * LeaderListener}. When leadership ends, it returns to standby or ends ({@link AfterLostLead}). It
- * reopens the storage after an unknown outcome, and always ends after corruption. On a storage
- * without an election it leads at once.
+ * reopens the storage after an unknown outcome, and always ends after corruption. If it cannot read
+ * a record, it stands by, out of order, until that is repaired. On a storage without an election it
+ * leads at once.
  *
  * <p>The election picks the leader, but only the storage's fencing decides who can write: a deposed
  * master cannot commit, even before it notices. Thread-safe.
@@ -110,10 +111,11 @@ public class LeaderElector implements AutoCloseable {
   /**
    * Waits until this master leads, as the only instance on a disk soon does.
    *
-   * @throws UnavailableException if the elector has ended, or the time is up; the message says why
+   * @throws UnavailableException if the elector has ended or cannot read a record, or the time is
+   *     up; the message says why
    */
   public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
-    return loop.awaitLead(timeout);
+    return AwaitedLead.within(timeout, loop, state);
   }
 
   /**
@@ -182,12 +184,12 @@ public class LeaderElector implements AutoCloseable {
    * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return state.copy().watch(WatchedRecords.of(type), listener);
+    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), listener);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return state.copy().watch(WatchedRecords.ALL, listener);
+    return state.copy().watch(loop::whyStale, WatchedRecords.ALL, listener);
   }
 
   /**

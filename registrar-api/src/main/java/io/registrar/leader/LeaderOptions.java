@@ -83,6 +83,6 @@ public final class LeaderOptions {
   }
 
   ElectorSettings settings() {
-    return new ElectorSettings(registrar, afterLostLead, copyAge, patience, address);
+    return new ElectorSettings(registrar, afterLostLead, copyAge, patience, address, false);
   }
 }

@@ -62,7 +62,7 @@ final class RegistrarWarmUp {
     try (Follower warm = Follower.start(storage, setup, Optional.empty())) {
       warm.awaitCopy(options.fetchTimeout());
       Registrar.recover(storage, options).close();
-      return Takeover.of(storage, setup, warm).registrar();
+      return Takeover.of(storage, setup, warm, why -> {}).registrar();
     }
   }
 }

@@ -2,10 +2,12 @@ package io.registrar.leader;
 
 import io.registrar.internal.Succession;
 import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,15 +34,10 @@ final class StandbyHealth {
   /** The first reason why it is not in order; empty if there is none. Does not block. */
   String trouble() {
     LocalCopy copy = state.copy();
-    return Stream.of(
-            Stream.<Supplier<String>>of(copy::refusal),
-            failures.stream(),
-            Stream.<Supplier<String>>of(copy::trouble, this::vote, this::twin))
-        .flatMap(reasons -> reasons)
-        .map(Supplier::get)
-        .filter(reason -> !reason.isEmpty())
-        .findFirst()
-        .orElse("");
+    List<Supplier<String>> reasons = new ArrayList<>(List.of(copy::refusal, this::unreadable));
+    reasons.addAll(failures);
+    reasons.addAll(List.of(copy::trouble, this::vote, this::twin));
+    return first(reasons.stream());
   }
 
   /** Such a standby takes the leader for an earlier process of its own, and sends nobody there. */
@@ -61,6 +58,20 @@ final class StandbyHealth {
                     + it.address()
                     + "; unless it was an earlier process here, give each master an address of its own")
         .orElse("");
+  }
+
+  /** Why its copy does not advance; empty if it does. Does not block. */
+  String staleness() {
+    LocalCopy copy = state.copy();
+    return first(Stream.of(copy::refusal, this::unreadable, copy::trouble));
+  }
+
+  private static String first(Stream<Supplier<String>> reasons) {
+    return reasons.map(Supplier::get).filter(reason -> !reason.isEmpty()).findFirst().orElse("");
+  }
+
+  private String unreadable() {
+    return state.copy().unreadable().map(Unreadable::explanation).orElse("");
   }
 
   private String vote() {

@@ -12,6 +12,7 @@ import io.registrar.record.Records;
 import io.registrar.spi.Storage;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * A registrar whose commits feed the elector's copy.
@@ -19,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
  * @param callbacks the thread that answers its callers
  */
 record Takeover(Registrar registrar, Callbacks callbacks) {
-  static Takeover of(Storage storage, Setup setup, KnownRecords known) throws RecoveryException {
-    RegistrarHost host = new RegistrarHost(setup, known, new CompletableFuture<>());
+  static Takeover of(
+      Storage storage, Setup setup, KnownRecords known, Consumer<UnfitRegistryException> refusals)
+      throws RecoveryException {
+    RegistrarHost host = new RegistrarHost(setup, known, new CompletableFuture<>(), refusals);
     Registrar registrar =
         Registrar.recover(storage, setup.options().toBuilder().observer(host).build());
     return new Takeover(registrar, host.callbacks().join());
@@ -41,7 +44,7 @@ record Takeover(Registrar registrar, Callbacks callbacks) {
           }
         };
     try (Storage none = new InMemoryStorage()) {
-      of(none, setup, refusing).registrar().close();
+      of(none, setup, refusing, same -> {}).registrar().close();
       throw new IllegalStateException("a recovery has ignored its refusal", why);
     } catch (RecoveryException promised) {
       return promised;

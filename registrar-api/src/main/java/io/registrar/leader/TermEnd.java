@@ -112,6 +112,12 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return new TermEnd(Reason.CANNOT_LEAD, overtaken + e.getMessage(), remedy, Optional.of(e));
   }
 
+  /** Recovery met records that this program cannot read, and the elector waits for their repair. */
+  static TermEnd awaitingRepair(RecoveryException e) {
+    return new TermEnd(
+        Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.STAND_BY, Optional.of(e));
+  }
+
   /** An unexpected exception was thrown. */
   static TermEnd fault(String where, Throwable fault) {
     return new TermEnd(

@@ -4,6 +4,7 @@ import io.registrar.spi.Batch;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * [Internal, kept for compatibility] Applies the batches that another process commits. Thread-safe.
@@ -29,7 +30,11 @@ public final class RecordsFollower {
       after = after.without(key);
     }
     for (StoredRecord put : batch.puts()) {
-      after = after.with(decoder.decode(put));
+      try {
+        after = after.with(decoder.decode(put));
+      } catch (IllegalArgumentException e) {
+        throw new UnreadableRecordsException(List.of(put.key()), e);
+      }
     }
     return after;
   }

@@ -32,6 +32,15 @@ public interface Watch extends AutoCloseable {
   void close();
 
   /**
+   * Why the listener gets no changes now, although there may be some; empty while it is served. The
+   * storage may be out of reach, a record of any type unreadable, or the listener failing. Does not
+   * block.
+   */
+  default Optional<String> trouble() {
+    return Optional.empty();
+  }
+
+  /**
    * What has changed since the listener's last update.
    *
    * @param registry the state after the changes, with the records of all types

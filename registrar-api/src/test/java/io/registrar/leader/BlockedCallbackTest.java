@@ -13,6 +13,7 @@ import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
+import io.registrar.internal.outcome.Callbacks;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.NoteDecision;
 import io.registrar.record.MasterInfo;
@@ -61,7 +62,7 @@ class BlockedCallbackTest {
             stacks.add(ThrowableProxyUtil.asString(event.getThrowableProxy()));
           }
         };
-    Logger log = (Logger) LoggerFactory.getLogger("io.registrar.Callbacks");
+    Logger log = (Logger) LoggerFactory.getLogger(Callbacks.class);
     appender.start();
     log.addAppender(appender);
     try {

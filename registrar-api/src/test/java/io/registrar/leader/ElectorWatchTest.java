@@ -287,7 +287,7 @@ class ElectorWatchTest {
   }
 
   @Test
-  void healthSaysThatThereIsNoCopyYet() throws Exception {
+  void healthSaysWhyThereIsNoCopyYet() throws Exception {
     start(memory::open, NEVER);
     leader();
     PolledStorage storage = new PolledStorage.Merging(memory.open());
@@ -299,7 +299,8 @@ class ElectorWatchTest {
           }
         };
     LeaderElector standby = start(() -> storage, NEVER);
-    soon().until(() -> standby.health().explanation().contains("no copy"));
+    soon()
+        .until(() -> standby.health().explanation().contains("cannot reach its storage: not now"));
     storage.source = memory.open();
     soon().until(() -> standby.health().explanation().isEmpty());
     assertThat(standby.lastCopy()).isPresent();

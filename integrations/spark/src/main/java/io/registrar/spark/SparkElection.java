@@ -38,6 +38,7 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
             .elector()
             .apply(settings.storage())
             .types(SparkPersistence.TYPE)
+            .endIfUnreadable()
             .listener(this)
             .start();
     elector.complete(started);

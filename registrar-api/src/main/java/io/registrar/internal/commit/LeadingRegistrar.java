@@ -84,7 +84,7 @@ public final class LeadingRegistrar {
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     new Expirer(
-            options.types(),
+            setup.types(),
             storage.usualBatch(),
             this::registry,
             ages,
@@ -140,7 +140,7 @@ public final class LeadingRegistrar {
   }
 
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(status.latest, () -> {}, WatchedRecords.of(type), listener);
+    return WatchLoop.start(status.latest, () -> {}, () -> "", WatchedRecords.of(type), listener);
   }
 
   public Snapshot snapshot() {

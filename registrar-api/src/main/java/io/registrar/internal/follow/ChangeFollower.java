@@ -7,21 +7,31 @@ import io.registrar.internal.header.StoredRegistry;
 import io.registrar.internal.recovery.RegistryValidation;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
 import io.registrar.record.RecordsFollower;
 import io.registrar.record.Registry;
+import io.registrar.record.UnreadableRecordsException;
+import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.HeadLookup;
+import io.registrar.spi.Header;
 import io.registrar.spi.MergedChanges;
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +93,7 @@ final class ChangeFollower {
         }
         if (event instanceof ChangeEvent.Committed commit) {
           RegistryHeader header = activeHeader(commit);
-          Records after = records.after(now.records(), commit.batch());
+          Records after = after(now.records(), commit);
           if (!header.describes(after)) {
             return Break.MISMATCH;
           }
@@ -96,6 +106,55 @@ final class ChangeFollower {
       }
     }
     return Break.TOO_OLD;
+  }
+
+  private Records after(Records before, ChangeEvent.Committed commit)
+      throws UnfitRegistryException {
+    try {
+      return records.after(before, commit.batch());
+    } catch (UnreadableRecordsException e) {
+      throw Unreadable.refusal(e, commit.version());
+    }
+  }
+
+  /**
+   * Waits until each of these records has been removed or made readable, since no read of the
+   * registry can succeed before. Returns early if the feed cannot tell, or the copy is closed.
+   *
+   * @param left is told whenever fewer remain
+   */
+  void awaitRepair(Unreadable found, Consumer<Unreadable> left)
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    Set<RecordKey> keys = new TreeSet<>(found.keys());
+    try (ChangeFeed feed = feedAfter(found.version())) {
+      open = feed;
+      while (!copy.isClosed() && !keys.isEmpty()) {
+        ChangeEvent event = next(feed).orElse(null);
+        if (event instanceof ChangeEvent.StartFromSnapshot) {
+          return;
+        } else if (event instanceof ChangeEvent.Committed commit) {
+          activeHeader(commit);
+          int before = keys.size();
+          commit.batch().deletes().forEach(keys::remove);
+          commit.batch().puts().stream()
+              .filter(put -> keys.contains(put.key()) && isReadable(put))
+              .forEach(put -> keys.remove(put.key()));
+          if (keys.size() < before && !keys.isEmpty()) {
+            left.accept(new Unreadable(List.copyOf(keys), found.cause(), commit.version()));
+          }
+        }
+      }
+    }
+  }
+
+  private boolean isReadable(StoredRecord record) {
+    try {
+      records.after(
+          Records.EMPTY, Batch.of(Header.EMPTY).put(record.key(), record.value()).build());
+      return true;
+    } catch (UnreadableRecordsException still) {
+      return false;
+    }
   }
 
   /** Whether the feed has the latest commit. It has not while an older release leads. */

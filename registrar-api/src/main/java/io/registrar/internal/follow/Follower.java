@@ -5,6 +5,7 @@ import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.ClosedException;
@@ -37,6 +38,8 @@ public final class Follower implements KnownRecords, AutoCloseable {
   private final WarmCopy copy = new WarmCopy();
   private final ChangeFollower follower;
   private volatile Optional<UnfitRegistryException> moved = Optional.empty();
+  private volatile Optional<Unreadable> unreadable = Optional.empty();
+  private volatile boolean awaitsRepair;
 
   // Confined to the thread that follows.
   private Optional<Registry> given;
@@ -66,6 +69,10 @@ public final class Follower implements KnownRecords, AutoCloseable {
    */
   public Registry read() throws StorageException, UnfitRegistryException {
     prepare();
+    Optional<Unreadable> known = unreadable;
+    if (awaitsRepair && known.isPresent()) {
+      throw new UnfitRegistryException(known.get(), null);
+    }
     return reader.read(setup.options().fetchTimeout(), this::since);
   }
 
@@ -121,7 +128,7 @@ public final class Follower implements KnownRecords, AutoCloseable {
     try {
       while (!copy.isClosed()) {
         try {
-          followOnce();
+          followOrAwaitRepair();
           logged = "";
         } catch (UnavailableException | ClosedException e) {
           LOG.debug("the warm copy of the registry is temporarily unavailable", e);
@@ -145,6 +152,32 @@ public final class Follower implements KnownRecords, AutoCloseable {
     }
   }
 
+  private void followOrAwaitRepair()
+      throws StorageException, UnfitRegistryException, InterruptedException {
+    try {
+      followOnce();
+    } catch (UnfitRegistryException e) {
+      Unreadable found = e.unreadable().orElseThrow(() -> e);
+      if (unreadable.filter(before -> before.keys().equals(found.keys())).isEmpty()) {
+        LOG.error("this master cannot follow or lead: {}", found.explanation());
+      }
+      unreadable = Optional.of(found);
+      awaitsRepair = true;
+      try {
+        abandon(found.explanation(), true);
+        copy.giveUp();
+        follower.awaitRepair(found, left -> unreadable = Optional.of(left));
+      } finally {
+        awaitsRepair = false;
+      }
+    }
+  }
+
+  /** The records that keep it from following; empty if there are none. */
+  public Optional<Unreadable> unreadable() {
+    return unreadable;
+  }
+
   /** Follows from the newest state in this process, or else from a read of all records. */
   private void followOnce() throws StorageException, UnfitRegistryException, InterruptedException {
     Optional<Registry> from = given.or(() -> published().filter(it -> it.version() != brokenAt));
@@ -160,6 +193,7 @@ public final class Follower implements KnownRecords, AutoCloseable {
       feedWorked = false;
       from = Optional.of(reader.read(reader.backgroundTimeout()));
       moved = Optional.empty();
+      unreadable = Optional.empty();
     }
     ChangeFollower.Break why = follower.follow(from.get());
     feedWorked |= !copy.latest().equals(from);

@@ -6,6 +6,7 @@ import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.MembershipAdmin;
@@ -20,8 +21,12 @@ import io.registrar.watch.internal.LatestRegistry.State;
 import io.registrar.watch.internal.WatchLoop;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -165,18 +170,38 @@ public final class LocalCopy {
 
   /** Why a standby with this copy is not in order; empty if it is. Does not block. */
   public String trouble() {
+    refresh(Duration.ZERO);
     String outage = watch.map(HeadWatch::outage).orElse("");
     if (!outage.isEmpty()) {
       return outage;
     }
     // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
     boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
-    refresh(Duration.ZERO);
     if (last().isEmpty()) {
       return "it has no copy of the records yet";
     }
     boolean stale = !readable && isOlderThan(maxAge.plus(CONFIRMED_WITHIN));
     return stale ? "it has no current copy of the records" : "";
+  }
+
+  /** The records that keep this master from following and leading; empty if it knows of none. */
+  public Optional<Unreadable> unreadable() {
+    long held = last().map(copy -> copy.registry().version()).orElse(-1L);
+    return Stream.of(
+            follower.flatMap(Follower::unreadable),
+            Optional.ofNullable(unfit).flatMap(UnfitRegistryException::unreadable))
+        .flatMap(Optional::stream)
+        .filter(found -> found.version() > held)
+        .max(Comparator.comparingLong(Unreadable::version));
+  }
+
+  /** Notes why a read or a recovery has failed, so that it is not repeated at once. */
+  public void refused(UnfitRegistryException why) {
+    if (!(why.getCause() instanceof StorageException
+        || why.getCause() instanceof TimeoutException)) {
+      readAgain = Deadline.after(UNFIT_FOR);
+      unfit = why;
+    }
   }
 
   /** Why this master, if elected, would refuse the registry; empty if it would not. */
@@ -208,8 +233,9 @@ public final class LocalCopy {
     return followed.isEmpty() || followed.get().awaitCopy(timeout);
   }
 
-  public <V> Watch watch(WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(latest, () -> refresh(Duration.ZERO), selection, listener);
+  public <V> Watch watch(
+      Supplier<String> whyStale, WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
+    return WatchLoop.start(latest, () -> refresh(Duration.ZERO), whyStale, selection, listener);
   }
 
   /** Lets each watch end. */
@@ -240,12 +266,14 @@ public final class LocalCopy {
     Optional<Registry> known = last().map(State::registry);
     Duration timeout = from.setup().options().fetchTimeout();
     try {
-      return followed.isPresent()
-          ? followed.get().read()
-          : from.reader().read(timeout, at -> known.filter(it -> it.version() == at));
+      Registry found =
+          followed.isPresent()
+              ? followed.get().read()
+              : from.reader().read(timeout, at -> known.filter(it -> it.version() == at));
+      unfit = null;
+      return found;
     } catch (UnfitRegistryException e) {
-      readAgain = Deadline.after(UNFIT_FOR);
-      unfit = e;
+      refused(e);
       throw e;
     }
   }

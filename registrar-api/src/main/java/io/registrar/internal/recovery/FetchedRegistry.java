@@ -1,12 +1,13 @@
 package io.registrar.internal.recovery;
 
-import io.registrar.RegistrarOptions;
 import io.registrar.internal.HangGuard;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
 import io.registrar.record.RecordsLoader;
 import io.registrar.record.SetAside;
+import io.registrar.record.UnreadableRecordsException;
 import io.registrar.spi.Header;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.SharedArrays;
@@ -31,10 +32,9 @@ record FetchedRegistry(
    *
    * @throws UnfitRegistryException if this program may not lead that registry, or it is damaged
    */
-  static FetchedRegistry read(
-      Snapshot snapshot, RegistryValidation registryValidation, RegistrarOptions options)
+  static FetchedRegistry read(Snapshot snapshot, RegistryValidation registryValidation, Setup setup)
       throws StorageException, UnfitRegistryException {
-    return read(snapshot, () -> SharedArrays.next(snapshot), registryValidation, options);
+    return read(snapshot, () -> SharedArrays.next(snapshot), registryValidation, setup);
   }
 
   /** As above, with the call that yields the snapshot's next record. */
@@ -42,16 +42,16 @@ record FetchedRegistry(
       Snapshot snapshot,
       HangGuard.Call<Optional<StoredRecord>, StorageException> nextRecord,
       RegistryValidation registryValidation,
-      RegistrarOptions options)
+      Setup setup)
       throws StorageException, UnfitRegistryException {
     Optional<RegistryHeader> found = registryValidation.check(snapshot);
-    RecordsLoader loader = new RecordsLoader(options.types(), options.setAside());
+    RecordsLoader loader = new RecordsLoader(setup.types(), setup.options().setAside());
     for (Optional<StoredRecord> next = nextRecord.make();
         next.isPresent();
         next = nextRecord.make()) {
       loader.add(next.get());
     }
-    Records records = finish(loader);
+    Records records = finish(loader, snapshot.version());
     RegistryHeader header = found.orElseGet(registryValidation::founding);
     registryValidation.checkContent(header, records);
     return new FetchedRegistry(
@@ -86,16 +86,13 @@ record FetchedRegistry(
                     header, RegistryHeader.unknownFields(snapshot.header()), records, List.of()));
   }
 
-  private static Records finish(RecordsLoader loader) throws UnfitRegistryException {
+  private static Records finish(RecordsLoader loader, long version) throws UnfitRegistryException {
     try {
       return loader.finish();
+    } catch (UnreadableRecordsException e) {
+      throw Unreadable.refusal(e, version);
     } catch (IllegalArgumentException e) {
-      throw new UnfitRegistryException(
-          "the registry holds records that this program cannot read: "
-              + e.getMessage()
-              + "; use the program that wrote them, or list dispensable records in"
-              + " RegistrarOptions.Builder.setAside, which preserves them unread",
-          e);
+      throw new UnfitRegistryException("the registry is damaged: " + e.getMessage(), e);
     }
   }
 }

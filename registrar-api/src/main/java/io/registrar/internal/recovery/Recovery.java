@@ -163,10 +163,7 @@ public final class Recovery {
     return fetched.isPresent()
         ? fetched.get()
         : FetchedRegistry.read(
-            snapshot,
-            () -> reading(() -> SharedArrays.next(snapshot)),
-            registryValidation,
-            options);
+            snapshot, () -> reading(() -> SharedArrays.next(snapshot)), registryValidation, setup);
   }
 
   private Recovered lead(StorageSession session, FetchedRegistry fetched, RegistryHeader taken)

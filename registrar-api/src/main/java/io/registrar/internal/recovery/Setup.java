@@ -2,7 +2,9 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
+import io.registrar.record.RecordType;
 import io.registrar.watch.internal.LatestRegistry;
+import java.util.List;
 
 /**
  * The options, and what goes with them inside the library.
@@ -10,6 +12,24 @@ import io.registrar.watch.internal.LatestRegistry;
  * @param newestLevel the highest feature level that this master may lead
  * @param latest learns of every state that this master reads or commits
  * @param observer gets the registrar's events, in place of the options' own
+ * @param types those whose records must be readable, and may expire
  */
 public record Setup(
-    RegistrarOptions options, int newestLevel, LatestRegistry latest, RegistrarObserver observer) {}
+    RegistrarOptions options,
+    int newestLevel,
+    LatestRegistry latest,
+    RegistrarObserver observer,
+    List<RecordType<?>> types) {
+  public Setup(
+      RegistrarOptions options,
+      int newestLevel,
+      LatestRegistry latest,
+      RegistrarObserver observer) {
+    this(options, newestLevel, latest, observer, options.types());
+  }
+
+  /** For a registrar that decodes no record, and whose states nobody else may see. */
+  public Setup forRepair() {
+    return new Setup(options, newestLevel, new LatestRegistry(), RegistrarObserver.NONE, List.of());
+  }
+}

@@ -86,7 +86,7 @@ public final class VerifyingReader {
       if (copy.isPresent()) {
         return new Found(copy.get(), head.header());
       }
-      Records records = FetchedRegistry.read(snapshot, validation, options).readable();
+      Records records = FetchedRegistry.read(snapshot, validation, setup).readable();
       validation.saw(head);
       return new Found(new Registry(head.version(), head.epoch(), records), head.header());
     }

@@ -1,6 +1,7 @@
 package io.registrar.internal.witness;
 
 import io.registrar.RegistryLoss;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ public final class UnfitRegistryException extends Exception {
 
   private final transient @Nullable RegistryLoss loss;
   private final boolean moved;
+  private transient @Nullable Unreadable unreadable;
 
   public UnfitRegistryException(String message, @Nullable Throwable cause) {
     this(message, cause, null, false);
@@ -22,6 +24,16 @@ public final class UnfitRegistryException extends Exception {
     super(message, cause);
     this.loss = loss;
     this.moved = moved;
+  }
+
+  public UnfitRegistryException(Unreadable records, @Nullable Throwable cause) {
+    this(records.explanation(), cause);
+    unreadable = records;
+  }
+
+  /** The records that this program cannot read, if that is the reason. */
+  public Optional<Unreadable> unreadable() {
+    return Optional.ofNullable(unreadable);
   }
 
   /** What this machine has seen and the storage lacks, if that is the reason. */

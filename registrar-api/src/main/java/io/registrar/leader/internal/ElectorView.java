@@ -30,6 +30,8 @@ public interface ElectorView {
 
   Terms terms();
 
+  PendingRepair repair();
+
   /** Shows this master to operators under another address than to its clients. */
   void showAs(String address);
 

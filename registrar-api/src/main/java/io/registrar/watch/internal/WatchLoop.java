@@ -8,9 +8,11 @@ import io.registrar.watch.internal.LatestRegistry.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +28,14 @@ public final class WatchLoop<V> implements Watch {
 
   private final LatestRegistry latest;
   private final Runnable refresh;
+  private final Supplier<String> whyStale;
   private final WatchedRecords<V> selection;
   private final Consumer<Update<V>> listener;
   private volatile boolean closed;
+  private volatile boolean failing;
 
   // Confined to the thread.
   private @Nullable State seen;
-  private boolean failing;
 
   // A listener that failed may have applied some of these, even if they have changed back since.
   private final Set<RecordKey> undelivered = new TreeSet<>();
@@ -40,23 +43,27 @@ public final class WatchLoop<V> implements Watch {
   private WatchLoop(
       LatestRegistry latest,
       Runnable refresh,
+      Supplier<String> whyStale,
       WatchedRecords<V> selection,
       Consumer<Update<V>> listener) {
     this.latest = latest;
     this.refresh = refresh;
+    this.whyStale = whyStale;
     this.selection = selection;
     this.listener = Objects.requireNonNull(listener, "listener");
   }
 
   /**
    * @param refresh called often while nothing changes; reads the storage if the state is too old
+   * @param whyStale why the latest state does not advance; empty if it does
    */
   public static <V> Watch start(
       LatestRegistry latest,
       Runnable refresh,
+      Supplier<String> whyStale,
       WatchedRecords<V> selection,
       Consumer<Update<V>> listener) {
-    WatchLoop<V> loop = new WatchLoop<>(latest, refresh, selection, listener);
+    WatchLoop<V> loop = new WatchLoop<>(latest, refresh, whyStale, selection, listener);
     Daemons.start("registrar-watch", loop::run);
     return loop;
   }
@@ -65,6 +72,15 @@ public final class WatchLoop<V> implements Watch {
   public void close() {
     closed = true;
     latest.wakeAll();
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    if (closed || latest.isClosed()) {
+      return Optional.of("the watch has ended");
+    }
+    return Optional.of(failing ? "its listener keeps failing; the log says why" : whyStale.get())
+        .filter(why -> !why.isEmpty());
   }
 
   private void run() {

@@ -30,7 +30,8 @@ final class LeaderStartup {
         .address(address.toString())
         .version(ProgramInfo.version())
         .afterLostLead(flags.election().afterLostLead())
-        .copyAge(flags.election().copyAge())
+        .endIfUnreadable()
+        .copyAge(flags.election().endIfUnreadable().copyAge())
         .options(
             options ->
                 options

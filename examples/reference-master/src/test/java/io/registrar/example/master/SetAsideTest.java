@@ -39,7 +39,7 @@ class SetAsideTest {
     String flag = "--registry_set_aside=agent/a%202%2C3";
     assertThatThrownBy(this::start)
         .isInstanceOf(CannotStartException.class)
-        .hasMessageContainingAll("agent/a 2,3", "it begins with {\"id\":\"a 2,3\"", flag);
+        .hasMessageContainingAll("agent/a 2,3", "cannot be read by this program", flag);
     try (RunningMaster master = start(flag)) {
       assertThat(master.get("/agents").json().path("agents")).hasSize(1);
       assertThat(master.get("/registry").json().path("records").path("registrar-set-aside"))
