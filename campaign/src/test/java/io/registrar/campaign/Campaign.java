@@ -1,6 +1,7 @@
 package io.registrar.campaign;
 
 import io.registrar.campaign.check.History;
+import io.registrar.campaign.check.State;
 import io.registrar.campaign.check.Usage;
 import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.cluster.Cluster;
@@ -67,7 +68,7 @@ final class Campaign implements AutoCloseable {
     cluster = new Cluster(plan.engine(), home, history, this::hear);
     moves = new Moves(cluster, home, schedule);
     operator = new Operator(cluster, home, history, schedule, moves);
-    clients = new Clients(cluster, random.nextLong(), plan.pace());
+    clients = new Clients(cluster, history, random.nextLong(), plan.pace());
   }
 
   private void hear(String event) {
@@ -184,8 +185,15 @@ final class Campaign implements AutoCloseable {
     clients.rest(true);
     await("every write is answered", () -> conversations().allMatch(it -> it.unanswered() == 0));
     await("every listener has the final state", this::listenersAgree);
-    history.check(
-        cluster.masters().get(0).conversation().flatMap(Conversation::heard).orElseThrow());
+    State last = cluster.masters().get(0).conversation().flatMap(Conversation::heard).orElseThrow();
+    long settled = history.now();
+    await(
+        "every master has ended its current reads, and answers another",
+        () ->
+            cluster.masters().stream()
+                .map(Master::conversation)
+                .allMatch(to -> to.filter(it -> it.hasReadCurrentSince(settled)).isPresent()));
+    history.check(last);
     cluster.masters().forEach(master -> master.conversation().ifPresent(Conversation::measure));
     clients.rest(false);
   }

@@ -1,5 +1,6 @@
 package io.registrar.campaign;
 
+import io.registrar.campaign.check.History;
 import io.registrar.campaign.check.Write;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
@@ -8,7 +9,8 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Write, compare and set, and read at all masters: steadily, and in bursts that overlap batches.
+ * Write, compare and set, repeat and read at all masters: steadily, and in bursts that overlap
+ * batches.
  */
 final class Clients {
   /** Few enough that compare-and-set meets contention. */
@@ -20,14 +22,16 @@ final class Clients {
   private final Cluster cluster;
   private final Random random;
   private final int pace;
+  private final Repeats repeats;
   private final long[] lastSent = new long[CELLS];
   private long number;
   private boolean resting;
 
-  Clients(Cluster cluster, long seed, int pace) {
+  Clients(Cluster cluster, History history, long seed, int pace) {
     this.pace = pace;
     this.cluster = cluster;
     this.random = new Random(seed);
+    this.repeats = new Repeats(history, random);
   }
 
   /** To be called about fifty times a second. */
@@ -35,6 +39,15 @@ final class Clients {
     for (Master master : cluster.masters()) {
       if (random.nextInt(10) == 0) {
         master.conversation().ifPresent(Conversation::read);
+      }
+      if (random.nextInt(4) == 0) {
+        master.conversation().ifPresent(Conversation::readCurrent);
+      }
+      if (!resting && (master.leads() || random.nextInt(20) == 0)) {
+        master
+            .conversation()
+            .filter(to -> to.unanswered() < MOST_UNANSWERED)
+            .ifPresent(to -> repeats.take(master.leads() ? 50 : 1).forEach(to::write));
       }
       if (master.leads() && random.nextInt(150) < pace) {
         burst(master);

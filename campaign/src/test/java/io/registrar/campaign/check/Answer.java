@@ -7,6 +7,9 @@ public sealed interface Answer {
    */
   record Applied(long position, long found) implements Answer {}
 
+  /** It had taken effect before under its key, with this result. */
+  record Repeated(Applied first) implements Answer {}
+
   /** The cell had another value than expected, after so many writes with this chain. */
   record Refused(long position, long chain, long found) implements Answer {}
 

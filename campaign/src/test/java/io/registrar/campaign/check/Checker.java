@@ -1,6 +1,7 @@
 package io.registrar.campaign.check;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,21 @@ import java.util.TreeMap;
 final class Checker {
   private final List<Call> calls;
   private final List<Sighting> sightings;
+  private final List<CurrentRead> reads;
   private final Map<Long, History.Place> order;
 
   // By position, and what a cell was set to at which positions.
   private final List<State> states = new ArrayList<>(List.of(State.EMPTY));
   private final List<Call> effects = new ArrayList<>();
+  private final Map<Long, Long> positionOfWrite = new HashMap<>();
   private final Map<Integer, TreeMap<Long, Write>> cells = new HashMap<>();
 
-  Checker(List<Call> calls, List<Sighting> sightings, Map<Long, History.Place> order) {
+  Checker(
+      List<Call> calls,
+      List<Sighting> sightings,
+      List<CurrentRead> reads,
+      Map<Long, History.Place> order) {
+    this.reads = reads;
     this.calls = calls;
     this.sightings = sightings;
     this.order = order;
@@ -36,11 +44,16 @@ final class Checker {
     calls.forEach(call -> checkAnswer(call, last));
     checkRealTime();
     checkSightings(last);
+    CurrentReadRules rules = new CurrentReadRules(calls);
+    for (CurrentRead read : reads) {
+      read.state().ifPresent(state -> requireTrue(state, read, last));
+      rules.check(read);
+    }
   }
 
   private void replay(long end) {
     Map<Long, Call> unplaced = new HashMap<>();
-    calls.forEach(call -> unplaced.put(call.write().number(), call));
+    calls.forEach(call -> unplaced.merge(call.write().number(), call, Checker::likelierCause));
     for (long position = 1; position <= end; position++) {
       History.Place place = order.get(position);
       if (place == null) {
@@ -49,12 +62,24 @@ final class Checker {
       Call call = unplaced.remove(place.write());
       if (call == null) {
         throw new Violation("a write took effect twice, or was never sent", place);
-      } else if (call.answer() instanceof Answer.Failed
-          || call.answer() instanceof Answer.Refused) {
+      } else if (!mayHaveTakenEffect(call)) {
         throw new Violation("a write that was reported as without effect took effect", call, place);
       }
       apply(call, position);
     }
+  }
+
+  /** Of two sendings of one write: the one that says so, or else the first that may have. */
+  private static Call likelierCause(Call one, Call other) {
+    Comparator<Call> likelier =
+        Comparator.<Call, Boolean>comparing(call -> !(call.answer() instanceof Answer.Applied))
+            .thenComparing(call -> !mayHaveTakenEffect(call))
+            .thenComparing(Call::began);
+    return likelier.compare(one, other) <= 0 ? one : other;
+  }
+
+  private static boolean mayHaveTakenEffect(Call call) {
+    return call.answer() instanceof Answer.Applied || call.answer() instanceof Answer.Unknown;
   }
 
   private void apply(Call call, long position) {
@@ -68,6 +93,7 @@ final class Checker {
     long sum = before.cells() - share(old) + share(setter(write.cell(), position));
     states.add(new State(position, State.chained(before.chain(), write.number()), sum));
     effects.add(call);
+    positionOfWrite.put(write.number(), position);
   }
 
   private void checkAnswer(Call call, State last) {
@@ -83,6 +109,15 @@ final class Checker {
             call,
             setter(cell, applied.position() - 1));
       }
+    } else if (call.answer() instanceof Answer.Repeated repeated) {
+      Long position = positionOfWrite.get(call.write().number());
+      if (position == null) {
+        throw new Violation("a repeat was acknowledged, but its write is lost", call);
+      }
+      Answer first = new Answer.Applied(position, value(setter(cell, position - 1)));
+      if (!repeated.first().equals(first)) {
+        throw new Violation("a repeat got another result than the first", call, first);
+      }
     } else if (call.answer() instanceof Answer.Refused refused) {
       if (refused.position() > last.position()
           || states.get((int) refused.position()).chain() != refused.chain()) {
@@ -90,6 +125,9 @@ final class Checker {
       } else if (refused.found() != value(setter(cell, refused.position()))
           || refused.found() == call.write().expected()) {
         throw new Violation("a write was refused wrongly", call, setter(cell, refused.position()));
+      } else if (positionOfWrite.getOrDefault(call.write().number(), Long.MAX_VALUE)
+          <= refused.position()) {
+        throw new Violation("a repeat was refused after its write had taken effect", call);
       }
     }
   }
@@ -129,19 +167,21 @@ final class Checker {
   private void checkSightings(State last) {
     Map<String, Sighting> previous = new HashMap<>();
     for (Sighting sighting : sightings) {
-      long position = sighting.state().position();
-      if (position > last.position()) {
-        throw new Violation("a state that was shown is taken back", sighting, "the final " + last);
-      } else if (!states.get((int) position).equals(sighting.state())) {
-        throw new Violation(
-            "a state that was shown is not that of its position",
-            sighting,
-            states.get((int) position));
-      }
+      requireTrue(sighting.state(), sighting, last);
       Sighting before = previous.put(sighting.by(), sighting);
-      if (before != null && before.state().position() > position) {
+      if (before != null && before.state().position() > sighting.state().position()) {
         throw new Violation("a reader or listener went back", before, sighting);
       }
+    }
+  }
+
+  private void requireTrue(State shown, Object source, State last) {
+    if (shown.position() > last.position()) {
+      throw new Violation("a state that was shown is taken back", source, "the final " + last);
+    }
+    State real = states.get((int) shown.position());
+    if (!real.equals(shown)) {
+      throw new Violation("a state that was shown is not that of its position", source, real);
     }
   }
 

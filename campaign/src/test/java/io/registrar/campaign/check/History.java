@@ -17,6 +17,7 @@ public final class History {
   private final long start = System.nanoTime();
   private final List<Call> calls = new ArrayList<>();
   private final List<Sighting> sightings = new ArrayList<>();
+  private final List<CurrentRead> reads = new ArrayList<>();
   private final Map<Long, Place> order = new HashMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
@@ -34,13 +35,22 @@ public final class History {
 
   public synchronized void add(Call call) {
     calls.add(call);
+    call.acknowledged().ifPresent(it -> placed(it.position(), call.write().number(), call));
     if (call.answer() instanceof Answer.Applied applied) {
-      placed(applied.position(), call.write().number(), call);
       lastAcknowledged = Math.max(lastAcknowledged, call.began());
       highest = Math.max(highest, applied.position());
     } else if (call.answer() instanceof Answer.Unknown) {
       lastInDoubt = now();
     }
+  }
+
+  /** The calls that have ended, without so many at the start. */
+  public synchronized List<Call> callsAfter(int count) {
+    return List.copyOf(calls.subList(count, calls.size()));
+  }
+
+  public synchronized void add(CurrentRead read) {
+    reads.add(read);
   }
 
   public synchronized void add(Sighting sighting) {
@@ -84,19 +94,23 @@ public final class History {
    */
   public synchronized void check(State last) {
     requireNoViolation();
-    new Checker(calls, sightings, order).check(last);
+    new Checker(calls, sightings, reads, order).check(last);
   }
 
   /** How many answers of each kind there were. */
   public synchronized String summary() {
     Map<String, Integer> counts = new TreeMap<>(Map.of("states shown", sightings.size()));
     calls.forEach(call -> counts.merge(call.answer().getClass().getSimpleName(), 1, Integer::sum));
+    for (CurrentRead read : reads) {
+      counts.merge(read.state().isPresent() ? "current reads" : "failed reads", 1, Integer::sum);
+    }
     return counts.toString();
   }
 
-  /** Writes every call and sighting. */
+  /** Writes every call, sighting and current read. */
   public synchronized void save(Path file) throws IOException {
-    Stream<String> lines = Stream.concat(calls.stream(), sightings.stream()).map(String::valueOf);
+    Stream<String> lines =
+        Stream.of(calls, sightings, reads).flatMap(List::stream).map(String::valueOf);
     Files.write(file, (Iterable<String>) lines::iterator);
   }
 }

@@ -10,4 +10,12 @@ package io.registrar.campaign.check;
 public record Write(long number, int cell, long expected, int bytes) {
   public static final long ANY = -1;
   public static final int REMOVE = -1;
+
+  /** At first, one in this many is sent under a key, and may be sent again. */
+  static final int KEYED_EVERY = 8;
+
+  /** Ever fewer have one, so that the receipts of a long campaign do not look like a leak. */
+  public boolean hasKey() {
+    return number % (KEYED_EVERY * (1 + number / 50_000)) == 0;
+  }
 }

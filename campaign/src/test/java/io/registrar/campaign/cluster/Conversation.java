@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.campaign.check.Answer;
 import io.registrar.campaign.check.Call;
+import io.registrar.campaign.check.CurrentRead;
 import io.registrar.campaign.check.History;
 import io.registrar.campaign.check.Sighting;
 import io.registrar.campaign.check.State;
@@ -13,10 +14,13 @@ import io.registrar.campaign.check.Write;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -25,11 +29,16 @@ import java.util.function.Consumer;
 
 /** With one process of an {@link Embedder}. Never blocks its callers. Thread-safe. */
 public final class Conversation {
+  /** More than one, so that they share questions to the storage. */
+  private static final int MOST_CURRENT_READS = 4;
+
   private final String master;
   private final History history;
   private final Consumer<String> events;
   private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
   private final Map<Long, Call> unanswered = new HashMap<>();
+  private final NavigableSet<Long> currentReads = new TreeSet<>(); // when those under way began
+  private long lastCurrentRead = -1;
   private final List<Usage> usage = new CopyOnWriteArrayList<>();
   private final AtomicBoolean reading = new AtomicBoolean();
   private volatile Optional<String> adminPort = Optional.empty();
@@ -72,6 +81,19 @@ public final class Conversation {
     if (reading.compareAndSet(false, true)) {
       requests.add("read");
     }
+  }
+
+  /** Begins a current read, unless several are under way. */
+  public synchronized void readCurrent() {
+    long began = history.now();
+    if (currentReads.size() < MOST_CURRENT_READS && currentReads.add(began)) {
+      requests.add("current " + began);
+    }
+  }
+
+  /** Whether a current read that began after this time has succeeded, and all before it ended. */
+  public synchronized boolean hasReadCurrentSince(long time) {
+    return lastCurrentRead > time && currentReads.floor(time) == null;
   }
 
   /** Asks for another element of {@link #usage}. */
@@ -148,6 +170,11 @@ public final class Conversation {
         line.substring(Math.min(line.length(), words[0].length() + words[1].length() + 2));
     switch (words[1]) {
       case "applied" -> answer(run, words, new Answer.Applied(number(words, 3), number(words, 4)));
+      case "repeated" ->
+          answer(
+              run,
+              words,
+              new Answer.Repeated(new Answer.Applied(number(words, 3), number(words, 4))));
       case "refused" ->
           answer(
               run, words, new Answer.Refused(number(words, 3), number(words, 4), number(words, 5)));
@@ -163,6 +190,8 @@ public final class Conversation {
         shown(run + "'s reader", words);
         reading.set(false);
       }
+      case "current" -> current(run, words, Optional.of(state(words, 4)));
+      case "uncurrent" -> current(run, words, Optional.empty());
       case "unread" -> reading.set(false);
       case "usage" -> usage.add(new Usage(number(words, 2), number(words, 3), number(words, 4)));
       case "wrong" -> history.add(new Violation(run + ": " + rest));
@@ -193,8 +222,21 @@ public final class Conversation {
     history.add(new Call(call.write(), run.intern(), call.began(), history.now(), answer));
   }
 
+  private synchronized void current(String run, String[] words, Optional<State> state) {
+    long began = number(words, 2);
+    history.add(new CurrentRead(run.intern(), began, Duration.ofMillis(number(words, 3)), state));
+    currentReads.remove(began);
+    if (state.isPresent()) {
+      lastCurrentRead = Math.max(lastCurrentRead, began);
+    }
+  }
+
+  private static State state(String[] words, int from) {
+    return new State(number(words, from), number(words, from + 1), number(words, from + 2));
+  }
+
   private State shown(String by, String[] words) {
-    State state = new State(number(words, 2), number(words, 3), number(words, 4));
+    State state = state(words, 2);
     history.add(new Sighting(by.intern(), history.now(), state));
     return state;
   }

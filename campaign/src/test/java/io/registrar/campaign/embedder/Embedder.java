@@ -2,13 +2,16 @@ package io.registrar.campaign.embedder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.OutcomeUnknownException;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.RequestKey;
 import io.registrar.Witness;
 import io.registrar.admin.AdminServer;
+import io.registrar.campaign.check.CurrentRead;
 import io.registrar.campaign.check.State;
 import io.registrar.campaign.check.Write;
 import io.registrar.leader.LeaderElector;
@@ -22,6 +25,7 @@ import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,9 @@ import java.util.stream.Stream;
  * waits for them when the registry has moved, and exits after any other end of its elector.
  */
 public final class Embedder implements LeaderListener {
+  /** Longer than any step of the clocks, since a fault may make all of them wrong at once. */
+  private static final Duration RECEIPTS_KEPT = Duration.ofDays(3 * 365);
+
   private static volatile Optional<Embedder> current = Optional.empty();
 
   private final String run = UUID.randomUUID().toString().substring(0, 8);
@@ -120,7 +127,8 @@ public final class Embedder implements LeaderListener {
   }
 
   private static void serve() {
-    ExecutorService reads = Executors.newSingleThreadExecutor();
+    ExecutorService reads = Executors.newFixedThreadPool(5);
+    RunningTime time = new RunningTime();
     new BufferedReader(new InputStreamReader(System.in, UTF_8))
         .lines()
         .map(line -> line.split(" "))
@@ -136,6 +144,7 @@ public final class Embedder implements LeaderListener {
                             Long.parseLong(words[3]),
                             Integer.parseInt(words[4])));
                 case "read" -> reads.execute(master::read);
+                case "current" -> reads.execute(() -> master.readCurrent(words[1], time));
                 default -> master.reportUsage();
               }
             });
@@ -149,14 +158,22 @@ public final class Embedder implements LeaderListener {
     } else {
       registrar
           .get()
-          .apply(new Apply(write))
+          .apply(write.hasKey() ? once(write) : new Apply(write))
           .whenComplete((outcome, failure) -> answer(write.number(), outcome, failure));
     }
+  }
+
+  private static Operation<String> once(Write write) {
+    return RequestKey.of("campaign", Long.toString(write.number()), write.toString())
+        .keptFor(RECEIPTS_KEPT)
+        .once(String.class, new Apply(write));
   }
 
   private void answer(long number, Outcome<String> outcome, Throwable failure) {
     if (outcome instanceof Outcome.Applied<String> applied) {
       say("applied " + number + " " + applied.result());
+    } else if (outcome instanceof Outcome.Unchanged<String> repeated) {
+      say("repeated " + number + " " + repeated.result());
     } else if (outcome instanceof Outcome.Refused<String> refused
         && refused.cause() == Refusal.Cause.CONFLICT) {
       say("refused " + number + " " + refused.reason());
@@ -170,14 +187,27 @@ public final class Embedder implements LeaderListener {
 
   private void read() {
     try {
-      Registry records = elector.copy().registry();
-      Stream<Entry> head = records.get(Entry.TYPE, Entry.HEAD).stream();
-      say(
-          "read "
-              + text(Entry.state(Stream.concat(head, records.withPrefix(Entry.TYPE, Entry.CELL)))));
+      say("read " + text(elector.copy().registry()));
     } catch (UnavailableException e) {
       say("unread " + e.getMessage());
     }
+  }
+
+  private void readCurrent(String id, RunningTime time) {
+    long began = time.millis();
+    try {
+      Registry records = elector.current(CurrentRead.LIMIT);
+      say("current " + id + " " + (time.millis() - began) + " " + text(records));
+    } catch (UnavailableException e) {
+      say("uncurrent " + id + " " + (time.millis() - began));
+    } catch (InterruptedException | RuntimeException e) {
+      say("wrong a current read ended with " + e);
+    }
+  }
+
+  private static String text(Registry records) {
+    Stream<Entry> head = records.get(Entry.TYPE, Entry.HEAD).stream();
+    return text(Entry.state(Stream.concat(head, records.withPrefix(Entry.TYPE, Entry.CELL))));
   }
 
   private void reportUsage() {

@@ -1,0 +1,40 @@
+package io.registrar.campaign.check;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Checks that current reads end in time, and miss nothing that was acknowledged before them. */
+final class CurrentReadRules {
+  // By the time of its answer, each call that acknowledged a later position than all before it.
+  private final TreeMap<Long, Call> furthest = new TreeMap<>();
+
+  CurrentReadRules(List<Call> calls) {
+    calls.stream()
+        .filter(call -> call.acknowledged().isPresent())
+        .sorted(Comparator.comparing(Call::ended))
+        .forEachOrdered(
+            call -> {
+              if (furthest.isEmpty()
+                  || position(call) > position(furthest.lastEntry().getValue())) {
+                furthest.put(call.ended(), call);
+              }
+            });
+  }
+
+  void check(CurrentRead read) {
+    if (read.took().compareTo(CurrentRead.LIMIT.plus(CurrentRead.GRACE)) > 0) {
+      throw new Violation("a current read outlasted its time limit of " + CurrentRead.LIMIT, read);
+    }
+    Map.Entry<Long, Call> before = furthest.lowerEntry(read.began());
+    if (before != null
+        && read.state().filter(it -> it.position() < position(before.getValue())).isPresent()) {
+      throw new Violation("a current read misses an acknowledged write", read, before.getValue());
+    }
+  }
+
+  private static long position(Call call) {
+    return call.acknowledged().orElseThrow().position();
+  }
+}
