@@ -66,6 +66,15 @@ public final class Scenarios {
           Map.entry(
               "standby-mariadb",
               trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.mariaDb(trial)))),
+          Map.entry(
+              "current-log",
+              trial ->
+                  CurrentReadScenario.run(
+                      trial, StoreLocation.members(trial, Loopback.freePorts(3)))),
+          Map.entry(
+              "current-mariadb",
+              trial -> CurrentReadScenario.run(trial, nCopies(2, StoreLocation.mariaDb(trial)))),
+          Map.entry("expiry-log", ExpiryScenario::run),
           Map.entry("mariadb", MariaDbScenario::run),
           Map.entry("socket", SocketScenario::run),
           Map.entry("masters", HttpScenario::run));
