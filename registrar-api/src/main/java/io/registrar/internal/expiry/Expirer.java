@@ -2,6 +2,8 @@ package io.registrar.internal.expiry;
 
 import io.registrar.Ages;
 import io.registrar.Outcome;
+import io.registrar.Refusal;
+import io.registrar.RegistrarException;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.edit.DraftOperation;
@@ -9,12 +11,12 @@ import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
 import io.registrar.spi.BatchSize;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,8 +37,8 @@ public final class Expirer {
   private final Supplier<Registry> registry;
   private final Ages ages;
   private final Function<DraftOperation<Boolean>, CompletableFuture<Outcome<Boolean>>> submit;
-  private final int most;
   private final ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
+  private int most; // confined to that thread
 
   public Expirer(
       List<RecordType<?>> types,
@@ -81,26 +83,39 @@ public final class Expirer {
                   it -> Optional.ofNullable(it.at()),
                   it -> Duration.ofSeconds(it.keptSeconds())));
     }
-    try {
-      boolean more = true;
-      while (more) { // in turns, so that one type's backlog does not hold up the others
-        more = false;
-        for (ExpiryQueue<?> queue : queues.values()) {
-          more |= removeSome(queue);
-        }
-      }
-    } catch (CompletionException e) {
-      LOG.debug("nothing has expired this time; the writer reports why", e);
+    List<ExpiryQueue<?>> busy = new ArrayList<>(queues.values());
+    while (!busy.isEmpty()) { // in turns, so that one type's backlog does not hold up the others
+      busy.removeIf(queue -> !removeSome(queue));
     }
   }
 
+  /** Returns whether to go on at once. Throws nothing, since that would end the schedule unseen. */
   private boolean removeSome(ExpiryQueue<?> queue) {
-    queue.catchUp(registry.get().records());
-    return queue
-        .removal(ages, most)
-        .map(submit)
-        .map(CompletableFuture::join)
-        .filter(Outcome.Applied.class::isInstance)
-        .isPresent();
+    try {
+      queue.catchUp(registry.get().records());
+      Optional<DraftOperation<Boolean>> removal = queue.removal(ages, most);
+      return removal.isPresent() && goesOnAfter(submit.apply(removal.get()).join(), queue);
+    } catch (RuntimeException | LinkageError | AssertionError e) {
+      if (e.getCause() instanceof RegistrarException) {
+        LOG.debug("nothing has expired this time; the writer reports why", e);
+      } else {
+        queue.warn(e.toString());
+      }
+      return false;
+    }
+  }
+
+  private boolean goesOnAfter(Outcome<Boolean> outcome, ExpiryQueue<?> queue) {
+    if (outcome instanceof Outcome.Refused<Boolean> refused) {
+      // A storage may refuse a batch within its stated limits.
+      if (refused.cause() == Refusal.Cause.LIMIT && most > 1) {
+        most /= 2;
+        return true;
+      }
+      queue.warn(refused.reason());
+    } else if (outcome instanceof Outcome.Unchanged<Boolean>) {
+      queue.dropStale();
+    }
+    return outcome instanceof Outcome.Applied<Boolean>;
   }
 }

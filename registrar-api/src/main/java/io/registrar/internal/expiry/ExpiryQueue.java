@@ -2,6 +2,7 @@ package io.registrar.internal.expiry;
 
 import io.registrar.Ages;
 import io.registrar.Refusal;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.record.RecordType;
@@ -9,6 +10,7 @@ import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,7 +41,9 @@ final class ExpiryQueue<V> {
   private final Function<V, Duration> retention;
   private final Map<Duration, NavigableSet<Stamped>> byRetention = new HashMap<>();
   private final AtomicBoolean warned = new AtomicBoolean();
+  private final DeduplicatedWarning trouble = new DeduplicatedWarning(LOG);
   private Records seen = Records.EMPTY;
+  private List<Stamped> lastDue = List.of();
 
   private record Stamped(String id, Instant stamp, Duration retention) {}
 
@@ -62,18 +66,30 @@ final class ExpiryQueue<V> {
 
   /** An operation that removes the oldest of those that are due; empty if none is. */
   Optional<DraftOperation<Boolean>> removal(Ages ages, int most) {
+    List<Stamped> due = new ArrayList<>();
     for (Map.Entry<Duration, NavigableSet<Stamped>> queue : byRetention.entrySet()) {
       Instant cutoff = ages.oldBefore(queue.getKey());
-      List<Stamped> due =
-          queue.getValue().stream()
-              .takeWhile(it -> it.stamp().isBefore(cutoff))
-              .limit(most)
-              .toList();
-      if (!due.isEmpty()) {
-        return Optional.of(edit -> remove(edit, due));
+      queue.getValue().stream()
+          .takeWhile(it -> it.stamp().isBefore(cutoff))
+          .limit(most - due.size())
+          .forEachOrdered(due::add);
+      if (due.size() == most) {
+        break;
       }
     }
-    return Optional.empty();
+    lastDue = due;
+    return due.isEmpty() ? Optional.empty() : Optional.of(edit -> remove(edit, due));
+  }
+
+  /**
+   * For when the last removal changed nothing. Entries that no record matches would otherwise block
+   * the queue for good; a stamp that is not pure leaves them, and so does a full heap.
+   */
+  void dropStale() {
+    for (Stamped one : lastDue) {
+      queueOf(one).remove(one);
+      stamped(seen, one.id()).ifPresent(now -> queueOf(now).add(now));
+    }
   }
 
   /** A record whose stamp has changed meanwhile stays, and is queued anew. */
@@ -105,5 +121,9 @@ final class ExpiryQueue<V> {
       }
       return Optional.empty();
     }
+  }
+
+  void warn(String reason) {
+    trouble.warn("expired records of the kind " + type.kind() + " cannot be removed", reason);
   }
 }

@@ -8,15 +8,29 @@ import io.registrar.Ages;
 import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Refusal;
+import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.time.ClockLags;
 import io.registrar.internal.time.TwoClocks;
+import io.registrar.memory.InMemoryStorage;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
+import io.registrar.spi.Batch;
+import io.registrar.spi.Floor;
+import io.registrar.spi.LimitExceededException;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import io.registrar.testing.SettableClock;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -119,6 +133,81 @@ class ExpiryTest {
     assertThat(queue.removal(ages, 10)).as("against a second clock").isEmpty();
     ages.confirm(wrong.instant());
     assertThat(queue.removal(ages, 10)).isPresent();
+  }
+
+  @Test
+  void aStorageThatRefusesLargeBatchesGetsSmallerOnes() throws Exception {
+    Storage small =
+        new ForwardingStorage(new InMemoryStorage()) {
+          @Override
+          public StorageSession acquire(String owner, Floor floor, Duration timeout)
+              throws StorageException {
+            return new ForwardingSession(super.acquire(owner, floor, timeout)) {
+              @Override
+              public long commit(Batch batch, Duration timeout) throws StorageException {
+                if (batch.deletes().size() > 3) {
+                  throw new LimitExceededException("deletes", 3, batch.deletes().size(), null);
+                }
+                return super.commit(batch, timeout);
+              }
+            };
+          }
+        };
+    SettableClock clock = new SettableClock(START);
+    var options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).types(List.of(type));
+    try (small;
+        Registrar registrar = Registrar.recover(small, options.trustedClock(clock).build())) {
+      registrar.applyAndWait(renew("a", "b", "c", "d", "e", "f", "g"));
+      clock.advance(HOUR.multipliedBy(2));
+      await().until(() -> registrar.registry().count(type) == 0);
+    }
+  }
+
+  @Test
+  void aStampThatFailsWithAnErrorOrIsNotPureStopsNoExpiry() {
+    AtomicInteger calls = new AtomicInteger();
+    RecordType<Lease> failing =
+        RecordType.json("failing", Lease.class, Lease::id)
+            .expiring(
+                lease -> {
+                  throw new NoClassDefFoundError("a fault of the application");
+                },
+                HOUR);
+    RecordType<Lease> unsteady =
+        RecordType.json("unsteady", Lease.class, Lease::id)
+            .expiring(
+                lease -> Optional.of(START.minusSeconds(calls.getAndIncrement() == 0 ? 1 : 0)),
+                HOUR);
+    try (TestRegistrar registry = TestRegistrar.of(failing, unsteady)) {
+      registry.apply(
+          edit -> {
+            edit.put(failing, new Lease("a", Optional.empty()));
+            edit.put(unsteady, new Lease("a", Optional.empty()));
+            return true;
+          });
+      registry.clock().advance(HOUR.multipliedBy(2));
+      await().until(() -> registry.registry().count(unsteady) == 0);
+    }
+  }
+
+  @Test
+  void recordsOfSeveralRetentionsGoInOneCommitAndOneForEverStays() throws Refusal {
+    Records records = with(with(with(Records.EMPTY, "1", START), "2", START), "ever", START);
+    SettableClock later = new SettableClock(START.plus(HOUR));
+    Ages ages = new TwoClocks(later, System::nanoTime);
+    ages.confirm(later.instant());
+    ExpiryQueue<Lease> queue =
+        new ExpiryQueue<>(
+            type,
+            this::stamp,
+            it ->
+                it.id().equals("ever")
+                    ? ChronoUnit.FOREVER.getDuration()
+                    : Duration.ofSeconds(Long.parseLong(it.id())));
+    queue.catchUp(records);
+    Draft edit = new Draft(records, Principal.MASTER, later.instant(), ages);
+    queue.removal(ages, 10).orElseThrow().perform(edit);
+    assertThat(edit.records().all(type)).map(Lease::id).containsExactly("ever");
   }
 
   @Test
