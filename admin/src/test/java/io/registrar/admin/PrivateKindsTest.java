@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.Principal;
 import io.registrar.RegistrarOptions;
+import io.registrar.RequestKey;
 import io.registrar.admin.EmbeddedMaster.Note;
 import io.registrar.admin.internal.AdminPort;
 import io.registrar.admin.internal.access.Permission;
@@ -15,6 +16,7 @@ import io.registrar.admin.internal.config.EmbedderOptions;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.route.Extension;
+import io.registrar.internal.expiry.Receipt;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderOptions;
 import io.registrar.login.DrawnSecret;
@@ -64,6 +66,7 @@ class PrivateKindsTest {
           "?kind=%73ecret&id=key",
           "?kind=note&kind=secret",
           "?kind=" + SetAside.KIND,
+          "?kind=" + Receipt.KIND,
           "?kind=" + AuditEntry.TYPE.kind(),
           "?kind=" + AuditEntry.DECISION.kind());
 
@@ -96,7 +99,13 @@ class PrivateKindsTest {
       assertThat(leaks(leader)).isEmpty();
       assertThat(leaks(standby)).isEmpty();
       for (String path :
-          List.of("/registry", "/snapshot", "/watch", "/history", "/records?kind=secret")) {
+          List.of(
+              "/registry",
+              "/snapshot",
+              "/watch",
+              "/history",
+              "/records?kind=secret",
+              "/records?kind=" + Receipt.KIND)) {
         assertThat(ask(leader.admin.address(), "GET", path, ADMINISTRATOR)).contains(VALUE);
       }
     }
@@ -170,7 +179,7 @@ class PrivateKindsTest {
                   RecordType.json(SetAside.KIND, Note.class, Note::id),
                   new Note("secret/old", VALUE));
               edit.decision("set", EmbeddedMaster.SECRETS, "key", "to " + VALUE);
-              return "";
+              return RequestKey.of("", "key", "").once(String.class, again -> VALUE).perform(edit);
             },
             Principal.MASTER);
     return leader;
