@@ -9,11 +9,10 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** One call of {@link LeaderElector#current}. It goes on through failovers until its time is up. */
 final class CurrentRead {
-  private static final long PAUSE_MILLIS = 50;
+  private static final Duration PAUSE = Duration.ofMillis(50);
 
   private CurrentRead() {}
 
@@ -32,17 +31,25 @@ final class CurrentRead {
         leads.get().confirmLeadership(Duration.ofNanos(deadline.leftNanos()));
         return leads.get().registry();
       } catch (StorageException | RegistrarException e) {
-        long left = TimeUnit.NANOSECONDS.toMillis(deadline.leftNanos());
-        if (left <= PAUSE_MILLIS || state.closing().isDone()) {
-          throw new UnavailableException(
-              "the current records could not be read within "
-                  + DurationText.format(timeout)
-                  + ": "
-                  + e.getMessage(),
+        if (Thread.interrupted()) { // a storage reports an interrupt as a failure
+          throw new InterruptedException("interrupted while reading the current records");
+        }
+        LeaderEnd end = loop.ended().getNow(null);
+        if (end != null || state.closing().isDone()) {
+          throw unavailable(
+              ", and this master has ended" + (end == null ? "" : " (" + end.explanation() + ")"),
               e);
         }
-        Thread.sleep(PAUSE_MILLIS);
+        if (!deadline.leaves(PAUSE)) {
+          throw unavailable(" within " + DurationText.format(timeout), e);
+        }
+        Thread.sleep(PAUSE.toMillis());
       }
     }
+  }
+
+  private static UnavailableException unavailable(String how, Exception last) {
+    return new UnavailableException(
+        "the current records could not be read" + how + ": " + last.getMessage(), last);
   }
 }

@@ -12,6 +12,7 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Capability;
+import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -19,6 +20,8 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.testing.ForwardingStorage;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,6 +113,62 @@ class CurrentReadTest {
         assertThatThrownBy(() -> standby.current(Duration.ofMillis(300)))
             .isInstanceOf(UnavailableException.class);
         assertThat(read(leader)).isEqualTo(1);
+      }
+    }
+  }
+
+  @Test
+  void aMasterThatHasEndedSaysWhyAtOnce() {
+    StorageSource wrong =
+        () -> {
+          throw new IllegalArgumentException("no such directory");
+        };
+    try (var ended = start(wrong, "a")) {
+      assertThatThrownBy(() -> read(ended))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContainingAll("has ended", "no such directory");
+    }
+  }
+
+  @Test
+  void aClosedMasterReadsNothing() throws Exception {
+    var closed = start(memory::open, "a");
+    closed.awaitLead(LONG);
+    closed.close();
+    assertThatThrownBy(() -> read(closed)).hasMessageContaining("has ended");
+  }
+
+  @Test
+  void aPatientReaderAsksBrieflyAndHearsAnInterruptThatTheStorageNoticed() throws Exception {
+    Thread reader = Thread.currentThread();
+    List<Duration> timeouts = new ArrayList<>();
+    class Silent extends ForwardingStorage implements HeadLookup {
+      Silent() throws StorageException {
+        super(memory.open());
+      }
+
+      @Override
+      public Head readHead(Duration timeout) throws StorageException {
+        if (cutOff && Thread.currentThread() == reader) {
+          timeouts.add(timeout);
+          reader.interrupt();
+          throw new UnavailableException("interrupted");
+        }
+        try (Snapshot all = read(timeout)) {
+          return new Head(all.version(), all.epoch(), all.header());
+        }
+      }
+    }
+    try (var leader = start(memory::open, "a")) {
+      set(leader.awaitLead(LONG), 1);
+      try (var standby = start(Silent::new, "b")) {
+        assertThat(read(standby)).isEqualTo(1);
+        cutOff = true;
+        for (Duration timeout : List.of(Duration.ofDays(1), Duration.ofMillis(40))) {
+          assertThatThrownBy(() -> standby.current(timeout))
+              .isInstanceOf(InterruptedException.class);
+        }
+        assertThat(timeouts.get(0)).isLessThan(LONG);
       }
     }
   }

@@ -26,6 +26,9 @@ final class CurrentReads {
   /** Longer than a feed takes, and than a master takes from its term to following. */
   private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(2);
 
+  /** One question on a silent link must not hold up all readers for as long as its asker waits. */
+  private static final Duration HEAD_WITHIN = Duration.ofSeconds(5);
+
   private final Storage storage;
   private final LatestRegistry latest;
   private final Duration catchUp;
@@ -65,8 +68,9 @@ final class CurrentReads {
 
   private Seen askForHead(Deadline deadline) throws StorageException {
     LatestRegistry.State known = latest.mark().known();
+    Deadline limit = storage instanceof HeadLookup ? deadline.atMost(HEAD_WITHIN) : deadline;
     HeadLookup.Head now =
-        StoredRegistry.head(storage, Duration.ofNanos(Math.max(1_000_000, deadline.leftNanos())));
+        StoredRegistry.head(storage, Duration.ofNanos(Math.max(1_000_000, limit.leftNanos())));
     return new Seen(
         now.version(), known != null && !now.header().isEmpty() && continues(now, known));
   }
