@@ -11,7 +11,10 @@ import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryEdit;
+import io.registrar.RequestKey;
+import io.registrar.leader.LeaderElector;
 import io.registrar.memory.InMemoryStorage;
+import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
@@ -25,13 +28,16 @@ import io.registrar.spi.StorageSession;
 import io.registrar.testing.ForwardingSession;
 import io.registrar.testing.ForwardingStorage;
 import io.registrar.testing.TestRegistrar;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,20 +60,45 @@ class PatternsTest {
     }
   }
 
-  record Receipt(String id, String result, Instant at) {
-    static final RecordType<Receipt> TYPE = RecordType.json("receipt", Receipt.class, Receipt::id);
+  record Lease(String id, Instant renewed) {
+    static final RecordType<Lease> TYPE =
+        RecordType.json("lease", Lease.class, Lease::id)
+            .expiring(lease -> Optional.of(lease.renewed()), Duration.ofMinutes(10));
   }
 
-  record Once(String requestId, Operation<String> operation) implements Operation<String> {
-    @Override
-    public String perform(RegistryEdit edit) throws Refusal {
-      Optional<Receipt> earlier = edit.get(Receipt.TYPE, requestId);
-      if (earlier.isPresent()) {
-        return earlier.get().result();
+  @Test
+  void aLeaseExpires() throws Exception {
+    try (TestRegistrar master = TestRegistrar.of(Lease.TYPE)) {
+      master.apply(
+          edit -> {
+            edit.put(Lease.TYPE, new Lease("a", edit.now()));
+            return true;
+          });
+      CompletableFuture<Registry> emptied = new CompletableFuture<>();
+      master
+          .registrar()
+          .watch(
+              Lease.TYPE,
+              update -> {
+                if (update.registry().count(Lease.TYPE) == 0) {
+                  emptied.complete(update.registry());
+                }
+              });
+      master.clock().advance(Duration.ofMinutes(11));
+      assertThat(emptied).succeedsWithin(Duration.ofSeconds(30));
+    }
+  }
+
+  @Test
+  void aStandbyReadsWhatTheLeaderHasJustWritten(@TempDir Path work) throws Exception {
+    SharedMemory memory = new SharedMemory();
+    try (var leader = LeaderElector.on("memory", work.resolve("a"), memory::open).start()) {
+      Registrar registrar = leader.awaitLead(Duration.ofSeconds(30));
+      try (var elector = LeaderElector.on("memory", work.resolve("b"), memory::open).start()) {
+        Flag written = registrar.applyAndWait(new SetFlag(new Flag("dark-mode", "on"))).result();
+        Optional<Flag> flag = elector.current(Duration.ofSeconds(5)).get(Flag.TYPE, "dark-mode");
+        assertThat(flag).contains(written);
       }
-      String result = operation.perform(edit);
-      edit.put(Receipt.TYPE, new Receipt(requestId, result, edit.now()));
-      return result;
     }
   }
 
@@ -107,7 +138,11 @@ class PatternsTest {
           edit.put(Flag.TYPE, new Flag("f", value));
           return value;
         };
-    Once request = new Once("request-1", append);
+    String user = "ann";
+    String idempotencyKey = "request-1";
+    String body = "x";
+    Operation<String> request =
+        RequestKey.of(user, idempotencyKey, body).once(String.class, append);
     RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
     AtomicBoolean cut = new AtomicBoolean();
     try (Storage storage = new InMemoryStorage()) {
