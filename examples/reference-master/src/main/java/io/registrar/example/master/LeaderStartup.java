@@ -31,7 +31,7 @@ final class LeaderStartup {
         .version(ProgramInfo.version())
         .afterLostLead(flags.election().afterLostLead())
         .endIfUnreadable()
-        .copyAge(flags.election().endIfUnreadable().copyAge())
+        .copyAge(flags.election().copyAge())
         .options(
             options ->
                 options
