@@ -36,7 +36,8 @@ final class Moves {
 
   /** Learns from the masters' reports whether the registry has left. */
   void hear(String event) {
-    if (event.matches("master\\d left .*") || event.endsWith(" MOVED from " + registry)) {
+    if (event.matches("master\\d left " + registry + " .*")
+        || event.endsWith(" MOVED from " + registry)) {
       hasLeft = true;
     }
   }

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ final class ImpatientSite extends Site {
     try {
       while (true) {
         Socket socket = server.accept();
-        int millis = 1 << ThreadLocalRandom.current().nextInt(2, 9);
+        Random random = ThreadLocalRandom.current();
+        int millis = random.nextInt(6) == 0 ? random.nextInt(300, 900) : random.nextInt(2, 20);
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
             .execute(() -> answer(socket));
       }

@@ -51,7 +51,7 @@ public final class Embedder implements LeaderListener {
 
   private final String run = UUID.randomUUID().toString().substring(0, 8);
   private final LeaderElector elector;
-  private List<String> lines;
+  private volatile List<String> lines;
   private volatile boolean movedItself;
 
   private Embedder(Path work, List<String> lines) {
@@ -123,7 +123,8 @@ public final class Embedder implements LeaderListener {
   @Override
   public void stopLeading(LeaderEnd why) {
     movedItself |= why.hasMoved();
-    say((why.hasMoved() ? "left " : "stopped ") + why.explanation());
+    String what = why.hasMoved() ? "left " + settings(lines).get("registry_name") : "stopped";
+    say(what + " " + why.explanation());
   }
 
   private static void serve() {
