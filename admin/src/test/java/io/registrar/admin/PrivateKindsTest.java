@@ -112,7 +112,7 @@ class PrivateKindsTest {
   }
 
   @Test
-  void soDoesAMasterThatCannotReadARecordBeforeAndAfterItsEnd() throws Exception {
+  void aMasterThatCannotReadARecordNamesItWithoutItsValue() throws Exception {
     RegistrarOptions older =
         RegistrarOptions.leading(new MasterInfo("older", "", "", ""))
             .types(List.of(RecordType.json("secret", Choosy.class, Choosy::id)))
@@ -123,13 +123,13 @@ class PrivateKindsTest {
                 LeaderElector.start(memory::open, LeaderOptions.of(older), registrar -> {}),
                 options)) {
       URI port = standby.admin.address();
-      SOON.until(() -> ask(port, "GET", "/records", ADMINISTRATOR).contains(VALUE));
+      SOON.until(() -> ask(port, "GET", "/status", OPERATOR).contains("cannot be read"));
       assertThat(leaks(standby)).isEmpty();
 
       leader.elector.close();
-      SOON.until(() -> ask(port, "GET", "/status", ADMINISTRATOR).contains(VALUE));
+      SOON.until(() -> ask(port, "GET", "/master", OPERATOR).contains("no master leads"));
       assertThat(leaks(standby)).isEmpty();
-      assertThat(ask(port, "GET", "/status", OPERATOR)).contains("trouble", "administrator");
+      assertThat(ask(port, "GET", "/status", OPERATOR)).contains("trouble", "record secret/");
     }
   }
 

@@ -13,8 +13,10 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.internal.BackupInterval;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;
 import io.registrar.snapshot.BackupOptions;
 import io.registrar.snapshot.LastBackup;
@@ -50,6 +52,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
+    leader.standby().ifPresent(leader::currentCopy); // as the probe does, so that both agree
     Optional<URI> leading = leading();
     JsonResponses.send(
         ctx,
@@ -86,8 +89,28 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     Optional<LeaderElector> elector = leader.elector();
     Instant since = elector.map(it -> ElectorView.of(it).terms().since()).orElseGet(Instant::now);
     json.writeStringField("since", since.toString());
-    String trouble = elector.map(it -> it.health().explanation()).orElse("");
-    if (!trouble.isEmpty()) {
+    Optional<LeaderHealth> health = elector.map(LeaderElector::health);
+    json.writeBooleanField("inOrder", health.filter(LeaderHealth::isInOrder).isPresent());
+    if (elector.isPresent()) {
+      ElectorView view = ElectorView.of(elector.get());
+      identity(json, view.placement().options().master());
+      trouble(json, ctx, view, health.orElseThrow().explanation());
+    }
+  }
+
+  private static void identity(JsonGenerator json, MasterInfo self) throws IOException {
+    json.writeStringField("id", self.id());
+    if (!self.version().isEmpty()) {
+      json.writeStringField("applicationVersion", self.version());
+    }
+  }
+
+  /** The explanation of an unreadable record quotes no value, so every reader may have it. */
+  private static void trouble(JsonGenerator json, Context ctx, ElectorView view, String trouble)
+      throws IOException {
+    if (view.copy().unreadable().filter(it -> it.explanation().equals(trouble)).isPresent()) {
+      json.writeStringField("trouble", trouble);
+    } else if (!trouble.isEmpty()) {
       json.writeStringField("trouble", PrivateKinds.of(ctx).explanation(ctx, trouble));
     }
   }
