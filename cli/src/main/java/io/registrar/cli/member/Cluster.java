@@ -26,8 +26,8 @@ record Cluster(List<MasterReport> masters) {
     for (MasterReport master : masters) {
       JsonNode status = master.status();
       if (master.leads()) {
-        leaders.putIfAbsent(
-            status.path("address") + " " + status.path("since"), master.asked().toString());
+        String who = status.path("id").asText(status.path("address").asText());
+        leaders.putIfAbsent(who + " " + status.path("since"), master.asked().toString());
       }
       String id = status.path("storage").path("id").asText();
       if (!id.isEmpty()) {
@@ -66,6 +66,11 @@ record Cluster(List<MasterReport> masters) {
   /** The storage's members; missing if it has none. */
   JsonNode members() {
     return best().path("members");
+  }
+
+  /** Only a list of members reveals a master that nobody named. */
+  boolean knowsAllMasters() {
+    return !members().isEmpty();
   }
 
   JsonNode storage() {

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 /** Lists the problems in a cluster that need an operator's attention, one sentence each. */
 final class ClusterCheck {
+  static final String NO_LEADER = "no leader among the reachable masters";
   static final Duration EXPIRY_WARNING = Duration.ofDays(14);
   static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(2);
   static final int MIN_FREE_DISK_PERCENT = 10;
@@ -34,7 +35,7 @@ final class ClusterCheck {
   private void lead() {
     found.addAll(cluster.splits());
     if (cluster.leader().isEmpty()) {
-      found.add("no leader among the reachable masters");
+      found.add(NO_LEADER);
     }
   }
 
@@ -44,10 +45,7 @@ final class ClusterCheck {
           "the master at " + master.asked() + " did not report its status: " + master.failure());
       return;
     }
-    String trouble = master.status().path("trouble").asText();
-    if (!trouble.isEmpty()) {
-      found.add("the master at " + master.address() + " is not ready to take over: " + trouble);
-    }
+    master.complaint().ifPresent(found::add);
     Duration clock = cluster.clockOffset(master);
     if (clock.abs().compareTo(MAX_CLOCK_SKEW.plus(cluster.clockErrorBound(master))) > 0) {
       found.add(

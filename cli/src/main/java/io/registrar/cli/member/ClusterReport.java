@@ -15,14 +15,24 @@ import java.util.stream.Stream;
  * Formats a cluster's status as tables or JSON.
  *
  * @param found the problems that need attention
+ * @param gate present if a number of masters is expected
  */
-record ClusterReport(Cluster cluster, List<String> found) {
-  private static final String LINE = "%-28s %-10s %-21s %-16s %-10s %-10s %s";
+record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> gate) {
+  private static final String LINE = "%-28s %-10s %-21s %-16s %-16s %-10s %-10s %s";
 
   void print(PrintWriter out) {
     List<String> splits = cluster.splits();
     printProblems(out, splits);
-    line(out, "MASTER", "STATE", "SINCE", "RELEASE", "DISK FREE", "CLOCK", "CERTIFICATE");
+    line(
+        out,
+        "MASTER",
+        "STATE",
+        "SINCE",
+        "RELEASE",
+        "APPLICATION",
+        "DISK FREE",
+        "CLOCK",
+        "CERTIFICATE");
     for (MasterReport master : cluster.masters()) {
       if (master.responded()) {
         line(
@@ -34,11 +44,12 @@ record ClusterReport(Cluster cluster, List<String> found) {
                 .map(since -> since.toString().replaceAll("[.][0-9]+", ""))
                 .orElse("-"),
             master.status().path("release").asText("-"),
+            master.status().path("applicationVersion").asText("-"),
             diskLeft(master),
             clock(master),
             certificateLeft(master));
       } else {
-        line(out, master.asked().toString(), "no answer", "-", "-", "-", "-", "-");
+        line(out, master.asked().toString(), "no answer", "-", "-", "-", "-", "-", "-");
       }
     }
     if (!cluster.members().isEmpty()) {
@@ -53,6 +64,12 @@ record ClusterReport(Cluster cluster, List<String> found) {
         .distinct()
         .forEach(warning -> out.println("warning: " + warning));
     printProblems(out, found.stream().filter(sentence -> !splits.contains(sentence)).toList());
+    if (gate.isEmpty() && !cluster.knowsAllMasters()) {
+      out.println(
+          "note: without a list of members, a missing standby goes unnoticed; name every master"
+              + " in --master, and their number in --expect");
+    }
+    gate.filter(it -> it.objections().isEmpty()).ifPresent(it -> out.println(it.tally()));
   }
 
   static void printProblems(PrintWriter out, List<String> problems) {
@@ -121,6 +138,8 @@ record ClusterReport(Cluster cluster, List<String> found) {
   /** The whole report as one object, with each master's status and the leader's member list. */
   ObjectNode json() {
     ObjectNode all = problemsAsJson(found);
+    all.put("knowsAllMasters", cluster.knowsAllMasters());
+    gate.ifPresent(it -> all.put("mastersInOrder", it.inOrder()));
     cluster.leader().ifPresent(leads -> all.put("leader", leads.address()));
     for (MasterReport master : cluster.masters()) {
       ObjectNode one = all.withArray("masters").addObject();

@@ -111,6 +111,18 @@ public final class MasterClient {
     return read(readBody(response));
   }
 
+  /** The HTTP status with which a probe answers. */
+  int statusOf(String path) throws CannotRunException, InterruptedException {
+    Call call = new Call("GET", path, BodyPublishers.noBody(), timeLimit, Map.of());
+    try {
+      HttpResponse<Stream<String>> response = follow(call, BodyHandlers.ofLines(), Stream::close);
+      response.body().close();
+      return response.statusCode();
+    } catch (IOException e) {
+      throw new CannotRunException(master + " did not answer " + path + " (" + e + ")", e);
+    }
+  }
+
   /**
    * Sends a long-running request and follows its progress.
    *

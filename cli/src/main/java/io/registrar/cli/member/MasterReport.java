@@ -45,6 +45,41 @@ record MasterReport(URI asked, JsonNode status, String failure, Duration clock, 
     return status.path("state").asText().equals("leading");
   }
 
+  /** Why it says that it is not in order; empty if it is, or did not respond. */
+  Optional<String> trouble() {
+    String said = status.path("trouble").asText();
+    if (!said.isEmpty()) {
+      return Optional.of(said);
+    } else if (status.path("state").asText().equals("starting")) {
+      return Optional.of("it is still starting");
+    }
+    return status.path("inOrder").asBoolean(true)
+        ? Optional.empty()
+        : Optional.of("it gives no reason; read its log");
+  }
+
+  /** The {@link #trouble} as a sentence that names this master. */
+  Optional<String> complaint() {
+    String what = leads() ? " is not in order: " : " is not ready to take over: ";
+    return trouble().map(why -> "the master at " + address() + what + why);
+  }
+
+  /**
+   * Whether both answers may come from one process. An earlier release tells no id; its address or
+   * the instant at which its role began gives it away.
+   */
+  boolean mayBe(MasterReport other) {
+    if (status.has("id") || other.status.has("id")) {
+      return status.path("id").equals(other.status.path("id"));
+    }
+    return address().equals(other.address()) || time("since").equals(other.time("since"));
+  }
+
+  /** Whether this is the master of that member of the storage. */
+  boolean runs(JsonNode member) {
+    return member.path("master").asText().equals(address());
+  }
+
   /** The advertised address, or else the one that was queried. */
   String address() {
     return status.path("address").asText(asked.toString());

@@ -45,7 +45,8 @@ public final class MemberVerb extends MasterVerb {
       @Option(
               names = "--check",
               description =
-                  "Exits with status 4 unless all voters are healthy, or if the masters have two leaders or two registries.")
+                  "Exits with status 4 unless all voters are healthy, or if a voter's master is not in order,"
+                      + " or the masters have two leaders or two registries. For rollouts, use 'registrar status --expect'.")
           boolean check,
       @Option(
               names = "--output",
@@ -53,7 +54,8 @@ public final class MemberVerb extends MasterVerb {
               description = "table, or json (one object per line). Default: table")
           @Nullable OutputForm form)
       throws CannotRunException, InterruptedException {
-    List<String> splits = check ? cluster(STATUS_TIMEOUT).splits() : List.of();
+    Cluster cluster = check ? cluster(STATUS_TIMEOUT) : new Cluster(List.of());
+    List<String> splits = cluster.splits();
     if (!splits.isEmpty()) { // no list follows: it would show one side alone, and look healthy
       if (form == OutputForm.JSON) {
         out().println(ClusterReport.problemsAsJson(splits));
@@ -68,7 +70,21 @@ public final class MemberVerb extends MasterVerb {
     } else {
       MemberTable.print(out(), members);
     }
-    return check && !areHealthy(members) ? ExitStatus.NOT_KEPT.status() : ExitStatus.OK.status();
+    List<String> complaints = complaintsOfVoters(cluster, members);
+    ClusterReport.printProblems(err(), complaints); // the output has only members
+    boolean passes = !check || (areHealthy(members) && complaints.isEmpty());
+    return passes ? ExitStatus.OK.status() : ExitStatus.NOT_KEPT.status();
+  }
+
+  /** Where there is no learner, a master is a voter's even if no member announces its address. */
+  private static List<String> complaintsOfVoters(Cluster cluster, JsonNode members) {
+    List<JsonNode> voters =
+        members.valueStream().filter(it -> !it.path("role").asText().equals("learner")).toList();
+    return cluster.masters().stream()
+        .filter(master -> voters.size() == members.size() || voters.stream().anyMatch(master::runs))
+        .flatMap(master -> master.complaint().stream())
+        .distinct()
+        .toList();
   }
 
   /** Ignores learners, which are in no quorum. A voter in an unknown state counts as unhealthy. */

@@ -52,7 +52,9 @@ final class Masters implements AutoCloseable {
           String answer = answers.bodies.getOrDefault(request, "{\"error\":\"no such route\"}");
           answers.bodies.computeIfPresent(request, answers.later::getOrDefault);
           byte[] bytes = answer.getBytes(UTF_8);
-          exchange.sendResponseHeaders(answer.contains("\"error\"") ? 409 : 200, bytes.length);
+          int refusal =
+              !answers.bodies.containsKey(request) ? 404 : request.contains("/health/") ? 503 : 409;
+          exchange.sendResponseHeaders(answer.contains("\"error\"") ? refusal : 200, bytes.length);
           exchange.getResponseBody().write(bytes);
           exchange.close();
         });

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 /** One look at a cluster, from a master that knows the others. */
 @Timeout(60)
 class StatusVerbTest {
-  private static final String NOW = "'since':'2026-12-01T10:00:00.5Z','time':'%s'";
+  private static final String NOW = "'inOrder':true,'since':'2026-12-01T10:00:00.5Z','time':'%s'";
 
   @AutoClose private final Masters masters = new Masters();
   private final Answers leader = new Answers();
@@ -32,11 +32,13 @@ class StatusVerbTest {
         .isEqualTo(ExitStatus.OK.status());
     assertThat(masters.printed())
         .containsPattern(
-            "(?m)^" + first + " +leading +2026-12-01T10:00:00Z +1.2 +50 % +[+-]0.\\ds +8[78] d")
+            "(?m)^"
+                + first
+                + " +leading +2026-12-01T10:00:00Z +1.2 +7.0 +50 % +[+-]0.\\ds +8[78] d")
         .containsPattern("(?m)^" + second + " +standby ")
         .containsPattern("(?m)^2 +voter +h2:2 +9 +0 +0.1s ago +healthy +" + second)
         .contains("replicated_log, version 8, epoch 2, 7 records", "last backup: 2026-")
-        .doesNotContain("problem: ");
+        .doesNotContain("problem: ", "note: ");
     assertThat(masters.asked).as("each once").hasSize(2);
   }
 
@@ -122,7 +124,7 @@ class StatusVerbTest {
     Instant now = Instant.now();
     return "{'address':'"
         + self
-        + "','release':'1.2','state':'leading','leader':'"
+        + "','release':'1.2','applicationVersion':'7.0','state':'leading','leader':'"
         + self
         + "','storage':{'registry':'replicated_log','version':8,'epoch':2,'records':7},"
         + "'backup':{'intervalSeconds':3600,'version':8,'at':'"

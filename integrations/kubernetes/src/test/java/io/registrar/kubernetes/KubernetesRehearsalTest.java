@@ -55,6 +55,7 @@ class KubernetesRehearsalTest {
 
       administer("snapshot save /data/today.snapshot");
       step("restore", this::restoreAsThePageSays);
+      administer("status --expect=3 --seconds=60");
       administer("member list --check");
       asClient(FLEET + " --check");
     }
