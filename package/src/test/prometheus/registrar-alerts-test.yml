@@ -10,6 +10,8 @@ tests:
       - {series: 'up{job="registrar", instance="b"}', values: '1x180'}
       - {series: 'master_elected{job="registrar", instance="a"}', values: '1x180'}
       - {series: 'master_elected{job="registrar", instance="b"}', values: '0x180'}
+      - {series: 'master_in_order{job="registrar", instance="a"}', values: '1x180'}
+      - {series: 'master_in_order{job="registrar", instance="b"}', values: '1x180'}
       - {series: 'master_lead_begun_total{job="registrar", instance="a"}', values: '1x180'}
       - {series: 'registrar_commit_seconds_bucket{job="registrar", instance="a", le="0.01"}', values: '0+600x180'}
       - {series: 'registrar_commit_seconds_bucket{job="registrar", instance="a", le="+Inf"}', values: '0+600x180'}
@@ -152,3 +154,63 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: failing}
             exp_annotations: {summary: "Backups of failing are scheduled, but none has succeeded."}
+
+  - name: standbys that are unfit, down, dropped, restarting or of an earlier release, and a master alone
+    interval: 1m
+    input_series:
+      - {series: 'up{job="unfit", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="unfit", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="unfit", instance="a"}', values: '1x20'}
+      - {series: 'up{job="unfit", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="unfit", instance="b"}', values: '0x20'}
+      - {series: 'master_in_order{job="unfit", instance="b"}', values: '0x20'}
+      - {series: 'up{job="one-left", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="one-left", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="one-left", instance="a"}', values: '1x20'}
+      - {series: 'up{job="one-left", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="one-left", instance="b"}', values: '0x20'}
+      - {series: 'master_in_order{job="one-left", instance="b"}', values: '0x20'}
+      - {series: 'up{job="one-left", instance="c"}', values: '1x20'}
+      - {series: 'master_elected{job="one-left", instance="c"}', values: '0x20'}
+      - {series: 'master_in_order{job="one-left", instance="c"}', values: '1x20'}
+      - {series: 'up{job="down", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="down", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="down", instance="a"}', values: '1x20'}
+      - {series: 'up{job="down", instance="b"}', values: '0x20'}
+      - {series: 'up{job="dropped", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="dropped", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="dropped", instance="a"}', values: '1x20'}
+      - {series: 'up{job="dropped", instance="b"}', values: '1x5 stale'}
+      - {series: 'master_elected{job="dropped", instance="b"}', values: '0x5 stale'}
+      - {series: 'master_in_order{job="dropped", instance="b"}', values: '1x5 stale'}
+      - {series: 'up{job="restarting", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="restarting", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="restarting", instance="a"}', values: '1x20'}
+      - {series: 'up{job="restarting", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="restarting", instance="b"}', values: '0x20'}
+      - {series: 'master_in_order{job="restarting", instance="b"}', values: '1x17 0x2'}
+      - {series: 'up{job="earlier", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="earlier", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="earlier", instance="a"}', values: '1x20'}
+      - {series: 'up{job="earlier", instance="b"}', values: '1x20'}
+      - {series: 'master_elected{job="earlier", instance="b"}', values: '0x20'}
+      - {series: 'up{job="alone", instance="a"}', values: '1x20'}
+      - {series: 'master_elected{job="alone", instance="a"}', values: '1x20'}
+      - {series: 'master_in_order{job="alone", instance="a"}', values: '1x20'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RegistrarStandbyNotInOrder
+        exp_alerts:
+          - exp_labels: {severity: warning, job: unfit, instance: b}
+            exp_annotations: {summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."}
+          - exp_labels: {severity: warning, job: one-left, instance: b}
+            exp_annotations: {summary: "The standby b could not take over. Stop any rollout; 'registrar status' says why."}
+      - eval_time: 20m
+        alertname: RegistrarNoStandby
+        exp_alerts:
+          - exp_labels: {severity: critical, job: unfit}
+            exp_annotations: {summary: "No standby of unfit could take over. Do not stop the leader; 'registrar status' says why."}
+          - exp_labels: {severity: critical, job: down}
+            exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
+          - exp_labels: {severity: critical, job: dropped}
+            exp_annotations: {summary: "No standby of dropped could take over. Do not stop the leader; 'registrar status' says why."}

@@ -18,6 +18,24 @@ groups:
         annotations:
           summary: "The master {{ $labels.instance }} does not answer."
 
+      - alert: RegistrarStandbyNotInOrder
+        expr: master_in_order == 0 and on (job, instance) master_elected == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby {{ $labels.instance }} could not take over. Stop any rollout; 'registrar status' says why."
+
+      - alert: RegistrarNoStandby
+        # A standby of a release without master_in_order counts as able. The last term spares a master that is meant
+        # to be alone, and remembers targets that service discovery has dropped.
+        expr: (max by (job) (master_elected) == 1
+          unless on (job) (master_elected == 0 unless on (job, instance) master_in_order == 0))
+          and on (job) max_over_time((count by (job) (up))[1d:1m]) > 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No standby of {{ $labels.job }} could take over. Do not stop the leader; 'registrar status' says why."
+
       - alert: RegistrarLeaderChangesOften
         # A counter that is 1 again after every crash does not increase; the registry's epoch does.
         expr: sum by (job) (increase(master_lead_begun_total[1h])) > 3

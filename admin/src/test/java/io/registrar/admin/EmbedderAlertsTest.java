@@ -2,7 +2,6 @@ package io.registrar.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -10,7 +9,6 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.snapshot.BackupOptions;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,13 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shipped alerts and dashboard, held against what an embedder's master exports. */
 class EmbedderAlertsTest {
   private static final Path SHARE = Path.of("../package/src/files/share");
-  private static final Path ALERTS = SHARE.resolve("prometheus/registrar-alerts.yml");
   private static final Pattern METRIC = Pattern.compile("\\b(master|registrar|http)_[a-z_]+");
 
   /** Three hours of trouble, by the series that it shows in. The others keep their real value. */
   private static final Map<String, String> TROUBLE =
       Map.of(
-          "master_elected.*", "0x180",
+          "master_(elected|in_order).*", "0x180",
           "master_(lead_begun|start_timestamp).*|registrar_failures_total.*busy.*", "0+1x180",
           "registrar_commit_seconds_bucket.*\"(20.0|[+]Inf)\".*", "9+60x180",
           "registrar_(disk_free_bytes|last_backup_secs).*", "0x180",
@@ -56,7 +52,8 @@ class EmbedderAlertsTest {
   @Test
   void everyMetricThatIsNotAboutAgentsIsThere() throws Exception {
     String asked =
-        Files.readString(ALERTS) + Files.readString(SHARE.resolve("grafana/registrar.json"));
+        Files.readString(Promtool.ALERTS)
+            + Files.readString(SHARE.resolve("grafana/registrar.json"));
     List<String> names =
         METRIC
             .matcher(asked)
@@ -74,23 +71,19 @@ class EmbedderAlertsTest {
                     .allSatisfy(name -> assertThat(text).containsPattern("(?m)^" + name + "[ {]")));
   }
 
+  /** The alert about standbys that needs a leader is in {@link BadRolloutTest}. */
   @Tag("slow")
   @Test
   void everyAlertThatIsNotAboutAgentsFires() throws Exception {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(":"))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool"))),
-        "promtool is not there (Debian's package prometheus), so no alert is tried");
-    StringBuilder scenes =
-        new StringBuilder("rule_files: [" + ALERTS.toAbsolutePath() + "]\ntests:\n");
+    StringBuilder scenes = new StringBuilder();
     for (String scrape : scrapes().values()) {
       scenes.append("- interval: 1m\n  input_series:\n");
       scenes.append("  - {series: 'up{job=\"j\",instance=\"a\"}', values: '0x180'}\n");
       scrape.lines().filter(line -> !line.startsWith("#")).forEach(it -> scenes.append(series(it)));
       scenes.append("  promql_expr_test:\n");
       for (MatchResult alert :
-          Pattern.compile("- alert: (?!RegistrarAgents)(.*)")
-              .matcher(Files.readString(ALERTS))
+          Pattern.compile("- alert: (?!RegistrarAgents|RegistrarNoStandby)(.*)")
+              .matcher(Files.readString(Promtool.ALERTS))
               .results()
               .toList()) {
         scenes.append(
@@ -98,15 +91,7 @@ class EmbedderAlertsTest {
         scenes.append("\"})', eval_time: 3h, exp_samples: [{labels: '{}', value: 1}]}\n");
       }
     }
-    Path file = Files.writeString(work.resolve("scenes.yml"), scenes);
-
-    Process promtool =
-        new ProcessBuilder("promtool", "test", "rules", file.toString())
-            .redirectErrorStream(true)
-            .start();
-
-    String said = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(promtool.waitFor()).as(said).isZero();
+    Promtool.passes(scenes, work);
     assertThat(scenes).contains("RegistrarBackupMissing");
   }
 
@@ -118,8 +103,6 @@ class EmbedderAlertsTest {
             .map(Map.Entry::getValue)
             .findAny()
             .orElse(sample.substring(name.length() + 1) + "+0x180");
-    String labelled =
-        (name.contains("{") ? name.replace("}", ",") : name + "{") + "job=\"j\",instance=\"a\"}";
-    return "  - {series: '" + labelled + "', values: '" + values + "'}\n";
+    return Promtool.series(name, "a", values);
   }
 }

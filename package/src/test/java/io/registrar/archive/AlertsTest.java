@@ -53,7 +53,7 @@ class AlertsTest {
   @Test
   void eachFiresWhenItShouldAndIsQuietOtherwise() throws Exception {
     assertThat(found("alertname: (.*)", SCENES).stream().distinct().toList())
-        .isEqualTo(found("- alert: (.*)", ALERTS));
+        .containsExactlyInAnyOrderElementsOf(found("- alert: (.*)", ALERTS));
     promtool("test", "rules", directory.resolve(SCENES.getFileName()).toString());
   }
 
