@@ -173,7 +173,7 @@ class ConsoleTest {
         .contains("Make changes on the leader", "rack=r0");
     browser.open(standby.address() + "/#/overview");
     assertThat(browser.awaitText("Recent changes"))
-        .contains("registered\n61", "only on the leader");
+        .contains("registered\n61", "has no member list");
   }
 
   @Test

@@ -57,7 +57,7 @@ class EmbedderConsoleTest {
     Keys keys = Keys.ofEachRole(credentials);
     CompletableFuture<Registrar> led = new CompletableFuture<>();
     RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo("one", "", "here", ""))
+        RegistrarOptions.leading(new MasterInfo("one", "", "here", "7.1"))
             .types(List.of(JOB, SECRET, RAW))
             .build();
     StorageSource storage = StorageSource.named("leveldb", directory.resolve("work"), Map.of());
@@ -72,9 +72,13 @@ class EmbedderConsoleTest {
 
       browser.open(console);
       assertThat(browser.awaitText("Recent changes"))
-          .contains("leader", "job\n61", "leveldb storage has no member list")
+          .contains(
+              "leader", "job\n61", "Application version\n7.1", "leveldb storage has no member list")
           .doesNotContainIgnoringCase("agent")
           .doesNotContain("Unavailable", "undefined");
+      browser.press("Records");
+      assertThat(browser.awaitText("Nothing is set aside"))
+          .containsSubsequence("The application's", "job", "Registrar's own", "audit", "master");
       browser.press("61");
       browser.awaitText("Showing 50 of 61");
       browser.press("Next");

@@ -27,13 +27,15 @@ export function showMaster(master) {
 }
 
 /**
- * Shows the age of a standby's copy, and the leader's address.
+ * Shows why this master is not in order, the age of a standby's copy, and the leader's address.
  *
  * @param summary the counts of records, or the RequestError
  */
-export function showCopy(master, summary) {
-  patch(byId("notice"), master.leads ? [] : element("p", {class: "warn"},
-    "This master is a standby. ", copy(summary), leader(master)));
+export function showNotices(master, summary, {trouble}) {
+  patch(byId("notice"), [
+    trouble && element("p", {class: "bad"}, `This master is not in order: ${trouble}.`),
+    !master.leads && element("p", {class: "warn"}, "This master is a standby. ", copy(summary), leader(master)),
+  ].filter(Boolean));
 }
 
 /** Marks the page as stale. Screen readers announce the failure once, and never its age. */

@@ -5,7 +5,7 @@ import {currentRoute} from "./router.js";
 import {events, get, RequestError, tryGet} from "./http.js";
 import {showResult} from "./actions.js";
 import {sentence} from "./format.js";
-import {showCopy, showMaster, showPages, showUnreachable} from "./header.js";
+import {showMaster, showNotices, showPages, showUnreachable} from "./header.js";
 import {overview} from "./overview.js";
 import {ownPages} from "./pages.js";
 import {records} from "./records.js";
@@ -80,15 +80,15 @@ async function refresh() {
   isOutdated = false;
   const route = currentRoute();
   try {
-    const pendingSummary = tryGet("records"); // may be slow on a standby
+    const pending = Promise.all(["records", "status"].map(tryGet)); // may be slow on a standby
     const master = await get("master");
     if (thisRefresh !== latestRefresh) return;
     showMaster(master);
-    const summary = await pendingSummary;
-    const shown = await load(route, {master, summary, refresh});
+    const [summary, status] = await pending;
+    const shown = await load(route, {master, summary, status, refresh});
     if (thisRefresh !== latestRefresh) return;
     updatedAt = Date.now();
-    showCopy(master, summary);
+    showNotices(master, summary, status);
     patch(main, [element("h1", null, shown.title), shown.content]);
     main.dataset.shows = location.hash; // signals that the page has rendered
     listen();

@@ -6,13 +6,13 @@ import {bytes, elapsed} from "./format.js";
 const EXPIRY_WARNING_SECONDS = 14 * 86_400;
 const MIN_FREE_FRACTION = 0.1;
 
-export function masterStatus({state, since, storage, release, trouble, warnings = [], backup, certificates = {}, disks = {}}) {
+export function masterStatus({state, since, storage, release, applicationVersion, warnings = [], backup, certificates = {}, disks = {}}) {
   return properties([
-    ["Warning", trouble && element("span", {class: "warn"}, trouble)],
     ...warnings.map(warning => ["Warning", element("span", {class: "warn"}, warning)]),
     [state === "leading" ? "Became leader" : "Became standby", since && timestamp(since)],
     ["Storage", storage.registry],
-    ["Version", release],
+    ["Application version", applicationVersion],
+    ["Registrar version", release],
     ["Last backup", backup && (backup.at ? timestamp(backup.at) : "none yet")],
     ...Object.entries(disks).map(([flag, disk]) => [`Disk (${flag})`, free(disk)]),
     ...Object.entries(certificates).map(([flag, until]) => [`Certificate (${flag})`, validUntil(until)]),

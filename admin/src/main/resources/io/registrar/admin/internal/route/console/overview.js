@@ -11,16 +11,16 @@ import {kindTiles} from "./records.js";
 import {masterStatus} from "./master-status.js";
 import {entries} from "./history.js";
 
-export async function overview(route, {master, summary}) {
-  const [own, hour, metrics, history, status] = await Promise.all(
-    [ownOverview(), ...["metrics/last-hour", "metrics/snapshot", "history?latest=8", "status"].map(tryGet)]);
+export async function overview(route, {master, summary, status}) {
+  const [own, hour, metrics, history] = await Promise.all(
+    [ownOverview(), ...["metrics/last-hour", "metrics/snapshot", "history?latest=8"].map(tryGet)]);
   return {
     title: "Overview",
     content: [
       own.first,
       section("Records by kind", orError(summary, kindTiles)),
       section("Last hour", orError(hour, plots)),
-      section("Cluster members", await membership(master, status)),
+      section("Cluster members", membership(master, status)),
       status instanceof Error ? null : section("This master", masterStatus(status)),
       section("Registry", orError(summary, summary => totals(summary, own, metrics))),
       section("Recent changes", orError(history, history => entries(history, summary)),

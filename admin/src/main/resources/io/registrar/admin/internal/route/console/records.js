@@ -1,14 +1,16 @@
 /** The browser for records of any kind: #/records, #/records/KIND and #/records/KIND/ID. */
 import {element} from "./element.js";
-import {get, path} from "./http.js";
+import {get, path, tryGet} from "./http.js";
 import {link} from "./router.js";
-import {orError, step, table, tiles} from "./components.js";
+import {orError, section, step, table, tiles} from "./components.js";
 import {filterForm, searchField} from "./filters.js";
 import {count, number} from "./format.js";
 import {preview, value} from "./value.js";
 
+const SET_ASIDE = "registrar-set-aside";
+
 export async function records(route, {summary}) {
-  if (!route.id) return {title: "Records", content: orError(summary, kindTiles)};
+  if (!route.id) return {title: "Records", content: summary instanceof Error ? orError(summary) : await allKinds(summary)};
   const [kind, id] = route.id.split(/\/(.*)/s);
   return id ? one(kind, id) : list(kind, route.parameters);
 }
@@ -17,8 +19,38 @@ export function recordLink(kind, id) {
   return `${link("records", kind)}/${encodeURIComponent(id)}`;
 }
 
+/** The application's kinds, and a warning if records are set aside. */
 export function kindTiles({kinds}) {
-  return tiles(Object.entries(kinds).map(([kind, size]) => [kind, number(size), link("records", kind)]));
+  const shown = Object.keys(kinds).filter(kind => !isBookkeeping(kind)).map(kind => tile(kind, kinds));
+  if (kinds[SET_ASIDE] > 0) shown.push(["set aside", number(kinds[SET_ASIDE]), link("records", SET_ASIDE), "warn"]);
+  return shown.length > 0 ? tiles(shown) : element("p", {class: "soft"}, "The application has no records.");
+}
+
+function isBookkeeping(kind) {
+  return kind === "master" || kind === "audit" || kind.startsWith("registrar-");
+}
+
+function tile(kind, kinds) {
+  return [kind, number(kinds[kind]), link("records", kind)];
+}
+
+async function allKinds({kinds}) {
+  const ours = Object.keys(kinds).filter(kind => isBookkeeping(kind) && kind !== SET_ASIDE);
+  const aside = kinds[SET_ASIDE] > 0 ? await tryGet(path("records", {kind: SET_ASIDE, limit: 10})) : {records: []};
+  return [
+    section("The application's records", kindTiles({kinds})),
+    section("Set aside", orError(aside, setAside)),
+    section("Registrar's own records", tiles(ours.map(kind => tile(kind, kinds)))),
+  ];
+}
+
+/** The ID of such a record is its former kind and ID, then '#' and a digest. */
+function setAside({records, more}) {
+  return [
+    records.length === 0 ? element("p", {class: "soft"}, "Nothing is set aside.") : table("records set aside", ["Record", "Value"], records.map(record =>
+      [record.id, element("a", {class: "id", href: recordLink(SET_ASIDE, record.id)}, record.id.replace(/#[^#]*$/, "")), preview(record)])),
+    more && element("p", null, element("a", {href: link("records", SET_ASIDE)}, "All that are set aside")),
+  ];
 }
 
 async function list(kind, {search = "", after}) {

@@ -22,8 +22,12 @@ export function value(record) {
   ];
 }
 
+export function bytesOf(base64) {
+  return Uint8Array.from(atob(base64), character => character.charCodeAt(0));
+}
+
 function read({base64, bytes: size}) {
-  const bytes = Uint8Array.from(atob(base64), character => character.charCodeAt(0));
+  const bytes = bytesOf(base64);
   const isCut = bytes.length < size;
   const decoded = attempt(() => new TextDecoder("utf-8", {fatal: true, ignoreBOM: true}).decode(bytes, {stream: isCut}));
   const isJson = !isCut && attempt(() => JSON.parse(decoded)) !== undefined;
