@@ -119,6 +119,17 @@ enum Fault {
       blow.links().forEach(TcpProxy::heal);
     }
   },
+  /** Many outages of up to 0.2 s. */
+  FLAPPING(Aim.LINKS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      do {
+        blow.links().forEach(TcpProxy::partition);
+        blow.lastsAfter(blow.random().nextInt(50, 200));
+        blow.links().forEach(TcpProxy::heal);
+      } while (blow.lastsAfter(blow.random().nextInt(500, 3_500)));
+    }
+  },
   /** In one direction or both. What was sent meanwhile arrives late, or is dropped. */
   SILENCE(Aim.LINKS) {
     @Override
