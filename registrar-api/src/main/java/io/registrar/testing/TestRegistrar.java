@@ -3,13 +3,21 @@ package io.registrar.testing;
 import io.registrar.Operation;
 import io.registrar.Outcome;
 import io.registrar.Principal;
+import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
+import io.registrar.RegistryImport;
+import io.registrar.RegistryOrigin;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.snapshot.SnapshotReader;
+import io.registrar.spi.StorageException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -28,19 +36,45 @@ import java.util.List;
  */
 public final class TestRegistrar implements AutoCloseable {
   private final List<RecordType<?>> types;
-  private final InMemoryStorage storage = new InMemoryStorage();
-  private final SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
+  private final InMemoryStorage storage;
+  private final SettableClock clock;
   private int masters;
   private Registrar registrar;
 
-  private TestRegistrar(List<RecordType<?>> types) {
+  private TestRegistrar(List<RecordType<?>> types, InMemoryStorage storage, Instant now) {
+    this.storage = storage;
+    this.clock = new SettableClock(now);
     this.types = types;
     this.registrar = recover();
   }
 
   /** An empty registry that knows these types beside the built-in ones. */
   public static TestRegistrar of(RecordType<?>... types) {
-    return new TestRegistrar(List.of(types));
+    return new TestRegistrar(
+        List.of(types), new InMemoryStorage(), Instant.parse("2030-01-01T00:00:00Z"));
+  }
+
+  /**
+   * A registry with the records of a snapshot file, such as a backup. The clock starts when that
+   * was saved, so that records are as old as they were then.
+   *
+   * @throws StorageException if the file cannot be read, is no snapshot, or is damaged
+   * @throws AssertionError if the types cannot read a record; {@link SnapshotCheck} lists all such
+   */
+  public static TestRegistrar from(Path snapshot, RecordType<?>... types) throws StorageException {
+    Instant saved;
+    try (SnapshotReader reader = SnapshotFile.open(snapshot)) {
+      saved = reader.describedAs().saved();
+    }
+    InMemoryStorage storage = new InMemoryStorage();
+    new RegistryImport(
+            () -> SnapshotFile.open(snapshot),
+            storage,
+            RegistryOrigin.Role.COPY,
+            Progress.NONE,
+            Duration.ofMinutes(1))
+        .run();
+    return new TestRegistrar(List.of(types), storage, saved);
   }
 
   /** The registrar that leads now. */

@@ -1,0 +1,126 @@
+package io.registrar.testing;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.witness.Unreadable;
+import io.registrar.record.JsonCodec;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StoredRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * [For embedders] What a new version's types make of the records in a snapshot file, for a test
+ * that runs before the version is deployed:
+ *
+ * <pre>{@code
+ * SnapshotCheck check = SnapshotCheck.of(backup, Job.TYPE);
+ * assertThat(check.unreadable()).isEmpty();
+ * }</pre>
+ *
+ * <p>Its texts quote no value, since they end up in the logs of builds. Immutable.
+ */
+public final class SnapshotCheck {
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+  private final Map<RecordKey, String> unreadable = new TreeMap<>();
+  private final Map<RecordKey, String> rewritten = new TreeMap<>();
+
+  private SnapshotCheck() {}
+
+  /**
+   * Checks every record of these types and of the built-in ones. Other kinds are skipped, as a
+   * master skips them.
+   *
+   * @throws StorageException if the file cannot be read, is no snapshot, or is damaged
+   * @throws IllegalArgumentException if a master would refuse these types
+   */
+  public static SnapshotCheck of(Path snapshot, RecordType<?>... types) throws StorageException {
+    Map<String, RecordType<?>> byKind = new HashMap<>();
+    RegistrarOptions.leading(new MasterInfo("check", "", "", ""))
+        .types(List.of(types))
+        .build()
+        .types()
+        .forEach(type -> byKind.put(type.kind(), type));
+    SnapshotCheck check = new SnapshotCheck();
+    try (Snapshot records = SnapshotFile.open(snapshot)) {
+      for (var next = records.next(); next.isPresent(); next = records.next()) {
+        RecordType<?> type = byKind.get(next.get().key().kind());
+        if (type != null) {
+          check.add(type, next.get());
+        }
+      }
+    }
+    return check;
+  }
+
+  /** The records that would keep a master from leading, in order, each with the cause. */
+  public Map<RecordKey, String> unreadable() {
+    return Collections.unmodifiableMap(unreadable);
+  }
+
+  /**
+   * The readable records that would change, or be refused, if their value were written again; in
+   * order, each with what differs. In JSON, spacing and the order of fields do not count.
+   */
+  public Map<RecordKey, String> rewritten() {
+    return Collections.unmodifiableMap(rewritten);
+  }
+
+  private <V> void add(RecordType<V> type, StoredRecord stored) {
+    RecordKey key = stored.key();
+    V value;
+    try {
+      value = type.codec().decode(stored.value().clone());
+      if (!type.keyOf(value).equals(key)) {
+        unreadable.put(key, "its value has another id");
+        return;
+      }
+    } catch (RuntimeException e) {
+      unreadable.put(key, Unreadable.causeOf(e));
+      return;
+    }
+    try {
+      Records.EMPTY.with(type, value); // refuses what an operation could not put
+      byte[] again = type.codec().encode(value, stored.value().clone());
+      if (!Arrays.equals(again, stored.value())) {
+        difference(type, stored.value(), again).ifPresent(what -> rewritten.put(key, what));
+      }
+    } catch (RuntimeException | IOException e) {
+      rewritten.put(key, "it cannot be written: " + Unreadable.causeOf(e));
+    }
+  }
+
+  /** Names only the outermost fields: deeper names may be the keys of a map. */
+  private static Optional<String> difference(RecordType<?> type, byte[] stored, byte[] again)
+      throws IOException {
+    if (!(type.codec() instanceof JsonCodec)) {
+      return Optional.of("its bytes differ from byte " + Arrays.mismatch(stored, again));
+    }
+    JsonNode before = JSON.readTree(stored);
+    JsonNode after = JSON.readTree(again);
+    Set<String> fields = new TreeSet<>();
+    before.fieldNames().forEachRemaining(fields::add);
+    after.fieldNames().forEachRemaining(fields::add);
+    fields.removeIf(name -> before.path(name).equals(after.path(name)));
+    return before.equals(after) ? Optional.empty() : Optional.of("it differs in " + fields);
+  }
+}

@@ -1,0 +1,88 @@
+package io.registrar.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.Progress;
+import io.registrar.record.RecordType;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.DamagedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SnapshotCheckTest {
+  private static final RecordType<Old> OLD = RecordType.json("job", Old.class, Old::id);
+
+  record Old(String id, String owner) {}
+
+  record Reordered(String owner, String id) {}
+
+  record Strict(String id, String owner, int priority) {
+    Strict {
+      if (owner.startsWith("secret")) {
+        throw new IllegalArgumentException(owner);
+      }
+    }
+  }
+
+  private static final RecordType<Strict> STRICT = RecordType.json("job", Strict.class, Strict::id);
+
+  private Path backup = Path.of("");
+  private Instant saved = Instant.EPOCH;
+
+  @BeforeEach
+  void save(@TempDir Path work) throws Exception {
+    backup = work.resolve("backup");
+    try (TestRegistrar old = TestRegistrar.of(OLD)) {
+      old.apply(
+          edit -> {
+            edit.put(OLD, new Old("j1", "secret"));
+            edit.put(OLD, new Old("j2", "ann"));
+            edit.put(OLD, new Old("j3", "secret"));
+            return true;
+          });
+      saved = SnapshotFile.save(old.registrar().snapshot(), backup, Progress.NONE).saved();
+    }
+  }
+
+  @Test
+  void everyRecordThatFailsOrWouldChangeIsNamedWithoutItsValue() throws Exception {
+    SnapshotCheck check = SnapshotCheck.of(backup, STRICT);
+    assertThat(check.unreadable()).containsOnlyKeys(OLD.key("j1"), OLD.key("j3"));
+    assertThat(check.unreadable().toString()).contains("Strict.<init>").doesNotContain("secret");
+    assertThat(check.rewritten()).isEqualTo(Map.of(OLD.key("j2"), "it differs in [priority]"));
+  }
+
+  @Test
+  void anotherOrderOfFieldsIsNoChangeButAnotherIdIsUnreadable() throws Exception {
+    SnapshotCheck check =
+        SnapshotCheck.of(backup, RecordType.json("job", Reordered.class, Reordered::id));
+    assertThat(check.unreadable()).isEmpty();
+    assertThat(check.rewritten()).isEmpty();
+    assertThat(SnapshotCheck.of(backup, RecordType.json("job", Old.class, Old::owner)).unreadable())
+        .hasSize(3);
+  }
+
+  @Test
+  void aTruncatedFileDoesNotPass() throws Exception {
+    byte[] whole = Files.readAllBytes(backup);
+    Files.write(backup, Arrays.copyOf(whole, whole.length - 30));
+    assertThatThrownBy(() -> SnapshotCheck.of(backup, OLD)).isInstanceOf(DamagedException.class);
+  }
+
+  @Test
+  void aBackupIsAFixture() throws Exception {
+    try (TestRegistrar registry = TestRegistrar.from(backup, OLD)) {
+      registry.failOver();
+      assertThat(registry.registry().all(OLD)).hasSize(3).contains(new Old("j2", "ann"));
+      assertThat(registry.clock().instant()).isEqualTo(saved);
+    }
+    assertThatThrownBy(() -> TestRegistrar.from(backup, STRICT)).hasMessageContaining("job/j1");
+  }
+}
