@@ -15,6 +15,10 @@ import io.registrar.cli.member.MemberVerb;
 import io.registrar.cli.member.StatusVerb;
 import io.registrar.cli.member.UpgradeVerb;
 import io.registrar.cli.migrate.MigrateVerb;
+import io.registrar.cli.repair.DeleteVerb;
+import io.registrar.cli.repair.PutVerb;
+import io.registrar.cli.repair.SetAsideVerb;
+import io.registrar.cli.repair.TakeBackVerb;
 import io.registrar.cli.snapshot.AcceptLossVerb;
 import io.registrar.cli.snapshot.SnapshotVerb;
 import io.registrar.cli.tck.CompatibilityVerb;
@@ -87,6 +91,10 @@ final class RegistrarCommand implements Callable<Integer> {
             new VerifyVerb(catalog).spec(),
             new MigrateVerb(catalog).spec(),
             new AcceptLossVerb(catalog).spec(),
+            new PutVerb(),
+            new DeleteVerb(),
+            new SetAsideVerb(),
+            new TakeBackVerb(),
             new LogVerb()));
     tasks.put(
         "Test a storage",

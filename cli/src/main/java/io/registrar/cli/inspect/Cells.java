@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the fields of a record of any kind as table cells. */
-final class Cells {
+/** [Internal] Formats the fields of a record of any kind as table cells. */
+public final class Cells {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int SHOWN_BYTES = 32;
 
@@ -60,7 +60,7 @@ final class Cells {
   }
 
   /** Escapes control characters, so that stored text cannot send terminal escape sequences. */
-  static String printable(String text) {
+  public static String printable(String text) {
     return text.codePoints()
         .mapToObj(
             c ->

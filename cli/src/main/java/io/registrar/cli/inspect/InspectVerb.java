@@ -70,6 +70,10 @@ abstract class InspectVerb implements Callable<Integer> {
     return spec.commandLine().getOut();
   }
 
+  final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
   final OutputForm form() {
     return form;
   }

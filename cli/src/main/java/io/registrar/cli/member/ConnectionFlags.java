@@ -81,7 +81,8 @@ public final class ConnectionFlags {
     return masters == null ? List.of(DEFAULT_MASTER) : masters;
   }
 
-  MasterClient client(CommandLine verb, String checkCommand, Duration timeLimit)
+  /** A client that waits this long for a response. */
+  public MasterClient client(CommandLine verb, String checkCommand, Duration timeLimit)
       throws CannotRunException {
     MasterUrls.allowHostHeader();
     List<URI> given = given();

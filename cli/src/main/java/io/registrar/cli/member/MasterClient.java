@@ -105,7 +105,7 @@ public final class MasterClient {
    * @throws CannotRunException if the master is unreachable, refuses (with its own message), or
    *     sends a truncated response
    */
-  JsonNode ask(String method, String path, BodyPublisher body)
+  public JsonNode ask(String method, String path, BodyPublisher body)
       throws CannotRunException, InterruptedException {
     HttpResponse<Stream<String>> response = send(method, path, body, timeLimit);
     return read(readBody(response));

@@ -1,0 +1,131 @@
+package io.registrar.cli.repair;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.registrar.cli.CannotRunException;
+import io.registrar.cli.ExitStatus;
+import io.registrar.cli.HelpFlag;
+import io.registrar.cli.member.ConnectionFlags;
+import io.registrar.cli.member.MasterClient;
+import io.registrar.record.Digest;
+import io.registrar.spi.RecordKey;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** A verb that has a master change one record. It never opens the storage. */
+abstract class RepairVerb implements Callable<Integer> {
+  /** A master that does not lead must win the election, and read all records twice. */
+  private static final Duration ANSWERED_WITHIN = Duration.ofMinutes(3);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(index = "0", paramLabel = "KIND", description = "The record's kind.")
+  private String kind = "";
+
+  @Parameters(index = "1", paramLabel = "ID", description = "The record's id.")
+  private String id = "";
+
+  @Option(
+      names = "--replaces",
+      paramLabel = "DIGEST",
+      description =
+          "The present value, as 'get --to' and --dry_run name it. Without this, the record must not exist.")
+  private @Nullable String replaces;
+
+  @Option(names = "--dry_run", description = "Shows the difference, and changes nothing.")
+  private boolean dryRun;
+
+  @Mixin private final ConnectionFlags master = new ConnectionFlags();
+  @Mixin private final HelpFlag help = new HelpFlag();
+
+  /**
+   * Sends the request, and prints its outcome.
+   *
+   * @param more further parameters, as {@link #digest} writes them
+   * @param done what has then happened to the record, such as {@code is deleted}
+   */
+  final int send(String method, String path, String more, BodyPublisher body, String done)
+      throws CannotRunException, InterruptedException {
+    RecordKey key = key();
+    String query =
+        "?kind="
+            + kind
+            + "&id="
+            + URLEncoder.encode(id, StandardCharsets.UTF_8)
+            + digest("replaces", replaces)
+            + more
+            + (dryRun ? "&dry_run=true" : "");
+    MasterClient client = master.client(spec.commandLine(), "registrar get", ANSWERED_WITHIN);
+    try {
+      print(key, client.ask(method, path + query, body), done);
+    } catch (CannotRunException e) {
+      if (String.valueOf(e.getMessage()).startsWith("no route for ")) {
+        throw new CannotRunException(
+            "nothing was changed: the master's release has no repairs; upgrade it: "
+                + e.getMessage(),
+            e);
+      }
+      throw e;
+    } catch (IOException e) {
+      throw new CannotRunException("the answer is not a master's; check with 'registrar get'", e);
+    }
+    return ExitStatus.OK.status();
+  }
+
+  /** The parameter for an option that names a digest; empty if that was not given. */
+  final String digest(String name, @Nullable String given) {
+    try {
+      return given == null ? "" : "&" + name + "=" + Digest.parse(given.strip());
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--" + name + ": " + e.getMessage(), e);
+    }
+  }
+
+  private RecordKey key() {
+    try {
+      return new RecordKey(kind, id);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private void print(RecordKey key, JsonNode answer, String done) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    if (!answer.has("changes")) {
+      throw new IOException("it does not say whether the record changes");
+    }
+    if (!answer.get("changes").asBoolean()) {
+      out.println(key + " is so already; nothing was changed");
+      return;
+    }
+    String before = answer.at("/before/digest").asText();
+    if (dryRun) {
+      ValueDifference.lines(
+              answer.at("/before/base64").binaryValue(), answer.at("/after/base64").binaryValue())
+          .forEach(out::println);
+      out.println(
+          "nothing was changed; to change it, leave --dry_run out"
+              + (before.isEmpty() ? "" : " and give --replaces=" + before));
+      return;
+    }
+    out.println(key + " " + done + " at version " + answer.path("version").asLong());
+    if (answer.has("keptAs")) {
+      String after = answer.at("/after/digest").asText();
+      out.println(
+          "'registrar take-back' restores the old value with --digest="
+              + before
+              + (after.isEmpty() ? "" : " --replaces=" + after));
+    }
+  }
+}
