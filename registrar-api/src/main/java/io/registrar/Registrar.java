@@ -166,7 +166,11 @@ public final class Registrar implements AutoCloseable {
     return applyAndWait(operation, Principal.MASTER);
   }
 
+  @SuppressWarnings("unchecked") // ours have one result type as both
   private static <R> DraftOperation<R> drafting(Operation<R> operation) {
+    if (operation instanceof DraftOperation<?> ours) {
+      return (DraftOperation<R>) ours;
+    }
     Map<String, String> callers = MDC.getCopyOfContextMap();
     if (callers == null || callers.isEmpty()) {
       return draft -> operation.perform(new RegistryEdit(draft));

@@ -8,6 +8,7 @@ import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.record.SetAside;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,6 +85,15 @@ public final class Draft {
     } catch (IllegalArgumentException e) {
       throw new Refusal(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Stores these very bytes, whatever the record's type makes of them. */
+  public void putStored(StoredRecord stored) {
+    requireRunning();
+    RecordKey key = stored.key();
+    // The move forgets that the entry was encoded here, so that its unknown fields are preserved.
+    records = records.without(key).with(Verbatim.typeOf(key), stored.value()).withMoved(key, key);
+    changed.add(key);
   }
 
   public <V> void takeBack(RecordType<V> type, String id) throws Refusal {

@@ -41,6 +41,11 @@ public final class AccessFlags {
           "local_administration",
           "Without a login, accept administrative requests, such as membership changes"
               + " and upgrades, only from the master's own machine.");
+  static final StorageOption<Boolean> REPAIRS =
+      flag(
+          "allow_repairs",
+          "Let administrators put, delete, set aside and take back any record. Without a login"
+              + " for changes, every caller is one.");
   static final StorageOption<Set<String>> HOSTS =
       StorageOption.of(
           "http_hosts",
@@ -71,6 +76,7 @@ public final class AccessFlags {
           READONLY,
           READWRITE,
           LOCAL,
+          REPAIRS,
           HOSTS,
           TLS_CERT,
           TLS_KEY,

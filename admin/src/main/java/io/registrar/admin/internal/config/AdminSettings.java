@@ -9,6 +9,7 @@ import java.util.Set;
  * The validated options of the admin port.
  *
  * @param privateKinds the kinds of records whose values only an administrator may read
+ * @param repairs whether administrators may change single records
  * @param threads whether the port keeps the JVM alive
  */
 public record AdminSettings(
@@ -16,7 +17,14 @@ public record AdminSettings(
     AccessRules access,
     RetentionFlags retention,
     Set<String> privateKinds,
+    Repairs repairs,
     Threads threads) {
+  /** Whether the routes that change any record are served. */
+  public enum Repairs {
+    ALLOWED,
+    REFUSED
+  }
+
   /** The kind of the port's threads. */
   public enum Threads {
     KEEP_ALIVE,
@@ -35,6 +43,7 @@ public record AdminSettings(
           AccessRules.OPEN,
           new RetentionFlags(Optional.empty(), Optional.empty()),
           Set.of(),
+          Repairs.REFUSED,
           Threads.KEEP_ALIVE);
 
   /**
@@ -50,6 +59,7 @@ public record AdminSettings(
         AccessFlags.read(texts),
         RetentionFlags.read(texts),
         privateKinds,
+        texts.get(AccessFlags.REPAIRS) ? Repairs.ALLOWED : Repairs.REFUSED,
         threads);
   }
 }

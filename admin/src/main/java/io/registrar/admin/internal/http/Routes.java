@@ -33,8 +33,8 @@ public final class Routes {
   }
 
   /** A change that concerns this master alone, or that needs no leader. */
-  public Routes putLocal(String path, Permission permission, Handler handler) {
-    return guard(HandlerType.PUT, path, permission, NO_AGENT, handler);
+  public Routes local(HandlerType method, String path, Permission permission, Handler handler) {
+    return guard(method, path, permission, NO_AGENT, handler);
   }
 
   public Routes post(String path, Permission permission, Handler handler) {

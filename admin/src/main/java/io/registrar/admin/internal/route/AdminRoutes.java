@@ -7,6 +7,7 @@ import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.metric.AdminMeters;
 import io.registrar.admin.internal.metric.LastHour;
+import io.registrar.admin.internal.repair.RepairResource;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class AdminRoutes {
         new SnapshotResource(leader, storage),
         new RegistryResource(source),
         new RecordsResource(source),
+        new RepairResource(settings, leader),
         new HistoryResource(source),
         new MigrateResource(leader, extension),
         new UpgradeResource(leader),

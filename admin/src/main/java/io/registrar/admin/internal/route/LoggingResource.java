@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.route;
 
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.admin.internal.http.Caller;
@@ -33,7 +34,7 @@ final class LoggingResource implements Resource {
   @Override
   public void install(Routes routes) {
     routes.get("/logging", Permission.READ, this::show);
-    routes.putLocal("/logging", Permission.ADMINISTER, this::change);
+    routes.local(HandlerType.PUT, "/logging", Permission.ADMINISTER, this::change);
   }
 
   private void show(Context ctx) {

@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.route;
 
 import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
 import io.registrar.Registrar;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.http.Caller;
@@ -47,7 +48,7 @@ record MembersResource(StorageInfo storageInfo, Leader leader, OptionSpelling sp
   public void install(Routes routes) {
     routes.get("/members", Permission.READ, this::list);
     routes.put("/members/{id}", Permission.ADMINISTER, this::add);
-    routes.putLocal("/members/{id}/address", Permission.ADMINISTER, this::move);
+    routes.local(HandlerType.PUT, "/members/{id}/address", Permission.ADMINISTER, this::move);
     routes.post("/members/{id}/promote", Permission.ADMINISTER, this::promote);
     routes.delete("/members/{id}", Permission.ADMINISTER, this::remove);
   }

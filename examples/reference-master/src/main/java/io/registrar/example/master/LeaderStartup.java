@@ -1,6 +1,7 @@
 package io.registrar.example.master;
 
 import io.registrar.Witness;
+import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.leader.ElectorBuilder;
@@ -25,22 +26,26 @@ final class LeaderStartup {
    */
   ElectorBuilder elector(StorageSource storage, Path directory, URI address) {
     String name = flags.storage().name();
-    return LeaderElector.on(name, directory, storage)
-        .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
-        .address(address.toString())
-        .version(ProgramInfo.version())
-        .afterLostLead(flags.election().afterLostLead())
-        .endIfUnreadable()
-        .copyAge(flags.election().copyAge())
-        .options(
-            options ->
-                options
-                    .fetchTimeout(flags.fetchTimeout())
-                    .storeTimeout(flags.storeTimeout())
-                    .queueCapacity(flags.queueCapacity())
-                    .setAside(flags.setAside())
-                    .decisionsKept(flags.decisionsKept())
-                    .witness(
-                        Witness.in(directory, name))); // one file, whatever the registry's name
+    ElectorBuilder builder =
+        LeaderElector.on(name, directory, storage)
+            .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
+            .address(address.toString())
+            .version(ProgramInfo.version())
+            .afterLostLead(flags.election().afterLostLead())
+            .copyAge(flags.election().copyAge())
+            .options(
+                options ->
+                    options
+                        .fetchTimeout(flags.fetchTimeout())
+                        .storeTimeout(flags.storeTimeout())
+                        .queueCapacity(flags.queueCapacity())
+                        .setAside(flags.setAside())
+                        .decisionsKept(flags.decisionsKept())
+                        .witness(
+                            Witness.in(directory, name))); // one file, whatever the registry's name
+    // Staying up is of use only if the port takes the repair.
+    return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
+        ? builder
+        : builder.endIfUnreadable();
   }
 }

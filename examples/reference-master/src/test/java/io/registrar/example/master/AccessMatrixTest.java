@@ -36,6 +36,7 @@ class AccessMatrixTest {
     String[] flags = {
       "--registry=electing",
       keys.flag(),
+      "--allow_repairs=true",
       "--authenticate_agents=true",
       "--authenticate_http_readonly=true",
       "--authenticate_http_readwrite=true"

@@ -2,6 +2,7 @@ package io.registrar.example.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
@@ -46,6 +47,22 @@ class SetAsideTest {
           .hasSize(1);
     }
     start().close();
+  }
+
+  @Test
+  void aMasterThatTakesRepairsStaysUpForOne() throws Exception {
+    writeForeign("a1");
+    try (RunningMaster master = start("--allow_repairs=true")) {
+      String route = "/record/set-aside?kind=agent&id=a1";
+      String digest =
+          await()
+              .until(() -> master.post(route + "&dry_run=true"), it -> it.status() == 200)
+              .json()
+              .at("/before/digest")
+              .asText();
+      assertThat(master.post(route + "&replaces=" + digest).status()).isEqualTo(200);
+      assertThat(master.awaitLeads().get("/agents").json().path("agents")).isEmpty();
+    }
   }
 
   private void writeForeign(String id) throws Exception {

@@ -1,0 +1,147 @@
+package io.registrar.admin.internal.repair;
+
+import io.registrar.Refusal;
+import io.registrar.record.AuditEntry;
+import io.registrar.record.Digest;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.Records;
+import io.registrar.record.SetAside;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an administrator asks for. Repeating a request that has taken effect changes nothing, so
+ * that an unknown outcome can be settled that way.
+ *
+ * @param replaces the digest of the value that is expected; empty if no record is
+ */
+record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
+  /** Whether the change is made. */
+  enum Run {
+    REAL,
+    /** It is only shown, and need not name the value that it replaces. */
+    DRY
+  }
+
+  /** Decides a repair on the records as they are. */
+  @FunctionalInterface
+  interface Plan {
+    Replacement on(Records records) throws Refusal;
+  }
+
+  RecordKey key() {
+    return check.key();
+  }
+
+  Replacement put(Records records, byte[] sent) throws Refusal {
+    requireNotOurs();
+    Optional<byte[]> before = records.bytes(key());
+    boolean same = Arrays.equals(before.orElse(null), sent) && check.fault(sent).isEmpty();
+    byte[] after = same ? sent : check.accepted(sent);
+    return expected(new Replacement(key(), before, Optional.of(after), Optional.empty()));
+  }
+
+  Replacement delete(Records records) throws Refusal {
+    return key().kind().equals(SetAside.KIND) ? remove(records) : setAside(records);
+  }
+
+  Replacement setAside(Records records) throws Refusal {
+    requireNotOurs();
+    return remove(records);
+  }
+
+  /**
+   * @param which the digest of the value, needed if several were set aside
+   */
+  Replacement takeBack(Records records, Optional<Digest> which) throws Refusal {
+    requireNotOurs();
+    Optional<byte[]> before = records.bytes(key());
+    if (which.isPresent() && which.equals(before.map(this::digest))) {
+      return new Replacement(key(), before, before, Optional.empty());
+    }
+    List<StoredRecord> kept = kept(records, which);
+    if (kept.isEmpty()) {
+      throw new Refusal(
+          Refusal.Cause.UNKNOWN,
+          "no value of "
+              + key()
+              + which.map(it -> " with the digest " + it).orElse("")
+              + " is set aside; 'registrar list "
+              + SetAside.KIND
+              + "' shows those that are");
+    }
+    if (kept.size() > 1) {
+      throw new Refusal(
+          Refusal.Cause.CONFLICT,
+          "several values of "
+              + key()
+              + " are set aside; choose with --digest among "
+              + kept.stream().map(it -> digest(it.value())).toList());
+    }
+    StoredRecord chosen = kept.get(0);
+    check.requireReadable(chosen.value());
+    return expected(
+        new Replacement(key(), before, Optional.of(chosen.value()), Optional.of(chosen.key())));
+  }
+
+  private Replacement remove(Records records) throws Refusal {
+    Optional<byte[]> before = records.bytes(key());
+    if (before.isEmpty() && (replaces.isEmpty() || kept(records, replaces).isEmpty())) {
+      throw new Refusal(Refusal.Cause.UNKNOWN, "there is no record " + key());
+    }
+    return expected(new Replacement(key(), before, Optional.empty(), Optional.empty()));
+  }
+
+  /** A long id is cut where it is set aside, so only the digest tells whose value it is. */
+  private List<StoredRecord> kept(Records records, Optional<Digest> which) {
+    return records
+        .stored(SetAside.KIND)
+        .filter(it -> it.key().equals(SetAside.keyOf(key(), it.value())))
+        .filter(it -> which.isEmpty() || which.get().equals(digest(it.value())))
+        .toList();
+  }
+
+  private Replacement expected(Replacement change) throws Refusal {
+    Optional<Digest> found = change.before().map(this::digest);
+    if (!change.changes() || found.equals(replaces) || (run == Run.DRY && replaces.isEmpty())) {
+      return change;
+    }
+    String why;
+    if (found.isEmpty()) {
+      why = " is gone; to create it, leave --replaces out";
+    } else if (replaces.isEmpty()) {
+      why = " exists; to replace its present value, add --replaces=" + found.get();
+    } else {
+      why =
+          " has changed: its digest is "
+              + found.get()
+              + ", not "
+              + replaces.get()
+              + "; get it again";
+    }
+    throw new Refusal(Refusal.Cause.CONFLICT, "nothing was changed: the record " + key() + why);
+  }
+
+  private void requireNotOurs() throws Refusal {
+    String kind = key().kind();
+    if (kind.startsWith("registrar-")
+        || kind.equals(AuditEntry.TYPE.kind())
+        || kind.equals(MasterInfo.TYPE.kind())) {
+      throw new Refusal(
+          Refusal.Cause.FORBIDDEN,
+          "records of the kind '"
+              + kind
+              + "' are Registrar's own, and cannot be edited"
+              + (kind.equals(SetAside.KIND)
+                  ? "; delete it, or take it back by its original kind and id"
+                  : ""));
+    }
+  }
+
+  private Digest digest(byte[] value) {
+    return Digest.of(key(), value);
+  }
+}

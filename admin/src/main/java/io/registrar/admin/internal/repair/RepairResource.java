@@ -1,0 +1,167 @@
+package io.registrar.admin.internal.repair;
+
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import io.registrar.Outcome;
+import io.registrar.Principal;
+import io.registrar.Refusal;
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.admin.internal.access.Permission;
+import io.registrar.admin.internal.config.AdminSettings;
+import io.registrar.admin.internal.http.Caller;
+import io.registrar.admin.internal.http.ChangeResponse;
+import io.registrar.admin.internal.http.JsonResponses;
+import io.registrar.admin.internal.http.NotLeadingException;
+import io.registrar.admin.internal.http.Query;
+import io.registrar.admin.internal.http.RequestBody;
+import io.registrar.admin.internal.http.RequestException;
+import io.registrar.admin.internal.http.Resource;
+import io.registrar.admin.internal.http.Routes;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.record.Digest;
+import io.registrar.record.Registry;
+import io.registrar.snapshot.Selection;
+import io.registrar.spi.RecordKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Serves {@code /record}, where an administrator changes one record of any kind. */
+public record RepairResource(AdminSettings settings, Leader leader) implements Resource {
+  private static final List<String> PARAMETERS = List.of("kind", "id", "replaces", "dry_run");
+
+  @Override
+  public void install(Routes routes) {
+    routes.local(HandlerType.PUT, "/record", Permission.ADMINISTER, this::put);
+    routes.local(HandlerType.DELETE, "/record", Permission.ADMINISTER, this::delete);
+    routes.local(HandlerType.POST, "/record/set-aside", Permission.ADMINISTER, this::setAside);
+    routes.local(HandlerType.POST, "/record/take-back", Permission.ADMINISTER, this::takeBack);
+  }
+
+  private void put(Context ctx) throws RegistrarException {
+    Target target = target();
+    RepairRequest request = request(Query.of(ctx, PARAMETERS));
+    byte[] value = RequestBody.read(ctx);
+    answer(ctx, target, request, "record put", records -> request.put(records, value));
+  }
+
+  private void delete(Context ctx) throws RegistrarException {
+    Target target = target();
+    RepairRequest request = request(Query.of(ctx, PARAMETERS));
+    answer(ctx, target, request, "record deleted", request::delete);
+  }
+
+  private void setAside(Context ctx) throws RegistrarException {
+    Target target = target();
+    RepairRequest request = request(Query.of(ctx, PARAMETERS));
+    answer(ctx, target, request, "record set aside", request::setAside);
+  }
+
+  private void takeBack(Context ctx) throws RegistrarException {
+    Target target = target();
+    Query query = Query.of(ctx, Stream.concat(PARAMETERS.stream(), Stream.of("digest")).toList());
+    RepairRequest request = request(query);
+    Optional<Digest> which = digest(query, "digest");
+    answer(ctx, target, request, "record taken back", records -> request.takeBack(records, which));
+  }
+
+  /** Who makes the change: one of the two. */
+  private record Target(Optional<Registrar> registrar, Optional<LeaderlessRepair> leaderless) {}
+
+  /** A standby redirects before it looks at its own option or at the request. */
+  private Target target() {
+    Optional<Registrar> registrar = leader.registrar();
+    Target target =
+        new Target(
+            registrar,
+            registrar.isPresent() ? Optional.empty() : Optional.of(LeaderlessRepair.at(leader)));
+    if (settings.repairs() == AdminSettings.Repairs.REFUSED) {
+      throw RequestException.plain(
+          403,
+          "this master takes no repairs; start it with "
+              + settings.access().spelling().of("allow_repairs")
+              + "=true");
+    }
+    return target;
+  }
+
+  private RepairRequest request(Query query) {
+    Selection named = query.selection();
+    if (named.kind().isEmpty() || named.id().isEmpty()) {
+      throw RequestException.malformed("name the record, as in ?kind=job&id=j1");
+    }
+    RepairRequest.Run run =
+        switch (query.find("dry_run").orElse("false")) {
+          case "true" -> RepairRequest.Run.DRY;
+          case "false" -> RepairRequest.Run.REAL;
+          default ->
+              throw RequestException.malformed("the parameter 'dry_run' must be true or false");
+        };
+    RecordKey key = new RecordKey(named.kind().get(), named.id().get());
+    return new RepairRequest(
+        ValueCheck.of(key, view().placement().options().types()), digest(query, "replaces"), run);
+  }
+
+  private static Optional<Digest> digest(Query query, String name) {
+    try {
+      return query.find(name).map(Digest::parse);
+    } catch (IllegalArgumentException e) {
+      throw RequestException.malformed("the parameter '" + name + "': " + e.getMessage());
+    }
+  }
+
+  private void answer(
+      Context ctx, Target target, RepairRequest request, String action, RepairRequest.Plan asked)
+      throws RegistrarException {
+    Principal principal = Caller.of(ctx);
+    Registrar registrar = target.registrar().orElse(null);
+    RepairRequest.Plan plan =
+        registrar != null ? asked : LeaderlessRepair.confined(asked, request.check());
+    Registry now =
+        registrar != null
+            ? registrar.registry()
+            : target.leaderless().orElseThrow().read(request.key());
+    Outcome<Replacement> outcome;
+    try {
+      Replacement change = plan.on(now.records());
+      requireRoom(change);
+      RepairOperation operation = new RepairOperation(plan, action);
+      if (request.run() == RepairRequest.Run.DRY || (registrar == null && !change.changes())) {
+        outcome = new Outcome.Unchanged<>(change, now.version());
+      } else if (registrar != null) {
+        outcome = registrar.applyAndWait(operation, principal);
+      } else {
+        outcome = target.leaderless().orElseThrow().run(operation, principal);
+      }
+    } catch (Refusal refused) {
+      outcome = new Outcome.Refused<>(refused.reason(), String.valueOf(refused.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw RequestException.plain(
+          500, "this master is stopping, and the outcome is unknown; repeat the request later");
+    }
+    ChangeResponse response =
+        ChangeResponse.to(outcome, it -> new ChangeResponse(200, it::writeTo));
+    JsonResponses.send(ctx, response.status(), response.content());
+  }
+
+  /** The commit checks this too, but a dry run makes none. */
+  private void requireRoom(Replacement change) throws Refusal {
+    int most = view().lastStorage().orElseThrow(NotLeadingException::new).limits().maxValueBytes();
+    int size = change.after().map(value -> value.length).orElse(0);
+    if (size > most) {
+      throw new Refusal(
+          Refusal.Cause.LIMIT,
+          "nothing was changed: the value has "
+              + size
+              + " bytes, and the storage holds at most "
+              + most);
+    }
+  }
+
+  private ElectorView view() {
+    return ElectorView.of(leader.elector().orElseThrow(NotLeadingException::new));
+  }
+}

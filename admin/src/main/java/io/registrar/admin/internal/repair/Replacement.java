@@ -1,0 +1,73 @@
+package io.registrar.admin.internal.repair;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.Verbatim;
+import io.registrar.record.Digest;
+import io.registrar.record.RecordType;
+import io.registrar.record.SetAside;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a repair does to one record.
+ *
+ * @param before empty if there is no such record
+ * @param after empty if the record goes
+ * @param taken the record that was set aside, if {@code after} comes from there
+ */
+record Replacement(
+    RecordKey key, Optional<byte[]> before, Optional<byte[]> after, Optional<RecordKey> taken) {
+  boolean changes() {
+    return !Arrays.equals(before.orElse(null), after.orElse(null));
+  }
+
+  /** Where the old value stays. Deleting it from there is final. */
+  Optional<RecordKey> kept() {
+    return before
+        .filter(old -> changes() && !key.kind().equals(SetAside.KIND))
+        .map(old -> SetAside.keyOf(key, old));
+  }
+
+  /** Makes the change, with its entry in the history. */
+  void applyTo(Draft edit, String action) throws Refusal {
+    if (!changes()) {
+      return;
+    }
+    RecordType<?> type = Verbatim.typeOf(key);
+    edit.remove(type, key.id());
+    if (taken.isPresent()) {
+      edit.remove(Verbatim.typeOf(taken.get()), taken.get().id());
+    }
+    kept().ifPresent(aside -> edit.putStored(new StoredRecord(aside, before.orElseThrow())));
+    after.ifPresent(value -> edit.putStored(new StoredRecord(key, value)));
+    edit.decisions(action, type, List.of(key.id()), "from " + name(before) + " to " + name(after));
+  }
+
+  void writeTo(JsonGenerator json) throws IOException {
+    json.writeBooleanField("changes", changes());
+    write(json, "before", before);
+    write(json, "after", after);
+    if (kept().isPresent()) {
+      json.writeStringField("keptAs", kept().get().id());
+    }
+  }
+
+  private void write(JsonGenerator json, String field, Optional<byte[]> value) throws IOException {
+    if (value.isPresent()) {
+      json.writeObjectFieldStart(field);
+      json.writeStringField("digest", name(value));
+      json.writeBinaryField("base64", value.get());
+      json.writeEndObject();
+    }
+  }
+
+  private String name(Optional<byte[]> value) {
+    return value.map(bytes -> Digest.of(key, bytes).hex()).orElse("nothing");
+  }
+}

@@ -1,0 +1,76 @@
+package io.registrar.admin.internal.repair;
+
+import io.registrar.Refusal;
+import io.registrar.internal.witness.Unreadable;
+import io.registrar.record.JsonCodec;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges the values of one record by this master's type. Its messages may quote a value, and go
+ * only to administrators.
+ *
+ * @param type empty if this master has none for the kind
+ */
+record ValueCheck(RecordKey key, Optional<RecordType<?>> type) {
+  static ValueCheck of(RecordKey key, List<RecordType<?>> types) {
+    return new ValueCheck(key, types.stream().filter(it -> it.kind().equals(key.kind())).findAny());
+  }
+
+  /** Why a recovery would fail on these bytes; empty if it would not. */
+  Optional<String> fault(byte[] value) {
+    return type.flatMap(known -> fault(known, value));
+  }
+
+  private <V> Optional<String> fault(RecordType<V> known, byte[] value) {
+    try {
+      RecordKey claimed = known.keyOf(known.codec().decode(value.clone()));
+      return claimed.equals(key) ? Optional.empty() : Optional.of("it is the value of " + claimed);
+    } catch (RuntimeException e) {
+      return Optional.of(e.getMessage() + " (" + Unreadable.causeOf(e) + ")");
+    }
+  }
+
+  void requireReadable(byte[] value) throws Refusal {
+    Optional<String> fault = fault(value);
+    if (fault.isPresent()) {
+      throw invalid("this master cannot read the value as " + key + ": " + fault.get());
+    }
+  }
+
+  /** The bytes to store for a value that an administrator has sent. */
+  byte[] accepted(byte[] sent) throws Refusal {
+    if (type.isEmpty()) {
+      throw invalid(
+          "this master has no type of the kind '"
+              + key.kind()
+              + "' to check the value with; name a kind among its types");
+    }
+    boolean json = type.get().codec() instanceof JsonCodec;
+    byte[] value = json ? SavedJson.inUtf8(sent) : sent;
+    if (json && SavedJson.isRecordLine(key, value)) {
+      throw invalid(
+          "this is a line of 'registrar get --output=json'; give the value alone, as 'registrar get --to=FILE' saves it");
+    }
+    requireReadable(value);
+    requireWritable(type.get(), value);
+    return json ? SavedJson.inOneLine(value) : value;
+  }
+
+  /** The application could never change a record that it can read but not write. */
+  private <V> void requireWritable(RecordType<V> known, byte[] value) throws Refusal {
+    try {
+      Records.EMPTY.with(known, known.codec().decode(value.clone()));
+    } catch (RuntimeException e) {
+      throw invalid(
+          "this master could not write the value of " + key + " again: " + e.getMessage());
+    }
+  }
+
+  private static Refusal invalid(String why) {
+    return new Refusal(Refusal.Cause.INVALID, why + "; nothing was changed");
+  }
+}
