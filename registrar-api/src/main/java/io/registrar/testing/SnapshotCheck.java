@@ -78,8 +78,9 @@ public final class SnapshotCheck {
   }
 
   /**
-   * The readable records that would change, or be refused, if their value were written again; in
-   * order, each with what differs. In JSON, spacing and the order of fields do not count.
+   * The readable records that their type writes differently, or refuses to write; in order, each
+   * with what differs. In JSON that is a field which the type adds, alters or does not know, even
+   * though a rewrite preserves the last; spacing and the order of fields do not count.
    */
   public Map<RecordKey, String> rewritten() {
     return Collections.unmodifiableMap(rewritten);
@@ -100,7 +101,8 @@ public final class SnapshotCheck {
     }
     try {
       Records.EMPTY.with(type, value); // refuses what an operation could not put
-      byte[] again = type.codec().encode(value, stored.value().clone());
+      // Given the previous bytes, a codec may hand them back for a value that has not changed.
+      byte[] again = type.codec().encode(value, null);
       if (!Arrays.equals(again, stored.value())) {
         difference(type, stored.value(), again).ifPresent(what -> rewritten.put(key, what));
       }

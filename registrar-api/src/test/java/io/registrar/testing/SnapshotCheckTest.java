@@ -70,6 +70,15 @@ class SnapshotCheckTest {
   }
 
   @Test
+  void aFieldThatWasRenamedWithoutAnAliasIsFound() throws Exception {
+    record Renamed(String id, String user) {}
+    assertThat(
+            SnapshotCheck.of(backup, RecordType.json("job", Renamed.class, Renamed::id))
+                .rewritten())
+        .containsEntry(OLD.key("j2"), "it differs in [owner]");
+  }
+
+  @Test
   void aTruncatedFileDoesNotPass() throws Exception {
     byte[] whole = Files.readAllBytes(backup);
     Files.write(backup, Arrays.copyOf(whole, whole.length - 30));
