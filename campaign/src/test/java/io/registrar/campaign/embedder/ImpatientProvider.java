@@ -64,7 +64,7 @@ public final class ImpatientProvider implements StorageProvider {
     return new ForwardingStorage(levelDb.open(local, timeout)) {
       @Override
       public BatchSize usualBatch() {
-        return new BatchSize(1 << 20, 400);
+        return new BatchSize(1 << 20, 600);
       }
 
       @Override
