@@ -13,6 +13,7 @@ import io.registrar.spi.support.Uninterruptibly;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   /** Reading a backlog may take longer than the caller waits for news. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+
+  /**
+   * How long a close lets a poll finish. Every takeover closes a feed, and the pool logs an aborted
+   * connection as broken, with a stack trace.
+   */
+  private static final Duration LAST_POLL = Duration.ofMillis(500);
 
   private final JdbcStorage storage;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -96,6 +103,15 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   private synchronized void use(@Nullable BoundedConnection connection) {
     inUse = connection;
+    notifyAll();
+  }
+
+  private synchronized boolean awaitUnused(long time, TimeUnit unit) throws InterruptedException {
+    Deadline deadline = Deadline.after(Duration.ofNanos(unit.toNanos(time)));
+    while (inUse != null && !deadline.hasPassed()) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
+    }
+    return inUse == null;
   }
 
   private ChangeEvent step(Handle handle, long polled) throws SQLException {
@@ -118,6 +134,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   @Override
   public synchronized void close() {
     closed.countDown();
+    Uninterruptibly.await(Deadline.after(LAST_POLL), this::awaitUnused);
     if (inUse != null) {
       inUse.abort();
     }

@@ -8,6 +8,7 @@ import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
+import io.registrar.spi.FencedException;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -203,7 +204,12 @@ final class Committer {
       notifier.failed(inFlight, failures.unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
     } else {
       SessionFailure failure = SessionFailure.of(e);
-      LOG.error("{}; the registrar is terminating", failure.termination().explanation(), e);
+      String why = failure.termination().explanation();
+      if (e instanceof FencedException) { // how every deposed leader learns of its successor
+        LOG.warn("{}; the registrar is terminating", why);
+      } else {
+        LOG.error("{}; the registrar is terminating", why, e);
+      }
       end(inFlight, failure);
     }
   }
