@@ -74,6 +74,8 @@
     <postgresql-binaries.version>18.6.0</postgresql-binaries.version>
     <slf4j.version>2.0.20</slf4j.version>
     <xz.version>1.12</xz.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot-3.version>3.5.14</spring-boot-3.version>
     <spring-security.version>7.2.0</spring-security.version>
     <snappy.version>1.1.10.8</snappy.version>
     <zookeeper.version>3.9.5</zookeeper.version>
@@ -646,6 +648,7 @@
         <module>integrations/spark</module>
         <module>integrations/kubernetes</module>
         <module>integrations/spring-boot</module>
+        <module>integrations/spring-boot-example</module>
       </modules>
     </profile>
     <profile>

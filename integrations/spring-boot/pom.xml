@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>io.registrar.spring</module.name>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <httpcore.version>5.4.4</httpcore.version>
   </properties>
 
   <dependencies>
@@ -28,6 +28,28 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
       <version>${spring-boot.version}</version>
+    </dependency>
+    <!-- Not httpclient5, which Boot would then choose for the application's own clients. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+      <version>${httpcore.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <version>${spring-boot.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <!-- For the health indicator of Boot 3, and the paths of the endpoints, which Boot 4 tells alike. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${spring-boot-3.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.registrar</groupId>
@@ -53,9 +75,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
-      <version>${spring-boot.version}</version>
+      <groupId>io.registrar</groupId>
+      <artifactId>tck-fault</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.registrar</groupId>
+      <artifactId>backend-replicated-log</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,7 +1,6 @@
 package io.registrar.spring;
 
 import io.registrar.Registrar;
-import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ final class ListenerBeans implements LeaderListener {
     stops.clear();
     var failure = new CompletableFuture<Void>();
     for (LeaderListener listener : listeners) {
-      var thread = Executors.newSingleThreadExecutor(Daemons.named("leader-listener"));
+      var thread = Executors.newSingleThreadExecutor(ListenerBeans::daemon);
       var begun = new CompletableFuture<Void>();
       Runnable start =
           () -> {
@@ -60,5 +59,11 @@ final class ListenerBeans implements LeaderListener {
     for (LeaderListener listener : listeners) {
       listener.rehearse(registrar);
     }
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "leader-listener");
+    thread.setDaemon(true);
+    return thread;
   }
 }

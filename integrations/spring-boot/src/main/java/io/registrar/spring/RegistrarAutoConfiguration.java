@@ -2,23 +2,21 @@ package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.registrar.admin.AdminServer;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
-import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -26,15 +24,14 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -42,6 +39,7 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration
 @ConditionalOnMissingBean(LeaderElector.class)
 @EnableConfigurationProperties(RegistrarProperties.class)
+@Import({Boot3Health.class, MvcBeans.class, ForwardingBeans.class})
 final class RegistrarAutoConfiguration implements SmartLifecycle {
   private final ListenerBeans beans = new ListenerBeans();
   private final CompletableFuture<String> address = new CompletableFuture<>();
@@ -52,20 +50,17 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   }
 
   @Bean
-  LeaderElector leaderElector(RegistrarProperties given, List<RecordType<?>> types) {
-    Assert.hasText(given.storage(), "set registrar.storage, such as to replicated_log or jdbc");
-    Map<String, String> settings = Map.of(); // so that a test need override only the storage
-    if (!given.storage().equals("in_memory")) {
-      Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
-      settings = given.options();
-    }
-    return LeaderElector.on(given.storage(), Path.of(given.workDir()), settings)
-        .name(given.name())
-        .spelling(PropertySpelling.STORAGE)
-        .types(types.toArray(RecordType<?>[]::new))
-        .address(address)
-        .listener(beans)
-        .start();
+  LeaderElector leaderElector(
+      RegistrarProperties given,
+      List<RecordType<?>> types,
+      ObjectProvider<Consumer<ElectorBuilder>> adjustments) {
+    ElectorBuilder builder =
+        ElectorProperties.builder(given)
+            .types(types.toArray(RecordType<?>[]::new))
+            .address(address)
+            .listener(beans);
+    adjustments.orderedStream().forEach(adjustment -> adjustment.accept(builder));
+    return builder.start();
   }
 
   private LeaderElector elector() {
@@ -85,9 +80,14 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
         AdminServer.start(
             elector, given.admin(), PropertySpelling.ADMIN); // closes with the elector
       }
-      address.complete(given.address().isEmpty() ? web(context.getEnvironment()) : given.address());
+      address.complete(
+          given.address().isEmpty() ? WebAddress.of(context.getEnvironment()) : given.address());
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("check registrar.admin and registrar.address: " + e, e);
+    }
+    if (given.forward().enabled()) {
+      LoggerFactory.getLogger(getClass())
+          .info("the others forward to this instance at {}", address.join());
     }
     if (given.storage().equals("in_memory")) { // so that a test can begin at once
       awaitLead(elector);
@@ -104,22 +104,11 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     }
   }
 
-  private static String web(Environment settings) throws IOException, URISyntaxException {
-    int port = settings.getProperty("local.server.port", Integer.class, 0);
-    if (port <= 0) {
-      return "";
-    }
-    InetAddress bound = InetAddress.getByName(settings.getProperty("server.address", "0.0.0.0"));
-    String host = (bound.isAnyLocalAddress() ? InetAddress.getLocalHost() : bound).getHostAddress();
-    boolean configured = Binder.get(settings).bind("server.ssl", Map.class).isBound();
-    boolean tls = settings.getProperty("server.ssl.enabled", Boolean.class, configured);
-    return new URI(tls ? "https" : "http", null, host, port, null, null, null).toString();
-  }
-
   @EventListener // no earlier, or Boot would overwrite the state when it has started
   void reportTheEnd(ApplicationReadyEvent event) {
     if (event.getApplicationContext() == context) {
       elector().ended().thenAccept(this::ended);
+      KeepAlive.untilTheEnd(elector(), context);
     }
   }
 
@@ -133,7 +122,12 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
 
   @Override
   public void stop() {
-    elector().standDown();
+    WriteGate gate = context.getBeanProvider(WriteGate.class).getIfAvailable();
+    if (gate == null) {
+      elector().standDown();
+    } else {
+      gate.closeAround(elector()::standDown);
+    }
   }
 
   @Override
@@ -141,7 +135,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     return address.isDone() && !elector().ended().isDone();
   }
 
-  @Override
+  @Override // from Spring 7 on
   public boolean isPauseable() {
     return false; // the test framework would stop a cached context's elector
   }
@@ -152,13 +146,8 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     @ConditionalOnEnabledHealthIndicator("registrar")
     HealthIndicator registrarHealthIndicator(LeaderElector elector) {
       return () -> {
-        LeaderHealth now = elector.health();
-        var health = Health.up().withDetail("state", now.state());
-        if (!now.isInOrder()) {
-          health.status(now.state() == LeaderHealth.State.ENDED ? "DOWN" : "OUT_OF_SERVICE");
-          health.withDetail("problem", now.explanation());
-        }
-        return health.build();
+        HealthReport now = HealthReport.of(elector.health());
+        return Health.status(now.status()).withDetails(now.details()).build();
       };
     }
   }

@@ -1,17 +1,36 @@
 package io.registrar.spring;
 
+import io.registrar.leader.AfterLostLead;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
 
 /**
  * @param storage One of replicated_log, jdbc, zookeeper, leveldb and in_memory (default in tests).
  * @param workDir This instance's own durable directory. Required, except in memory.
  * @param name Name of the registry within the storage.
- * @param address Where clients are redirected to. By default, the web server's address and port.
+ * @param address Where the others reach this instance. By default, the web server's address.
  * @param options The storage's options, such as log-members or jdbc-url.
  * @param admin The admin port's options, such as port or credentials. Any of them opens it.
+ * @param hostname This instance's machine, as operators see it.
+ * @param version The application's version, as operators see it.
+ * @param fetchTimeout How long a takeover may go without progress; 1m by default.
+ * @param storeTimeout How long one commit may take; 20s by default.
+ * @param queueCapacity How many operations may wait for a commit; 10000 by default.
+ * @param setAside Records, as KIND/ID, that are set aside if this version cannot read them.
+ * @param auditEntries How many entries the history keeps; 10000 by default.
+ * @param auditSize How much the history keeps; 4MB by default.
+ * @param decisionsKept How long the history keeps decisions at least; 90d by default.
+ * @param copyAge The age at which a standby's copy is read again; 5s by default.
+ * @param patience The longest grace for a lease on a busy machine; 5s by default.
+ * @param afterLostLead Whether a deposed leader stands by again, as by default, or ends.
+ * @param forward How a standby passes writing requests on to the leader.
  */
 @ConfigurationProperties(prefix = "registrar", ignoreUnknownFields = false)
 record RegistrarProperties(
@@ -20,7 +39,43 @@ record RegistrarProperties(
     @DefaultValue("registry") String name,
     @DefaultValue("") String address,
     @DefaultValue Map<String, String> options,
-    @DefaultValue Map<String, String> admin) {
+    @DefaultValue Map<String, String> admin,
+    @DefaultValue("") String hostname,
+    @DefaultValue("") String version,
+    @Nullable Duration fetchTimeout,
+    @Nullable Duration storeTimeout,
+    @Nullable Integer queueCapacity,
+    @DefaultValue List<String> setAside,
+    @Nullable Integer auditEntries,
+    @Nullable DataSize auditSize,
+    @Nullable Duration decisionsKept,
+    @Nullable Duration copyAge,
+    @Nullable Duration patience,
+    @Nullable AfterLostLead afterLostLead,
+    @DefaultValue Forward forward) {
+  /**
+   * @param enabled Whether a standby passes writing requests on to the leader.
+   * @param exempt Paths within the application, such as /login or /local/**, that stay here.
+   * @param hold How long a request waits for a leader before it gets status 503.
+   * @param timeout How long the leader may be silent once it has a request.
+   * @param linger How long a stopping instance goes on serving, for the load balancer to notice.
+   * @param sslBundle The SSL bundle whose trust store checks the leader; by default the JVM's does.
+   */
+  record Forward(
+      @DefaultValue("false") boolean enabled,
+      @DefaultValue List<String> exempt,
+      @DefaultValue("15s") Duration hold,
+      @DefaultValue("60s") Duration timeout,
+      @DefaultValue("0s") Duration linger,
+      @DefaultValue("") String sslBundle) {
+    Forward {
+      Assert.isTrue(timeout.toMillis() > 0, "registrar.forward.timeout must be positive");
+      for (String path : exempt) {
+        Assert.isTrue(path.startsWith("/"), "registrar.forward.exempt needs a / before " + path);
+      }
+    }
+  }
+
   RegistrarProperties {
     storage = storage.isEmpty() && isTest() ? "in_memory" : storage.replace('-', '_');
     options = inOneSpelling(options);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -133,6 +134,31 @@ class StarterLifecycleTest {
       assertThat(health.getStatus()).isEqualTo(Status.DOWN);
       assertThat(health.getDetails().toString()).contains("no licence");
     }
+  }
+
+  static class OneOff {
+    @Bean
+    CommandLineRunner command() {
+      return arguments -> {};
+    }
+  }
+
+  @Test
+  void withoutAWebServerOnlyACommandExitsByItself() {
+    String noWeb = "--spring.main.web-application-type=none";
+    await().atMost(Duration.ofMinutes(1)).until(() -> !isKeptAlive());
+    try (var context = run(OneOff.class, noWeb)) {
+      assertThat(isKeptAlive()).isFalse();
+    }
+    try (var context = run(Plain.class, noWeb)) {
+      assertThat(isKeptAlive()).isTrue();
+    }
+    await().atMost(Duration.ofMinutes(1)).until(() -> !isKeptAlive());
+  }
+
+  private static boolean isKeptAlive() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(thread -> thread.getName().equals("registrar-keep-alive") && !thread.isDaemon());
   }
 
   private static ConfigurableApplicationContext run(Class<?> beans, String argument) {

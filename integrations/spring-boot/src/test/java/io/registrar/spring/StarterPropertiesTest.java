@@ -5,11 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.registrar.AuditLimits;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
+import io.registrar.spi.RecordKey;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +27,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Contexts that the test framework has not made, as in production. */
@@ -38,7 +46,12 @@ class StarterPropertiesTest {
     "storage=leveldb work-dir=, set registrar.work-dir",
     "storage=etcd work-dir=target/unused, leveldb",
     "storage=in_memory adress=x, registrar.adress",
-    "storage=leveldb work-dir=target/unused options.leveldb-pth=x, leveldb_path",
+    "storage=leveldb work-dir=target/unused options.leveldb-pth=x, registrar.options.leveldb-path",
+    "storage=in_memory queue-capacity=0, registrar.queue-capacity: the queue",
+    "storage=in_memory set-aside=flag, registrar.set-aside: expected KIND/ID",
+    "storage=in_memory copy-age=-1s, registrar.copy-age:",
+    "storage=in_memory patience=-1s, registrar.patience:",
+    "storage=in_memory forward.exempt=login, needs a / before login",
     "storage=in_memory admin.prot=0, the admin port has no option"
   })
   void aMistakeStopsTheStart(String properties, String message) {
@@ -72,6 +85,49 @@ class StarterPropertiesTest {
               assertThat(bound.options())
                   .isEqualTo(Map.of("log_replica_id", "2", "log_members", "m", "log_tls_ca", "c"));
             });
+  }
+
+  static class Adjusting {
+    @Bean
+    Consumer<ElectorBuilder> adjustment() {
+      return builder -> builder.options(options -> options.fetchTimeout(Duration.ofSeconds(7)));
+    }
+  }
+
+  @Test
+  void theSettingsReachTheRegistrarAndABeanHasTheLastWord() {
+    String properties =
+        "store-timeout=3s fetch-timeout=4s queue-capacity=5 set-aside=flag/a/b audit-entries=6 audit-size=2KB decisions-kept=8d hostname=h version=v";
+    inMemory
+        .withUserConfiguration(Adjusting.class)
+        .withPropertyValues(("registrar." + properties.replace(" ", " registrar.")).split(" "))
+        .run(
+            context -> {
+              var options =
+                  ElectorView.of(context.getBean(LeaderElector.class)).placement().options();
+              assertThat(options.storeTimeout()).hasSeconds(3);
+              assertThat(options.fetchTimeout()).hasSeconds(7);
+              assertThat(options.queueCapacity()).isEqualTo(5);
+              assertThat(options.setAside()).containsExactly(new RecordKey("flag", "a/b"));
+              assertThat(options.auditLimits()).isEqualTo(new AuditLimits(6, 2048));
+              assertThat(options.decisionsKept()).hasDays(8);
+              assertThat(options.master().hostname() + options.master().version()).isEqualTo("hv");
+            });
+  }
+
+  @Test
+  void theDefaultAddressIsNotDebiansLoopback() throws Exception {
+    InetAddress debian = InetAddress.getByName("127.0.1.1");
+    InetAddress own = InetAddress.getByName("10.0.0.5");
+    List<InetAddress> interfaces =
+        List.of(
+            InetAddress.getByName("fe80::1"),
+            InetAddress.getByName("fd00::5"),
+            own,
+            InetAddress.getByName("172.17.0.1"));
+    assertThat(WebAddress.choose(debian, interfaces)).isEqualTo(own);
+    assertThat(WebAddress.choose(interfaces.get(3), interfaces)).isEqualTo(interfaces.get(3));
+    assertThat(WebAddress.choose(debian, List.of())).isEqualTo(debian);
   }
 
   @Test

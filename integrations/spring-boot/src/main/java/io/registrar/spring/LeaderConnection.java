@@ -1,0 +1,154 @@
+package io.registrar.spring;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
+
+/** One HTTP/1.1 connection to a leader. It never repeats, redirects or decodes anything. */
+final class LeaderConnection implements AutoCloseable {
+  /** Short, because a paused leader accepts connections, and its successor should be found soon. */
+  private static final int ASK_MILLIS = 2_000;
+
+  private final URI leader;
+  private final Timeout timeout;
+  private final Predicate<LeaderConnection> keep;
+  private final DefaultBHttpClientConnection http =
+      new DefaultBHttpClientConnection(
+          Http1Config.DEFAULT, ISO_8859_1.newDecoder(), ISO_8859_1.newEncoder());
+  private boolean reusable;
+
+  /**
+   * @param keep takes it for another request, or returns false
+   */
+  LeaderConnection(
+      URI leader, SSLSocketFactory tls, Duration timeout, Predicate<LeaderConnection> keep)
+      throws IOException {
+    this.leader = leader;
+    this.timeout = Timeout.ofMilliseconds(timeout.toMillis());
+    this.keep = keep;
+    boolean secure = "https".equals(leader.getScheme());
+    int port = leader.getPort() >= 0 ? leader.getPort() : secure ? 443 : 80;
+    Socket socket = new Socket();
+    try {
+      socket.setTcpNoDelay(true);
+      socket.setKeepAlive(true);
+      socket.setSoTimeout(ASK_MILLIS);
+      socket.connect(new InetSocketAddress(leader.getHost(), port), ASK_MILLIS);
+      if (secure) {
+        http.bind(
+            checked((SSLSocket) tls.createSocket(socket, leader.getHost(), port, true)), socket);
+      } else {
+        http.bind(socket);
+      }
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
+  }
+
+  private static SSLSocket checked(SSLSocket socket) throws IOException {
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    socket.startHandshake();
+    return socket;
+  }
+
+  boolean leadsTo(URI address) {
+    return leader.equals(address);
+  }
+
+  /** Whether the other side wants a request; see {@link LeadQuestion}. */
+  boolean ask(String contextPath) throws IOException, HttpException {
+    var question = new BasicClassicHttpRequest("OPTIONS", null, null, contextPath + "/");
+    question.addHeader(LeadQuestion.HEADER, LeadQuestion.ASK);
+    ClassicHttpResponse answer = exchange(question, Timeout.ofMilliseconds(ASK_MILLIS));
+    EntityUtils.consume(answer.getEntity());
+    finished(answer);
+    Header said = answer.getFirstHeader(LeadQuestion.HEADER);
+    return said != null && said.getValue().equals(LeadQuestion.SEND);
+  }
+
+  /** Sends the request, and returns the answer with its body still to be read. */
+  ClassicHttpResponse exchange(ClassicHttpRequest request) throws IOException, HttpException {
+    return exchange(request, timeout);
+  }
+
+  private ClassicHttpResponse exchange(ClassicHttpRequest request, Timeout silence)
+      throws IOException, HttpException {
+    reusable = false;
+    if (!request.containsHeader("Host")) {
+      request.addHeader("Host", leader.getRawAuthority());
+    }
+    http.setSocketTimeout(silence);
+    try {
+      http.sendRequestHeader(request);
+      http.sendRequestEntity(request);
+      http.flush();
+    } catch (IOException e) { // the leader may have refused without reading all of the body
+      if (!http.isOpen()) {
+        throw e;
+      }
+      ClassicHttpResponse early = receive(request);
+      early.addHeader("Connection", "close");
+      return early;
+    }
+    return receive(request);
+  }
+
+  private ClassicHttpResponse receive(ClassicHttpRequest request)
+      throws IOException, HttpException {
+    ClassicHttpResponse answer;
+    do {
+      answer = http.receiveResponseHeader();
+      if (answer == null) {
+        throw new IOException(leader + " closed the connection without an answer");
+      }
+    } while (answer.getCode() < 200);
+    if (MessageSupport.canResponseHaveBody(request.getMethod(), answer)) {
+      http.receiveResponseEntity(answer);
+    }
+    return answer;
+  }
+
+  /** Notes that the answer has been read whole. */
+  void finished(ClassicHttpResponse answer) {
+    reusable = DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, answer, null);
+  }
+
+  boolean isReusable() {
+    return reusable;
+  }
+
+  void abort() {
+    reusable = false;
+    http.close(CloseMode.IMMEDIATE);
+  }
+
+  @Override
+  public void close() {
+    if (!reusable || !keep.test(this)) {
+      abort();
+    }
+  }
+}

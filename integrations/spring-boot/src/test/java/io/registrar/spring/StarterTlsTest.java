@@ -1,0 +1,111 @@
+package io.registrar.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundles;
+
+/** Forwarding between web servers with TLS. */
+class StarterTlsTest {
+  @TempDir Path work;
+
+  @Test
+  void itGoesOnlyToALeaderWithTlsThatItTrusts() throws Exception {
+    Path keys = work.resolve("keys.p12");
+    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+    assertThat(
+            new ProcessBuilder(
+                    keytool,
+                    "-genkeypair",
+                    "-keyalg",
+                    "EC",
+                    "-dname",
+                    "CN=test",
+                    "-ext",
+                    "san=ip:127.0.0.1",
+                    "-keystore",
+                    keys.toString(),
+                    "-storepass",
+                    "secret")
+                .start()
+                .waitFor())
+        .isZero();
+    var store = KeyStore.getInstance(keys.toFile(), "secret".toCharArray());
+    String encoded =
+        Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded());
+    String key =
+        Base64.getMimeEncoder()
+            .encodeToString(store.getKey("mykey", "secret".toCharArray()).getEncoded());
+    List<String> bundle = new ArrayList<>();
+    bundle.add("--spring.ssl.bundle.pem.web.keystore.certificate=" + pem("CERTIFICATE", encoded));
+    bundle.add("--spring.ssl.bundle.pem.web.keystore.private-key=" + pem("PRIVATE KEY", key));
+    bundle.add("--spring.ssl.bundle.pem.web.truststore.certificate=" + pem("CERTIFICATE", encoded));
+    bundle.add("--server.ssl.bundle=web");
+    bundle.add("--registrar.forward.ssl-bundle=web");
+    String members = WebInstance.members();
+    try (var plain = WebInstance.start(1, members, work, "--registrar.forward.hold=1s");
+        var one = WebInstance.start(2, members, work, bundle.toArray(String[]::new));
+        var other = WebInstance.start(3, members, work, bundle.toArray(String[]::new))) {
+      List<WebInstance> all = List.of(plain, one, other);
+      handOverUntil(leader -> leader == plain, all);
+      assertThat(postOverTls(one).statusCode()).isEqualTo(502);
+
+      WebInstance leader = handOverUntil(next -> next != plain, all);
+      assertThat(postOverTls(leader == one ? other : one).headers().allValues("Served-By"))
+          .containsExactly(leader.port());
+      assertThat(plain.post("/echo", "").statusCode()).as("without the trust store").isEqualTo(503);
+    }
+  }
+
+  private static WebInstance handOverUntil(Predicate<WebInstance> wanted, List<WebInstance> all) {
+    for (int tries = 0; tries < 30; tries++) {
+      WebInstance leader = WebInstance.awaitLeader(all);
+      if (wanted.test(leader)) {
+        String port = ":" + leader.port();
+        for (WebInstance each : all) {
+          await()
+              .atMost(WebInstance.PATIENCE)
+              .until(
+                  () ->
+                      each.elector()
+                          .leader()
+                          .filter(it -> it.address().endsWith(port))
+                          .isPresent());
+        }
+        return leader;
+      }
+      leader.elector().handOver();
+    }
+    throw new AssertionError("the wanted instance never led");
+  }
+
+  private static HttpResponse<String> postOverTls(WebInstance to) throws Exception {
+    SSLContext tls = to.context().getBean(SslBundles.class).getBundle("web").createSslContext();
+    var request =
+        HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + to.port() + "/echo"))
+            .timeout(WebInstance.PATIENCE)
+            .POST(HttpRequest.BodyPublishers.ofString("text"))
+            .build();
+    return HttpClient.newBuilder()
+        .sslContext(tls)
+        .build()
+        .send(request, HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static String pem(String type, String encoded) {
+    return "-----BEGIN " + type + "-----\n" + encoded + "\n-----END " + type + "-----\n";
+  }
+}
