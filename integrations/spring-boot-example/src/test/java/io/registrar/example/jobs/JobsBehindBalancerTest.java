@@ -1,0 +1,116 @@
+package io.registrar.example.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.registrar.jdbc.MySqlServer;
+import io.registrar.tck.fault.internal.Requests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The service in round robin, through a rolling restart, kills and pauses. */
+@Tag("full")
+class JobsBehindBalancerTest {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path home;
+
+  @Test
+  void onTheLog() throws Exception {
+    trial(
+        List.of(
+            "--spring.profiles.active=log",
+            "--registrar.options.log-members=" + JobCluster.logMembers()));
+  }
+
+  @Test
+  void onMariaDb() throws Exception {
+    try (MySqlServer server = MySqlServer.startNew(MySqlServer.Flavour.MARIADB)) {
+      trial(
+          List.of(
+              "--spring.profiles.active=mariadb",
+              "--registrar.options.jdbc-url=" + server.url(server.createDatabase()),
+              "--registrar.options.jdbc-user=" + server.user(),
+              "--registrar.options.jdbc-password-file=" + server.passwordFile()));
+    }
+  }
+
+  private void trial(List<String> storage) throws Exception {
+    try (JobCluster cluster = new JobCluster(home, storage)) {
+      cluster.start();
+      try (JobClients clients = new JobClients(cluster.balancer)) {
+        clients.awaitProgress();
+        for (int instance : JobCluster.INSTANCES) { // whoever leads is among them
+          cluster.restart(instance, "TERM");
+          clients.awaitProgress();
+        }
+        assertThat(clients.errors).as("errors in the rolling restart; see %s", home).isEmpty();
+        assertThat(logged(cluster))
+            .filteredOn(line -> line.startsWith("\tat "))
+            .as("stack traces; see %s", home)
+            .isEmpty();
+
+        int leader = cluster.awaitLeaderAmong(JobCluster.INSTANCES);
+        cluster.restart(leader, "KILL");
+        clients.awaitProgress();
+        cluster.restart(others(cluster.awaitLeaderAmong(JobCluster.INSTANCES)).get(0), "KILL");
+        clients.awaitProgress();
+        pauseTheLeader(cluster, clients);
+        pauseTheLeader(cluster, clients);
+
+        clients.finish();
+        assertThat(clients.missed).as("reads that missed an acknowledged write").isEmpty();
+        assertThat(stored(cluster))
+            .as("each acknowledged job, once")
+            .isEqualTo(clients.acknowledged);
+        System.out.println(
+            clients.acknowledged.size()
+                + " jobs; "
+                + clients.errors.size()
+                + " errors under kills and pauses");
+      }
+      assertThat(logged(cluster))
+          .noneMatch(line -> line.startsWith("io.registrar.spi.FencedException"));
+    }
+  }
+
+  private static List<String> logged(JobCluster cluster) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int instance : JobCluster.INSTANCES) {
+      lines.addAll(Files.readAllLines(cluster.log(instance)));
+    }
+    return lines;
+  }
+
+  private static void pauseTheLeader(JobCluster cluster, JobClients clients) throws Exception {
+    int leader = cluster.awaitLeaderAmong(JobCluster.INSTANCES);
+    cluster.signal(leader, "STOP");
+    cluster.awaitLeaderAmong(others(leader));
+    cluster.signal(leader, "CONT");
+    cluster.awaitReady();
+    clients.awaitProgress();
+  }
+
+  private static List<Integer> others(int instance) {
+    return JobCluster.INSTANCES.stream().filter(other -> other != instance).toList();
+  }
+
+  private static Map<String, String> stored(JobCluster cluster) throws Exception {
+    String all = Requests.send("GET", cluster.balancer.resolve("/jobs"), "").body();
+    Map<String, String> ids = new HashMap<>();
+    for (var job : new ObjectMapper().readTree(all)) {
+      assertThat(ids.put(job.get("command").asText(), job.get("id").asText()))
+          .as("a twin of %s", job)
+          .isNull();
+    }
+    return ids;
+  }
+}
