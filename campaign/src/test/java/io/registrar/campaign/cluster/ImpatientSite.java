@@ -27,7 +27,7 @@ final class ImpatientSite extends Site {
       while (true) {
         Socket socket = server.accept();
         Random random = ThreadLocalRandom.current();
-        int millis = random.nextInt(6) == 0 ? random.nextInt(300, 900) : random.nextInt(2, 20);
+        int millis = random.nextInt(2) == 0 ? random.nextInt(100, 400) : random.nextInt(2, 20);
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
             .execute(() -> answer(socket));
       }

@@ -59,6 +59,9 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
             .types(types.toArray(RecordType<?>[]::new))
             .address(address)
             .listener(beans);
+    if (given.version().isEmpty()) { // Boot takes this one from the jar's manifest
+      builder.version(context.getEnvironment().getProperty("spring.application.version", ""));
+    }
     adjustments.orderedStream().forEach(adjustment -> adjustment.accept(builder));
     return builder.start();
   }
