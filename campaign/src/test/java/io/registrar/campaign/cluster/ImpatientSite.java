@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +25,7 @@ final class ImpatientSite extends Site {
     try {
       while (true) {
         Socket socket = server.accept();
-        Random random = ThreadLocalRandom.current();
-        int millis = random.nextInt(2) == 0 ? random.nextInt(100, 400) : random.nextInt(2, 20);
+        int millis = 1 << ThreadLocalRandom.current().nextInt(2, 9);
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS)
             .execute(() -> answer(socket));
       }
