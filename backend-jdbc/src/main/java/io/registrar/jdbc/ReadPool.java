@@ -59,6 +59,9 @@ final class ReadPool implements AutoCloseable {
     config.setIdleTimeout(IDLE_MILLIS);
     config.setValidationTimeout(VALIDATION_MILLIS);
     config.setInitializationFailTimeout(-1);
+    // What each session has anyway. Unless it is told, the pool asks its first connection, and if
+    // that answer is lost, it sets an invalid level on every later one and can never lend again.
+    config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     config.validate();
     pool = new HikariPool(config);
   }
