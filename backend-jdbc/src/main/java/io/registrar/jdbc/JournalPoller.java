@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.Daemons;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.spi.ChangeEvent;
@@ -8,22 +9,35 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Polls the head, because {@code NOTIFY} would serialise the commits of the whole server. */
+/**
+ * Polls the head, because {@code NOTIFY} would serialise the commits of the whole server. A thread
+ * makes each poll, so that a long step or a silent server does not keep {@link #next} beyond its
+ * timeout; a later call takes the answer.
+ */
 final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   /** With the election's and the header's polls, under 20 requests a second. */
   private static final Duration IDLE_PERIOD = Duration.ofMillis(85);
 
   private static final Duration BUSY_PERIOD = Duration.ofMillis(15);
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+  /** A poll that is out for longer is no sign that nothing has changed. */
+  private static final Duration ANSWER = Duration.ofMillis(500);
 
   /** Reading a backlog may take longer than the caller waits for news. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
@@ -37,11 +51,15 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   private final JdbcStorage storage;
   private final CountDownLatch closed = new CountDownLatch(1);
   private @Nullable BoundedConnection inUse; // guarded by this
+  private final ExecutorService polls =
+      Executors.newSingleThreadExecutor(Daemons.named("registrar-jdbc-feed"));
+  private @Nullable Future<ChangeEvent> pending;
   private long version;
   private HeadLookup.@Nullable Head seen;
   private ChangeEvent last = new ChangeEvent.Quiet();
   private Deadline due = Deadline.after(Duration.ZERO);
   private Deadline busy = due;
+  private Deadline overdue = due;
 
   JournalPoller(JdbcStorage storage, long afterVersion) {
     this.storage = storage;
@@ -53,11 +71,12 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
     Deadline deadline = Deadline.after(timeout);
     requireOpen();
     while (last instanceof ChangeEvent.Quiet && !deadline.hasPassed()) {
-      Uninterruptibly.await(due.atMost(deadline.left()), closed::await);
+      if (pending == null) {
+        Uninterruptibly.await(due.atMost(deadline.left()), closed::await);
+      }
       requireOpen();
-      if (due.hasPassed()) {
-        due = Deadline.after(busy.hasPassed() ? IDLE_PERIOD : BUSY_PERIOD);
-        ChangeEvent event = poll();
+      if (pending != null || due.hasPassed()) {
+        ChangeEvent event = awaitPoll(deadline);
         if (event instanceof ChangeEvent.Committed) {
           busy = Deadline.after(Duration.ofSeconds(1));
           due = Deadline.after(BUSY_PERIOD);
@@ -67,6 +86,38 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
       }
     }
     return last;
+  }
+
+  /** The answer of the poll that is under way, or of a new one; quiet if it has none yet. */
+  private ChangeEvent awaitPoll(Deadline deadline) throws StorageException {
+    Future<ChangeEvent> poll = pending == null ? beginPoll() : pending;
+    pending = null;
+    try {
+      return Uninterruptibly.get(deadline, poll);
+    } catch (TimeoutException e) {
+      pending = poll;
+      if (overdue.hasPassed()) {
+        throw new UnavailableException(
+            "following the changes: the database has not answered within "
+                + deadline
+                + "; the next call waits on for its answer",
+            e);
+      }
+      return new ChangeEvent.Quiet();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof StorageException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(
+          "following the changes has failed: " + e.getCause(), e.getCause());
+    }
+  }
+
+  private synchronized Future<ChangeEvent> beginPoll() throws ClosedException {
+    requireNotClosed();
+    due = Deadline.after(busy.hasPassed() ? IDLE_PERIOD : BUSY_PERIOD);
+    overdue = Deadline.after(ANSWER);
+    return polls.submit(this::poll);
   }
 
   private ChangeEvent poll() throws StorageException {
@@ -126,6 +177,10 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
 
   private void requireOpen() throws StorageException {
     storage.requireOpen();
+    requireNotClosed();
+  }
+
+  private void requireNotClosed() throws ClosedException {
     if (closed.getCount() == 0) {
       throw new ClosedException("the change feed after version " + version + " was closed");
     }
@@ -134,6 +189,7 @@ final class JournalPoller implements ChangeFeed, JdbcStorage.Resource {
   @Override
   public synchronized void close() {
     closed.countDown();
+    polls.shutdown();
     Uninterruptibly.await(Deadline.after(LAST_POLL), this::awaitUnused);
     if (inUse != null) {
       inUse.abort();

@@ -192,6 +192,20 @@ class JournalPollerTest {
   }
 
   @Test
+  void aStepThatOutlastsItsCallIsDeliveredByALaterOne() throws Exception {
+    try (ChangeFeed feed = feed(storage, 0);
+        Connection connection = database.server().connect(database.name());
+        Statement statement = connection.createStatement()) {
+      statement.execute("begin; lock table registrar_journal");
+      assertThatThrownBy(() -> feed.next(Duration.ofSeconds(1)))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("has not answered within 1secs");
+      statement.execute("commit");
+      assertThat(((Committed) feed.next(TIMEOUT)).version()).isEqualTo(1);
+    }
+  }
+
+  @Test
   void closingUnblocksARequest() throws Exception {
     ChangeFeed feed = feed(storage, 1);
     assertThat(whileBlocked(feed, feed)).isInstanceOf(ClosedException.class);
