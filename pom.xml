@@ -109,6 +109,9 @@
     <!-- How many calls the compatibility test kit's random histories have; 10,000 where nobody says so. -->
     <test.historyCalls>4000</test.historyCalls>
 
+    <!-- For how many seconds each of the kit's tests of network faults begins further trials, or "all"; 8 where nobody says so. -->
+    <test.networkSeconds>3</test.networkSeconds>
+
     <!-- Natives (LevelDB) are loaded without a warning on newer JDKs; JDK 17 accepts the flag too. -->
     <test.jvm.args>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED ${test.jvm.compiler} ${test.jvm.collector} ${test.jvm.language}</test.jvm.args>
 
@@ -568,6 +571,7 @@
           <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
           <systemPropertyVariables>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
+            <registrar.tck.networkSeconds>${test.networkSeconds}</registrar.tck.networkSeconds>
             <junit.jupiter.execution.parallel.enabled>${test.rulesBesideEachOther}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.rulesAtATime}</junit.jupiter.execution.parallel.config.fixed.parallelism>
@@ -656,6 +660,7 @@
       <id>slow</id>
       <properties>
         <test.excluded>!slow | full</test.excluded>
+        <test.networkSeconds>8</test.networkSeconds>
       </properties>
     </profile>
     <profile>
@@ -670,6 +675,7 @@
         <test.language.ofStorages/>
         <test.language.ofOthers>-Duser.language=ar -Duser.country=EG</test.language.ofOthers>
         <test.historyCalls>1000000</test.historyCalls>
+        <test.networkSeconds>60</test.networkSeconds>
       </properties>
     </profile>
   </profiles>

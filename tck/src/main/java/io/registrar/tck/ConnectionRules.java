@@ -1,156 +1,167 @@
 package io.registrar.tck;
 
-import io.registrar.spi.Batch;
-import io.registrar.spi.Floor;
-import io.registrar.spi.Storage;
-import io.registrar.spi.StorageException;
-import io.registrar.spi.StorageSession;
-import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.Direction;
-import io.registrar.tck.fault.TcpProxy;
+import io.registrar.spi.Capability;
+import io.registrar.spi.HeadLookup;
+import io.registrar.spi.MergedChanges;
+import io.registrar.tck.network.Fate;
+import io.registrar.tck.network.FaultEnumeration;
+import io.registrar.tck.network.SpiCall;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Assertions;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 
-/** Rules 5.2 and 7.3 over a network: connections that are cut. Apply to storages that offer one. */
+/**
+ * The contract over a network that fails. Each test is a part of one {@link FaultEnumeration}, and
+ * is judged by all rules. They apply to storages that offer a connection.
+ */
 interface ConnectionRules extends RuleGroup {
   /** The time allowed for a few commits on a healthy connection. */
   Duration WORKS = Duration.ofSeconds(20);
 
-  /** The same instance need not recover; the storage must work after reopening at the latest. */
-  Duration WORKS_AGAIN = Duration.ofSeconds(3);
+  /** The system property for how long each test begins further trials; {@code all} for no end. */
+  String SECONDS = "registrar.tck.networkSeconds";
 
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "3.4",
+      expects =
+          "an acquire that meets a network fault gives a session at its own fence, or harms no later one",
+      lookAt =
+          "an epoch that is raised without a condition, or taken for its own after a lost reply; records that are read before the fence")
+  default void rule_3_4_anAcquireIsSafeAtEveryExchange() throws Exception {
+    enumerate(
+        "acquires", SpiCall.FIRST_ACQUIRE.to(SpiCall.ACQUIRE_PAGES), EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "3.5",
+      expects =
+          "a confirm that meets a network fault returns only for the latest session, and ends no other",
+      lookAt = "errors that are taken for a yes, or for a fence")
+  default void rule_3_5_aConfirmIsTrueAtEveryExchange() throws Exception {
+    enumerate("confirms", SpiCall.CONFIRM.to(SpiCall.CONFIRM_FENCED), EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "4.2",
+      expects =
+          "a read that meets a network fault or commits between its requests shows one current version, or fails",
+      lookAt =
+          "pages of different versions, a broken stream that is taken for its end, and answers from a cache")
+  default void rule_4_2_aReadIsOfOneVersionAtEveryExchange() throws Exception {
+    underTest().offeredConnection();
+    boolean heads = underTest().openUnwrapped() instanceof HeadLookup;
+    enumerate(
+        "reads",
+        SpiCall.READ_PAGES.to(heads ? SpiCall.READ_HEAD : SpiCall.READ_LARGE_VALUES),
+        EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
       value = "5.2",
       expects =
           "a commit whose connection is cut, before or after the engine has it, is told truly",
       lookAt =
-          "a lost answer that is called a failure, and a repetition that meets its own first try")
+          "a lost answer that is called a failure, a repetition that meets its own first try, and another's commit that is taken for its own")
   default void rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly() throws Exception {
-    Faults.Connection connection = underTest().offeredConnection();
-    Storage direct = underTest().open();
-    Markers markers = new Markers(10);
-    try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
-      StorageTarget far = connection.detour().through(underTest().target(), proxy.address());
-      for (int n = 2; n <= 24; n += 2) {
-        OutcomeRules.Outcome told = commitThatIsCut(far, proxy, n);
-        boolean there = Markers.has(RegistryUnderTest.read(direct), n);
-        if (told != OutcomeRules.Outcome.UNKNOWN) {
-          Assertions.assertEquals(
-              told == OutcomeRules.Outcome.COMMITTED,
-              there,
-              "batch " + n + " was told " + told + "; it is there");
-        }
-        mustStay(direct, markers, n, told);
-      }
-    }
+    enumerate(
+        "cut commits",
+        SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES),
+        Fate.REQUEST_WAITS.to(Fate.TWO_REPLIES_LOST));
   }
 
-  private static OutcomeRules.Outcome commitThatIsCut(StorageTarget far, TcpProxy proxy, int n)
-      throws StorageException {
-    try (Storage storage = far.openPatiently()) {
-      StorageSession session = RegistryUnderTest.lead(storage);
-      // To the engine: not all of it arrives. To the client: all or part of the answer is lost.
-      Direction direction = n % 4 == 0 ? Direction.TO_SERVER : Direction.TO_CLIENT;
-      long before = proxy.passed(direction);
-      Batch whole = new Markers(10).batch(n - 1);
-      Duration timeout = RegistryUnderTest.timeout();
-      RetryBudget.with("commit", timeout, () -> session.commit(whole, timeout));
-      // The next commit has the same length, so the cut hits its first, middle or last byte.
-      long bytes = Math.max(1, proxy.passed(direction) - before);
-      proxy.cutAfter(direction, (bytes - 1) * (n / 4 % 3) / 2);
-      return OutcomeRules.outcome(session, n, timeout);
-    } finally {
-      proxy.heal();
-    }
-  }
-
-  /** An acquire permanently resolves an unknown outcome (5.3). */
-  private static void mustStay(Storage direct, Markers markers, int n, OutcomeRules.Outcome told)
-      throws StorageException {
-    try (StorageSession session = direct.acquire("tck", Floor.NONE, RegistryUnderTest.timeout())) {
-      RegistryContents fence = RegistryContents.drain(session.snapshot());
-      markers.last(fence, "after a cut commit that was told " + told);
-      if (told != OutcomeRules.Outcome.UNKNOWN) {
-        Assertions.assertEquals(
-            told == OutcomeRules.Outcome.COMMITTED,
-            Markers.has(fence, n),
-            "batch " + n + " was told " + told + "; after the next acquire it is there");
-      }
-      RegistryUnderTest.read(direct).mustBe(fence, "read after the acquire that settled it");
-    }
-  }
-
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
       value = "5.3",
       expects =
-          "a commit whose last bytes were held up in the network, and arrive after the next acquire,"
-              + " changes nothing: where nobody else commits, either",
-      lookAt = "the condition that the engine itself checks with the write: the epoch, or the head")
+          "a request of a commit that arrives after its failure, or after the next acquire, changes nothing",
+      lookAt =
+          "the condition that the engine itself checks with each write; a read that is taken as proof that nothing will arrive")
   default void rule_5_3_aCommitThatArrivesLateChangesNothing() throws Exception {
-    Faults.Connection connection = underTest().offeredConnection();
-    Duration timeout = Deadline.scaled(Duration.ofSeconds(1));
-    Storage direct = underTest().open();
-    try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
-      StorageTarget far = connection.detour().through(underTest().target(), proxy.address());
-      try (Storage storage = far.openPatiently()) {
-        StorageSession session = RegistryUnderTest.lead(storage);
-        long bytes = 0;
-        // The first may prepare something, and the third is as long as the second.
-        for (int n = 1; n <= 2; n++) {
-          long before = proxy.passed(Direction.TO_SERVER);
-          Batch batch = new Markers(10).batch(n);
-          RetryBudget.with(
-              "commit", timeout, () -> session.commit(batch, RegistryUnderTest.timeout()));
-          bytes = proxy.passed(Direction.TO_SERVER) - before;
-        }
-        proxy.holdAfter(Direction.TO_SERVER, Math.max(0, bytes - 1));
-        OutcomeRules.Outcome told = OutcomeRules.outcome(session, 3, timeout);
-        mustStay(direct, new Markers(10), 3, told);
-        RegistryContents settled = RegistryUnderTest.read(direct);
-        proxy.release(Direction.TO_SERVER);
-        // The delay gives the held bytes time to arrive.
-        LockSupport.parkNanos(OutcomeRules.STRAGGLES.toNanos());
-        RegistryUnderTest.read(direct).mustBe(settled, "after the late bytes had arrived");
-      } finally {
-        proxy.heal();
-      }
-    }
+    enumerate(
+        "late commits",
+        SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES),
+        Fate.REQUEST_LATE.to(Fate.LATE_AND_REPLY_LOST));
   }
 
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
       value = "7.3",
       expects =
-          "without a connection a commit fails cleanly and in time; afterwards, after reopening at"
-              + " the latest, the storage works again with all that was acknowledged, and with"
-              + " nothing that was told as without effect",
+          "a commit whose engine goes out of reach ends in time and is told truly, and nothing acknowledged is lost",
       lookAt =
-          "reconnecting without a deadline, pools that keep dead connections, and what is sent once"
-              + " more after it was called a failure")
+          "reconnecting without a deadline, a failure to resolve that is called a failure to commit, and what is sent once more after it was called a failure")
   default void rule_7_3_aLostConnectionFailsCommitsCleanly() throws Exception {
-    Faults.Connection connection = underTest().offeredConnection();
-    Duration timeout = Deadline.scaled(Duration.ofSeconds(2));
-    ReportedOutcomes told = new ReportedOutcomes();
-    try (TcpProxy proxy = TcpProxy.to(connection.engine())) {
-      StorageTarget far = connection.detour().through(underTest().target(), proxy.address());
-      try (Storage storage = far.open()) {
-        EnduringHolder holder = new EnduringHolder(storage, timeout, told, (n, outcome) -> {});
-        holder.commitUntilAcknowledged(3, WORKS);
-        proxy.partition();
-        Assertions.assertNotEquals(
-            OutcomeRules.Outcome.COMMITTED,
-            holder.commitNext(),
-            "a commit that could reach nobody");
-        proxy.heal();
-        holder.commitUntilAcknowledged(3, WORKS_AGAIN);
-      } finally {
-        proxy.heal();
-      }
-      try (Storage storage = far.openSteadily()) {
-        StorageSession session = storage.acquire("tck", Floor.NONE, RegistryUnderTest.timeout());
-        told.mustAllow(RegistryContents.drain(session.snapshot()), "after reopening");
-        RegistryUnderTest.commit(session, Samples.put("b", "works again"));
-      }
+    enumerate(
+        "commits in an outage",
+        SpiCall.COMMIT.to(SpiCall.COMMIT_LARGE_VALUES),
+        Fate.LATE_IN_AN_OUTAGE.to(Fate.SILENT_AFTER));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "8.1",
+      expects =
+          "whatever becomes of a campaign, a renewal or a resignation, at most one leads, and the next can",
+      lookAt =
+          "a lease that is counted from the reply, or renewed after a failed campaign; renewals and releases without a condition")
+  default void rule_8_1_atMostOneLeadsAtEveryExchange() throws Exception {
+    underTest().requires(Capability.ELECTION, "there are no candidates");
+    enumerate("elections", SpiCall.CAMPAIGN.to(SpiCall.RESIGN), EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "9.1",
+      expects =
+          "a feed that meets a network fault goes on with the first commit it has not delivered",
+      lookAt = "the version from which a feed resumes, and events of which only a part arrived")
+  default void rule_9_1_aFeedGoesOnAfterACutConnection() throws Exception {
+    underTest().requires(Capability.CHANGES, "there is nothing to follow");
+    enumerate("feeds", SpiCall.FEED_LIVE.to(SpiCall.FEED_LARGE), EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
+      value = "9.5",
+      expects =
+          "a merged feed that meets a network fault goes on from the last version that it delivered, by steps of one version",
+      lookAt =
+          "a position that moves on before the step has arrived; values read later than the head; a wait on a dead connection")
+  default void rule_9_5_aFeedGoesOnAfterACutConnection() throws Exception {
+    if (!(underTest().openUnwrapped() instanceof MergedChanges)) {
+      throw new NotApplicable("MergedChanges is not implemented");
     }
+    enumerate(
+        "merged feeds", SpiCall.MERGED_LIVE.to(SpiCall.MERGED_LARGE), EnumSet.allOf(Fate.class));
+  }
+
+  private void enumerate(String what, Set<SpiCall> calls, Set<Fate> fates) throws Exception {
+    Faults.Connection connection = underTest().offeredConnection();
+    // The first to open an engine may set it up; the trials then open it all at once.
+    underTest().open().close();
+    FaultEnumeration.Route route =
+        new FaultEnumeration.Route(connection.engine(), connection.detour()::through);
+    FaultEnumeration enumeration =
+        new FaultEnumeration(
+            underTest().target(), route, HistoryRules.SEED, time(System.getProperty(SECONDS, "8")));
+    underTest().found("network faults of " + what, enumeration.run(calls, fates));
+  }
+
+  /** The meaning of {@link #SECONDS}; empty for the whole product. */
+  static Optional<Duration> time(String setting) {
+    if (setting.equals("all")) {
+      return Optional.empty();
+    } else if (!setting.matches("[0-9]{1,4}")) {
+      throw new IllegalArgumentException(
+          SECONDS + "=" + setting + " is not understood; give 0 to 9999 seconds, or all");
+    }
+    return Optional.of(Duration.ofSeconds(Integer.parseInt(setting)));
   }
 }

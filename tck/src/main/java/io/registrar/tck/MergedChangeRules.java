@@ -10,8 +10,6 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.Direction;
-import io.registrar.tck.fault.TcpProxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -106,25 +104,6 @@ interface MergedChangeRules extends RuleGroup {
         began = System.nanoTime();
         Assertions.assertInstanceOf(ChangeEvent.Committed.class, Workers.result(waiting));
         OutcomeRules.mustBeInTime("next, after a commit,", Duration.ZERO, began);
-      }
-    }
-  }
-
-  @Rule(
-      value = "9.5",
-      expects = "a feed whose connection is cut goes on from the last version that it delivered",
-      lookAt = "a position that moves on before the step has arrived; a wait on a dead connection")
-  default void rule_9_5_aFeedGoesOnAfterACutConnection() throws Exception {
-    StorageSession session = RegistryUnderTest.lead(new SteadyStorage(merging()));
-    Faults.Connection connection = underTest().offeredConnection();
-    FeedReplay replay = new FeedReplay();
-    try (TcpProxy proxy = TcpProxy.to(connection.engine());
-        Storage far = connection.detour().through(underTest().target(), proxy.address()).open();
-        MergedFollower follower = new MergedFollower(far, 0)) {
-      for (int bytes : List.of(1, 150, 1)) {
-        proxy.cutAfter(Direction.TO_CLIENT, bytes);
-        replay.commit(session, Samples.put("n" + replay.version(), "1"), Samples.put("a", "1"));
-        follower.mustKeepUp(replay, "a feed whose connection was cut");
       }
     }
   }

@@ -10,8 +10,6 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
-import io.registrar.tck.fault.Direction;
-import io.registrar.tck.fault.TcpProxy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
@@ -115,37 +113,6 @@ interface ReplayRules extends RuleGroup {
       replay.commit(session, small(5));
       replay.mustFollow(asked, 1, "a feed that was quiet for " + IDLE);
       replay.mustFollow(left, 1, "a feed that was not asked for " + IDLE);
-    }
-  }
-
-  @Rule(
-      value = "9.1",
-      expects = "a feed whose connection is cut goes on with the first commit it has not delivered",
-      lookAt = "the version from which a feed resumes, and events of which only a part arrived")
-  default void rule_9_1_aFeedGoesOnAfterACutConnection() throws Exception {
-    underTest().requires(Capability.CHANGES, "there is nothing to follow");
-    Faults.Connection connection = underTest().offeredConnection();
-    FeedReplay replay = new FeedReplay();
-    StorageSession session = RegistryUnderTest.lead(underTest().open());
-    try (TcpProxy proxy = TcpProxy.to(connection.engine());
-        Storage far = connection.detour().through(underTest().target(), proxy.address()).open();
-        ChangeFeed feed = far.changes(0)) {
-      // The first cut is between events; the others are further and further into an answer.
-      for (int bytes : List.of(0, 1, 40, 150, 400, 0)) {
-        long before = replay.version();
-        if (bytes == 0) {
-          proxy.partition();
-          ChangeEvent told = FeedReplay.poll(feed, Duration.ofMillis(200));
-          Assertions.assertInstanceOf(ChangeEvent.Quiet.class, told, "without a connection");
-        } else {
-          proxy.cutAfter(Direction.TO_CLIENT, bytes);
-        }
-        replay.commit(session, small(5));
-        if (bytes == 0) {
-          proxy.heal();
-        }
-        replay.mustFollow(feed, before, "a feed whose connection was cut");
-      }
     }
   }
 }

@@ -1,13 +1,17 @@
 package io.registrar.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.tck.plain.PlainServer;
 import io.registrar.tck.plain.RemotePlainStorageProvider;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +24,7 @@ class ConnectionRulesTest {
     server = PlainServer.start();
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"5.2", "5.3", "7.3"})
   void aStorageThatTellsTheTruthIsAccepted(String rule) {
@@ -38,9 +43,31 @@ class ConnectionRulesTest {
   })
   void aBrokenOneIsRejectedByItsRule(String rule, String broken) throws Exception {
     Class<?> provider = Class.forName(BrokenConnections.class.getName() + "$" + broken);
-    assertThat(BrokenStoragesTest.run(Behind.class, provider, rule))
-        .isNotEmpty()
-        .allMatch(failure -> ((RuleBroken) failure).rule().equals(rule));
+    // The whole product, so that the verdict is no matter of the sample; a failure ends it.
+    String before = System.setProperty(ConnectionRules.SECONDS, "all");
+    try {
+      List<Throwable> failures = BrokenStoragesTest.run(Behind.class, provider, rule);
+      assertThat(failures)
+          .isNotEmpty()
+          .allMatch(failure -> ((RuleBroken) failure).rule().equals(rule));
+      assertThat(failures.get(0).getMessage())
+          .containsPattern(
+              "call: .*commit.*\n *exchange: +\\d+ of \\d+.*\n *fate: .+\n *meanwhile: .+\n *broke: +rule \\d");
+    } finally {
+      if (before == null) {
+        System.clearProperty(ConnectionRules.SECONDS);
+      } else {
+        System.setProperty(ConnectionRules.SECONDS, before);
+      }
+    }
+  }
+
+  @Test
+  void theTimeIsSecondsOrAll() {
+    assertThat(ConnectionRules.time("20")).contains(Duration.ofSeconds(20));
+    assertThat(ConnectionRules.time("all")).isEmpty();
+    assertThatThrownBy(() -> ConnectionRules.time("-1"))
+        .hasMessageContainingAll("networkSeconds=-1", "or all");
   }
 
   /** The kit's class, run by {@link BrokenStoragesTest#run} alone. */

@@ -7,6 +7,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExclusionsTest {
   private static final String TEST = "rule_7_3_aFullDiskFailsCommitsCleanly";
@@ -16,6 +18,19 @@ class ExclusionsTest {
     Exclusions exclusions = read("# why\n\n" + TEST + " | no reserve | https://example.org/12\n");
     assertThat(exclusions.reason(TEST)).contains("no reserve (https://example.org/12)");
     assertThat(exclusions.reason("rule_2_5_aDeletedRecordIsAbsent")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rule_5_2_aCommitWhoseConnectionIsCutIsToldTruly",
+        "rule_5_3_aCommitThatArrivesLateChangesNothing",
+        "rule_7_3_aLostConnectionFailsCommitsCleanly",
+        "rule_9_1_aFeedGoesOnAfterACutConnection",
+        "rule_9_5_aFeedGoesOnAfterACutConnection"
+      })
+  void theTestsOfConnectionsKeepTheNamesThatBackendsExclude(String test) throws IOException {
+    assertThat(read(test + " | why | https://a").reason(test)).isPresent();
   }
 
   @Test

@@ -49,7 +49,7 @@ class FeedsAndLeasesTest {
   void aFeedMustSurviveItsConnection(String rule) {
     String test = "rule_" + rule + "_aFeedGoesOnAfterACutConnection";
     assertThat(BrokenStoragesTest.run(Cut.class, RemoteFeedProvider.class, test)).isEmpty();
-    mustFail(Cut.class, RemoteFeedProvider.MovesOnBeforeItArrives.class, test, "was cut");
+    mustFail(Cut.class, RemoteFeedProvider.MovesOnBeforeItArrives.class, test, "rule ");
   }
 
   @Execution(ExecutionMode.CONCURRENT)

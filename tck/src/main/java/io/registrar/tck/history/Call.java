@@ -44,6 +44,17 @@ sealed interface Call {
       long version)
       implements Call {}
 
+  /** A {@code readHead}, which shows no records. */
+  record HeadRead(int client, long invoked, long completed, long version, long headOp)
+      implements Call {}
+
+  /** A step of a feed; it shows what all steps so far have made of the follower's copy. */
+  record Step(int client, long invoked, long completed, Seen seen) implements Call {}
+
+  /** A confirm that returned, or said that its session is fenced. */
+  record Confirm(int client, long epoch, long invoked, long completed, boolean fenced)
+      implements Call {}
+
   /** A commit's outcome as reported to its caller. */
   enum Outcome {
     COMMITTED,

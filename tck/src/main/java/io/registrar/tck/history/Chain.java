@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The commits that took effect, in their order, as the final markers show: each names the version
@@ -19,7 +20,7 @@ final class Chain {
   Chain(History history) {
     Map<Integer, Call.Commit> known = new HashMap<>();
     history.commits().forEach(commit -> known.put(commit.op(), commit));
-    Map<Long, Integer> byBase = new HashMap<>();
+    TreeMap<Long, Integer> byBase = new TreeMap<>();
     Set<Integer> left = new HashSet<>();
     history
         .after()
@@ -39,7 +40,9 @@ final class Chain {
     for (Integer op = byBase.get(version); op != null; op = byBase.get(version)) {
       Call.Commit commit = known.get(op);
       left.remove(op);
-      version++;
+      Long next = byBase.higherKey(version);
+      long jump = next == null ? history.after().version() : next;
+      version = history.floored() ? Math.max(version + 1, jump) : version + 1;
       if (commit == null) {
         broken("version " + version + " is of batch " + op + ", which nobody committed");
         break;

@@ -1,10 +1,10 @@
 package io.registrar.tck.history;
 
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Rules H4, H8 and H9: what sessions may do to each other. */
 final class FenceCheck {
@@ -33,6 +33,7 @@ final class FenceCheck {
     for (Call.Commit commit : history.commits()) {
       mustNotBeginAfterALaterAcquire(commit);
     }
+    history.of(Call.Confirm.class).forEach(this::mustBeTheLatest);
     fencedByAnAcquire();
   }
 
@@ -76,19 +77,50 @@ final class FenceCheck {
   }
 
   private void fencedByAnAcquire() {
-    List<Call> attempts = new ArrayList<>(history.of(Call.AcquireFailed.class));
-    long failed = attempts.stream().mapToLong(Call::invoked).min().orElse(Call.NEVER);
-    TreeMap<Long, Long> earliest = new TreeMap<>(Comparator.reverseOrder());
+    TreeMap<Long, Long> successors = new TreeMap<>(); // by epoch, the first start of it or a later
     long first = Call.NEVER;
     for (Call.Acquired acquired : byEpoch.descendingMap().values()) {
       first = Math.min(first, acquired.invoked());
-      earliest.put(acquired.epoch(), first);
+      successors.put(acquired.epoch(), first);
     }
-    for (Call.Commit commit : history.commits()) {
-      Map.Entry<Long, Long> later = earliest.lowerEntry(commit.epoch());
-      long by = Math.min(failed, later == null ? Call.NEVER : later.getValue());
-      if (commit.outcome() == Call.Outcome.FENCED && by > commit.completed()) {
-        broken("H8", "fenced, and nobody had acquired: " + commit);
+    TreeMap<Long, Long> failures = new TreeMap<>(); // by end, the first start of it or a later
+    history
+        .of(Call.AcquireFailed.class)
+        .forEach(f -> failures.merge(f.completed(), f.invoked(), Math::min));
+    first = Call.NEVER;
+    for (Map.Entry<Long, Long> failure : failures.descendingMap().entrySet()) {
+      first = Math.min(first, failure.getValue());
+      failure.setValue(first);
+    }
+    Map<Call, Long> fenced = new LinkedHashMap<>();
+    history.commits().stream()
+        .filter(commit -> commit.outcome() == Call.Outcome.FENCED)
+        .forEach(commit -> fenced.put(commit, commit.epoch()));
+    history.of(Call.Confirm.class).stream()
+        .filter(Call.Confirm::fenced)
+        .forEach(confirm -> fenced.put(confirm, confirm.epoch()));
+    fenced.forEach(
+        (call, epoch) -> {
+          Call.Acquired own = byEpoch.get(epoch);
+          long since = own == null ? Long.MIN_VALUE : own.invoked();
+          long by =
+              Math.min(start(successors.higherEntry(epoch)), start(failures.ceilingEntry(since)));
+          if (by > call.completed()) {
+            broken("H8", "fenced, and nobody had acquired since its own acquire began: " + call);
+          }
+        });
+  }
+
+  private static long start(Map.@Nullable Entry<Long, Long> acquire) {
+    return acquire == null ? Call.NEVER : acquire.getValue();
+  }
+
+  private void mustBeTheLatest(Call.Confirm confirm) {
+    for (Call.Acquired later : byEpoch.tailMap(confirm.epoch(), false).values()) {
+      if (!confirm.fenced() && later.completed() < confirm.invoked()) {
+        broken(
+            "H9",
+            "began after the acquire of epoch " + later.epoch() + ", and returned: " + confirm);
       }
     }
   }

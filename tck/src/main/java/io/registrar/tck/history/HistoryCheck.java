@@ -1,5 +1,6 @@
 package io.registrar.tck.history;
 
+import io.registrar.record.Digest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +20,9 @@ import java.util.TreeMap;
  *   <li>H5 a commit that ended before another began comes before it
  *   <li>H6 reads and acquires see all that was acknowledged before, and nothing not yet begun
  *   <li>H7 the versions that a client sees never decrease
- *   <li>H8 only an acquire fences a session
+ *   <li>H8 only an acquire fences a session, and none that had failed before the session's began
  *   <li>H9 nothing of an earlier session follows a later session's fence; epochs grow
- *   <li>H10 every snapshot shows exactly its version's header and records
+ *   <li>H10 every snapshot and every step of a feed shows exactly its version's header and records
  *   <li>H11 every call ends in time
  * </ul>
  *
@@ -106,7 +107,7 @@ final class HistoryCheck {
       long atLeast = least == null ? first : least.getValue();
       long atMost = most == null ? first : most.getValue();
       long version = snap.seen.version();
-      if (version < atLeast) {
+      if (version < atLeast && !(snap.call instanceof Call.Step)) {
         broken("H6", "version " + atLeast + " had been acknowledged before: " + snap.call);
       } else if (version > atMost) {
         broken("H6", "no commit beyond version " + atMost + " had begun: " + snap.call);
@@ -158,8 +159,7 @@ final class HistoryCheck {
     State state = history.before().copy();
     compare(byVersion.remove(state.version()), state);
     for (Call.Commit commit : chain.inOrder()) {
-      state =
-          state.after(NumberedBatch.batch(commit.op(), commit.base()), chain.position(commit.op()));
+      state = state.after(history.batches().apply(commit), chain.position(commit.op()));
       compare(byVersion.remove(state.version()), state);
     }
     byVersion
@@ -175,7 +175,7 @@ final class HistoryCheck {
       return;
     }
     for (Snap snap : snaps) {
-      if (!snap.seen.records().equals(state.digest())) {
+      if (!(snap.call instanceof Call.HeadRead) && !snap.seen.records().equals(state.digest())) {
         broken("H10", "other records than those of its version: " + snap.call);
       } else if (snap.seen.headOp() != state.headOp()) {
         broken("H10", "another header than that of batch " + state.headOp() + ": " + snap.call);
@@ -196,6 +196,10 @@ final class HistoryCheck {
     List<Snap> snaps = new ArrayList<>();
     history.of(Call.Read.class).forEach(read -> snaps.add(new Snap(read, read.seen())));
     history.acquires().forEach(acquired -> snaps.add(new Snap(acquired, acquired.seen())));
+    history.of(Call.Step.class).forEach(step -> snaps.add(new Snap(step, step.seen())));
+    for (Call.HeadRead head : history.of(Call.HeadRead.class)) {
+      snaps.add(new Snap(head, new Call.Seen(head.version(), Digest.EMPTY, head.headOp())));
+    }
     return snaps;
   }
 

@@ -30,16 +30,22 @@ record State(
 
   /** Reads a snapshot to its end, and closes it. */
   static State of(Snapshot snapshot) throws StorageException {
+    return of(snapshot, snapshot::next);
+  }
+
+  /** The same, with another way to ask for each record. */
+  static State of(Snapshot snapshot, ObservedRegistry.Attempt<Optional<StoredRecord>> reader)
+      throws StorageException {
     try (snapshot) {
       Map<RecordKey, Digest> records = new HashMap<>();
       Digest sum = Digest.EMPTY;
       TreeMap<Integer, Long> markers = new TreeMap<>();
-      for (Optional<StoredRecord> next = snapshot.next();
-          next.isPresent();
-          next = snapshot.next()) {
+      for (Optional<StoredRecord> next = reader.make(); next.isPresent(); next = reader.make()) {
         StoredRecord record = next.get();
         Digest digest = DIGESTS.of(record.key(), record.value());
-        records.put(record.key(), digest);
+        if (records.put(record.key(), digest) != null) {
+          throw ObservedRegistry.broken("4.3", "a snapshot has " + record.key() + " twice");
+        }
         sum = sum.plus(digest);
         if (record.key().kind().equals(NumberedBatch.MARKER)) {
           markers.put(Integer.valueOf(record.key().id()), NumberedBatch.number(record.value()));

@@ -175,6 +175,46 @@ class HistoryCheckTest {
   }
 
   @Test
+  void aFailedAcquireFencesEarlierSessionsOnly() {
+    calls.add(new Call.AcquireFailed(2, ++clock, ++clock));
+    told(1, 1, 3, 2, Outcome.FENCED);
+    acquired(3, 3);
+    assertThat(check()).isEmpty();
+    told(3, 3, 4, 2, Outcome.FENCED);
+    assertThat(rules()).containsExactly("H8");
+  }
+
+  @Test
+  void aConfirmThatIsFencedByNobodyIsFound() {
+    calls.add(new Call.Confirm(1, 1, ++clock, ++clock, true));
+    assertThat(rules()).containsExactly("H8");
+  }
+
+  @Test
+  void aConfirmAfterALaterAcquireIsFound() {
+    acquired(2, 2);
+    calls.add(new Call.Confirm(1, 1, ++clock, ++clock, false));
+    assertThat(rules()).containsExactly("H9");
+  }
+
+  @Test
+  void aStepMayBeOldButNotOfTwoVersions() {
+    State old = State.empty().after(NumberedBatch.batch(1, 0), 1);
+    calls.add(new Call.Step(2, ++clock, ++clock, old.seen()));
+    assertThat(check()).isEmpty();
+    calls.add(new Call.Step(2, ++clock, ++clock, new Call.Seen(1, after.digest(), 1)));
+    assertThat(rules()).containsExactly("H10");
+  }
+
+  @Test
+  void aStaleHeadIsFound() {
+    calls.add(new Call.HeadRead(2, ++clock, ++clock, 2, 2));
+    assertThat(check()).isEmpty();
+    calls.add(new Call.HeadRead(2, ++clock, ++clock, 1, 1));
+    assertThat(rules()).containsExactly("H6");
+  }
+
+  @Test
   void oneEpochForTwoIsFound() {
     acquired(2, 1);
     assertThat(rules()).contains("H9");

@@ -6,9 +6,12 @@ import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSettings;
+import io.registrar.spi.UnavailableException;
 import io.registrar.testing.ForwardingStorage;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -33,7 +36,12 @@ public class RemoteFeedProvider extends RemotePlainStorageProvider {
     InetSocketAddress server =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
     PlainStore wire = new RemotePlainStore(server, "feed", this::follows);
-    Path directory = settings.workDirectory();
+    Path directory = settings.workDirectory().resolve(settings.registry().text());
+    try {
+      Files.createDirectories(directory);
+    } catch (IOException e) {
+      throw new UnavailableException("cannot create " + directory, e);
+    }
     ENGINES.putIfAbsent(
         directory, new FollowedPlainStorage().open(new SharedPlainFiles(directory)));
     class Remote extends ForwardingStorage implements MergedChanges {

@@ -1,0 +1,122 @@
+package io.registrar.tck.history;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.FencedException;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * [Internal] A session of an {@link ObservedRegistry}. It may be called after it has ended, and
+ * must then refuse as rules 3.3 and 5.3 say. Its calls take turns.
+ */
+public final class ObservedSession {
+  private final ObservedRegistry registry;
+  private final Storage storage;
+  private final StorageSession session;
+  private final Floor floor;
+  private long known;
+  private @Nullable StorageException end;
+
+  ObservedSession(
+      ObservedRegistry registry,
+      Storage storage,
+      StorageSession session,
+      long version,
+      Floor floor) {
+    this.registry = registry;
+    this.storage = storage;
+    this.session = session;
+    this.known = version;
+    this.floor = floor;
+  }
+
+  /** Commits a new batch; the answer is its version, if it was acknowledged. */
+  public synchronized Optional<Long> commit(BatchKind kind, Duration timeout) {
+    long base = known;
+    int op = registry.number(kind, base, storage.limits());
+    Batch batch = kind.batch(op, base, storage.limits());
+    long invoked = System.nanoTime();
+    Call.Outcome outcome = Call.Outcome.COMMITTED;
+    long version = 0;
+    try {
+      version = ObservedRegistry.timed("commit", timeout, () -> session.commit(batch, timeout));
+      mustNotHaveEnded("commit", "returned");
+      if (version <= floor.version()) {
+        throw ObservedRegistry.broken("2.3", "version " + version + " does not exceed " + floor);
+      }
+      known = version;
+    } catch (StorageException e) {
+      outcome = failed("commit", e);
+    }
+    registry.add(
+        new Call.Commit(
+            ObservedRegistry.client(),
+            session.epoch(),
+            op,
+            base,
+            invoked,
+            System.nanoTime(),
+            outcome,
+            version));
+    return outcome == Call.Outcome.COMMITTED ? Optional.of(version) : Optional.empty();
+  }
+
+  public synchronized void confirm(Duration timeout) {
+    long invoked = System.nanoTime();
+    boolean fenced = false;
+    try {
+      ObservedRegistry.timed(
+          "confirm",
+          timeout,
+          () -> {
+            session.confirm(timeout);
+            return this;
+          });
+      mustNotHaveEnded("confirm", "returned");
+    } catch (StorageException e) {
+      fenced = failed("confirm", e) == Call.Outcome.FENCED;
+      if (!fenced) {
+        return;
+      }
+    }
+    registry.add(
+        new Call.Confirm(
+            ObservedRegistry.client(), session.epoch(), invoked, System.nanoTime(), fenced));
+  }
+
+  /** Whether it has been told that it is over. */
+  public synchronized boolean hasEnded() {
+    return end != null;
+  }
+
+  private Call.Outcome failed(String call, StorageException e) {
+    boolean fenced = e instanceof FencedException;
+    if (e instanceof ClosedException
+        && (registry.isClosed(storage) || end instanceof CommitUnknownException)) {
+      return Call.Outcome.NO_EFFECT;
+    } else if (fenced && end instanceof FencedException) {
+      return Call.Outcome.FENCED;
+    }
+    mustNotHaveEnded(call, "threw " + e);
+    if (fenced || (e instanceof CommitUnknownException && call.equals("commit"))) {
+      end = e;
+      return fenced ? Call.Outcome.FENCED : Call.Outcome.UNKNOWN;
+    }
+    registry.mustBeAllowed(call, storage, e);
+    return Call.Outcome.NO_EFFECT;
+  }
+
+  private void mustNotHaveEnded(String call, String did) {
+    if (end != null) {
+      throw ObservedRegistry.broken(
+          end instanceof FencedException ? "3.3" : "5.3", call + " " + did + " after " + end);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.fault.Direction;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the exchanges of one call, and decides what becomes of the bytes of each. Background
+ * traffic counts too: it moves a fault to a neighbouring exchange, and changes no verdict.
+ * Thread-safe.
+ */
+final class Ambush {
+  /** So many bytes in one direction count as another exchange. */
+  static final int STREAM_BYTES = 64 << 10;
+
+  /** After such a pause, more bytes from the engine are taken as sent unasked. */
+  private static final long PAUSE_NANOS = 30_000_000;
+
+  /** What to do with some bytes. */
+  enum Order {
+    PASS,
+    STRIKE,
+    LOSE,
+    LAND_FIRST
+  }
+
+  /** The bytes that have gone one way on a connection since the last went the other. */
+  private record Run(Direction direction, long bytes, long at) {}
+
+  final Fate fate;
+
+  /** Completes when the call stands at its fault. */
+  final CompletableFuture<Boolean> struck = new CompletableFuture<>();
+
+  /** Lets the fate take its course. */
+  final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
+
+  /** Lets the held request go. */
+  final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+  /** Completes when the engine has answered the held request, or cannot. */
+  final CompletableFuture<Boolean> landed = new CompletableFuture<>();
+
+  private final Exchange exchange;
+  private final Map<Object, Run> runs = new HashMap<>();
+  private boolean armed;
+  private int count;
+  private int struckAt;
+  private @Nullable Object doomed;
+
+  Ambush(Exchange exchange, Fate fate) {
+    this.exchange = exchange;
+    this.fate = fate;
+  }
+
+  synchronized void arm() {
+    armed = true;
+  }
+
+  /** Strikes no more, and answers whether it has. */
+  synchronized boolean disarm() {
+    armed = false;
+    return struckAt > 0;
+  }
+
+  synchronized int count() {
+    return count;
+  }
+
+  /** Whether the call has got to the exchange; without one, whether it has made any. */
+  synchronized boolean isReached() {
+    return count >= Math.max(1, exchange.number());
+  }
+
+  synchronized Order meet(Object connection, Direction direction, int bytes) {
+    if (!armed) {
+      return Order.PASS;
+    }
+    boolean request = direction == Direction.TO_SERVER;
+    if (begins(connection, direction, bytes)) {
+      count++;
+      boolean second =
+          struckAt > 0 && fate.hasASecondPart() && count == struckAt + exchange.later();
+      if (second && fate.sequel == Fate.Sequel.LANDS) {
+        return Order.LAND_FIRST;
+      } else if (second || count == exchange.number()) {
+        doomed = connection;
+      }
+    }
+    if (!connection.equals(doomed) || (request && (struckAt > 0 || fate.strikes != direction))) {
+      return Order.PASS;
+    }
+    doomed = null;
+    if (struckAt > 0) {
+      return Order.LOSE;
+    }
+    struckAt = count;
+    return Order.STRIKE;
+  }
+
+  private boolean begins(Object connection, Direction direction, int bytes) {
+    long now = System.nanoTime();
+    Run run = runs.get(connection);
+    boolean turns = run == null || run.direction() != direction;
+    boolean begins =
+        run == null
+            || (turns
+                ? direction == Direction.TO_SERVER
+                : run.bytes() >= STREAM_BYTES || now - run.at() > PAUSE_NANOS);
+    long before = run == null || turns || begins ? 0 : run.bytes();
+    runs.put(connection, new Run(direction, before + bytes, now));
+    return begins;
+  }
+}

@@ -1,0 +1,164 @@
+package io.registrar.tck.network;
+
+import io.registrar.internal.Daemons;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** One connection through an {@link AmbushProxy}, with a thread for each direction. */
+final class AmbushedLink {
+  /** A request is taken as whole when its client has been quiet for this long. */
+  private static final int WHOLE_MILLIS = 25;
+
+  /** How long the answer to a held request is waited for; an engine may have none. */
+  private static final Duration ANSWER = Deadline.scaled(Duration.ofMillis(400));
+
+  private final AmbushProxy proxy;
+  private final Ambush ambush;
+  private final Socket client;
+  private final Socket server = new Socket();
+  private final AtomicInteger pumps = new AtomicInteger(2);
+  private volatile boolean abandoned;
+  private volatile boolean holds;
+
+  AmbushedLink(AmbushProxy proxy, Socket client) {
+    this.proxy = proxy;
+    this.ambush = proxy.ambush;
+    this.client = client;
+  }
+
+  /** Lets the held request go, and waits until the engine has dealt with it. */
+  static void land(Ambush ambush) {
+    ambush.released.complete(true);
+    ambush.landed.completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+  }
+
+  void start(InetSocketAddress engine) {
+    try {
+      server.connect(engine, 5_000);
+      server.setTcpNoDelay(true);
+      client.setTcpNoDelay(true);
+    } catch (IOException refused) {
+      cut();
+      return;
+    }
+    Daemons.start("proxy-requests", () -> pump(Direction.TO_SERVER, client, server));
+    Daemons.start("proxy-replies", () -> pump(Direction.TO_CLIENT, server, client));
+  }
+
+  void cut() {
+    close(client);
+    close(server);
+    proxy.forget(this);
+  }
+
+  private void pump(Direction direction, Socket from, Socket to) {
+    byte[] buffer = new byte[Ambush.STREAM_BYTES];
+    try {
+      for (int count = from.getInputStream().read(buffer);
+          count >= 0;
+          count = from.getInputStream().read(buffer)) {
+        noteAnswer(direction);
+        if (!abandoned && !carry(direction, Arrays.copyOf(buffer, count), to)) {
+          return;
+        }
+      }
+      proxy.awaitEndOfSilence();
+      to.shutdownOutput();
+    } catch (IOException gone) {
+      proxy.awaitEndOfSilence();
+      cut();
+    } finally {
+      noteAnswer(direction);
+      if (pumps.decrementAndGet() == 0) {
+        cut();
+      }
+    }
+  }
+
+  private void noteAnswer(Direction direction) {
+    if (direction == Direction.TO_CLIENT
+        && holds
+        && (ambush.released.isDone() || server.isClosed())) {
+      ambush.landed.complete(true);
+    }
+  }
+
+  /** Answers whether this direction goes on. */
+  private boolean carry(Direction direction, byte[] bytes, Socket to) throws IOException {
+    Ambush.Order order = ambush.meet(this, direction, bytes.length);
+    if (order == Ambush.Order.STRIKE) {
+      return strike(direction, bytes, to);
+    } else if (order == Ambush.Order.LOSE) {
+      cut();
+      return false;
+    } else if (order == Ambush.Order.LAND_FIRST) {
+      land(ambush);
+    }
+    proxy.awaitEndOfSilence();
+    to.getOutputStream().write(bytes);
+    return true;
+  }
+
+  private boolean strike(Direction direction, byte[] bytes, Socket to) throws IOException {
+    Fate fate = ambush.fate;
+    // What the engine sent unasked has no request that could be held.
+    holds =
+        direction == Direction.TO_SERVER && (fate.harm == Fate.Harm.LATE || fate.outlastsTheCall());
+    if (!holds) {
+      ambush.landed.complete(false);
+    }
+    proxy.spreadFrom(this);
+    ambush.struck.complete(true);
+    byte[] whole = holds ? withTheRest(bytes) : bytes;
+    ambush.resumed.join();
+    if (fate.harm == Fate.Harm.WAITS) {
+      proxy.awaitEndOfSilence();
+      if (holds) {
+        ambush.released.join();
+      }
+      to.getOutputStream().write(whole);
+      return true;
+    } else if (holds) {
+      abandoned = true;
+      close(client);
+      ambush.released.join();
+      server.getOutputStream().write(whole);
+      // Some engines drop what they have not begun when they see the end of its connection.
+      land(ambush);
+    } else if (fate.harm == Fate.Harm.TORN) {
+      to.getOutputStream().write(bytes, 0, bytes.length / 2);
+    }
+    cut();
+    return false;
+  }
+
+  private byte[] withTheRest(byte[] first) throws IOException {
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    request.write(first);
+    client.setSoTimeout(WHOLE_MILLIS);
+    try {
+      client.getInputStream().transferTo(request);
+    } catch (SocketTimeoutException whole) {
+      client.setSoTimeout(0);
+    }
+    return request.toByteArray();
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot close the proxy's " + socket, e);
+    }
+  }
+}

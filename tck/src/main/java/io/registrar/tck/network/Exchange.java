@@ -1,0 +1,36 @@
+package io.registrar.tck.network;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * The second list: where in a call a fault strikes. An exchange is what a client sends on one
+ * connection until the engine answers, with that answer; or what the engine sends unasked. A long
+ * stream counts as several.
+ *
+ * @param number counted from 1, over all connections, since the call began
+ * @param of how many the call made when nothing struck it
+ * @param later for a fate with a second part: at which of the following exchanges; else 0
+ */
+record Exchange(int number, int of, int later) {
+  /** Is never reached, so that the exchanges are only counted. */
+  static final Exchange NONE = new Exchange(0, 0, 0);
+
+  /** All numbers up to a count; of too many the first, the last two, and others by chance. */
+  static List<Integer> sample(int count, int most, Random random) {
+    List<Integer> all = new ArrayList<>(IntStream.rangeClosed(1, count).boxed().toList());
+    while (all.size() > most) {
+      all.remove(1 + random.nextInt(all.size() - 3));
+    }
+    return all;
+  }
+
+  @Override
+  public String toString() {
+    return number == 0
+        ? "none"
+        : number + " of " + of + (later == 0 ? "" : ", and number " + later + " after it");
+  }
+}

@@ -1,0 +1,43 @@
+package io.registrar.tck.network;
+
+import java.util.EnumSet;
+
+/**
+ * The fourth list: what else happens, either while the call stands at its fault or after it has
+ * ended. A held request lands after all of these. In an election, to acquire is to campaign.
+ */
+enum Meanwhile {
+  NOTHING("nothing"),
+  HOLDER_COMMITS("the session that was acquired before commits"),
+  RIVAL_ACQUIRES("another acquires"),
+  RIVAL_COMMITS("another session acquires, and commits the same version"),
+  MANY_COMMITS("another session acquires, and commits many times"),
+  CLOSED("the storage is closed"),
+  THEN_RIVAL_ACQUIRES("after the call, another acquires"),
+  THEN_RIVAL_COMMITS("after the call, another session acquires and commits"),
+  THEN_GOES_ON("after the call, its caller tries again");
+
+  private final String words;
+
+  Meanwhile(String words) {
+    this.words = words;
+  }
+
+  boolean followsTheCall() {
+    return compareTo(THEN_RIVAL_ACQUIRES) >= 0;
+  }
+
+  boolean commits() {
+    return EnumSet.of(HOLDER_COMMITS, RIVAL_COMMITS, MANY_COMMITS, THEN_RIVAL_COMMITS)
+        .contains(this);
+  }
+
+  boolean acquiresDuringTheCall() {
+    return EnumSet.range(RIVAL_ACQUIRES, MANY_COMMITS).contains(this);
+  }
+
+  @Override
+  public String toString() {
+    return words;
+  }
+}

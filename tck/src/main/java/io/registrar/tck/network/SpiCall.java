@@ -1,0 +1,65 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.history.BatchKind;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** [Internal] The first list: the calls that reach the engine, each in the states that matter. */
+public enum SpiCall {
+  FIRST_ACQUIRE("the first acquire of a registry"),
+  ACQUIRE("an acquire"),
+  ACQUIRE_PAGES("an acquire with a floor, and the pages of its snapshot"),
+  COMMIT("a small commit"),
+  COMMIT_AFTER_FLOOR("the first commit after an acquire with a floor"),
+  COMMIT_MANY_KEYS("a commit of many keys"),
+  COMMIT_LARGE_VALUES("a commit of large values"),
+  CONFIRM("a confirm"),
+  CONFIRM_FENCED("a confirm of a session that has been replaced"),
+  READ_PAGES("a read and its pages"),
+  READ_LARGE_VALUES("a read of large values"),
+  READ_HEAD("a readHead"),
+  FEED_LIVE("the steps of a feed beside commits"),
+  FEED_BEHIND("the steps of a new feed that is behind"),
+  FEED_LARGE("a feed's step of many keys"),
+  MERGED_LIVE("the steps of a merged feed beside commits"),
+  MERGED_BEHIND("the steps of a new merged feed that is behind"),
+  MERGED_LARGE("a merged feed's step of many keys"),
+  CAMPAIGN("a campaign"),
+  CAMPAIGN_IN_VAIN("a campaign while another leads"),
+  RENEWAL("the renewal of a lease"),
+  RESIGN("a resignation");
+
+  private final String words;
+
+  SpiCall(String words) {
+    this.words = words;
+  }
+
+  /** This call, the last, and those between them in the list. */
+  public Set<SpiCall> to(SpiCall last) {
+    return EnumSet.range(this, last);
+  }
+
+  boolean isOfAnElection() {
+    return CAMPAIGN.to(RESIGN).contains(this);
+  }
+
+  boolean isACommit() {
+    return COMMIT.to(COMMIT_LARGE_VALUES).contains(this);
+  }
+
+  /** The size of what it writes or reads. */
+  BatchKind size() {
+    return switch (this) {
+      case ACQUIRE_PAGES, COMMIT_MANY_KEYS, READ_PAGES, FEED_LARGE, MERGED_LARGE ->
+          BatchKind.MANY_KEYS;
+      case COMMIT_LARGE_VALUES, READ_LARGE_VALUES -> BatchKind.LARGE_VALUES;
+      default -> BatchKind.SMALL;
+    };
+  }
+
+  @Override
+  public String toString() {
+    return words;
+  }
+}

@@ -1,0 +1,31 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.fault.Deadline;
+import java.time.Duration;
+
+/** What the clients do in a {@link FaultTrial}; the network is the trial's business. */
+interface TrialScript {
+  /** The timeout of a call on a healthy connection. */
+  Duration PATIENT = Deadline.scaled(Duration.ofSeconds(20));
+
+  /** The timeout of a call that is expected to run out of time, or may. */
+  Duration BRIEF = Deadline.scaled(Duration.ofSeconds(1));
+
+  /** Brings the registry into the state that the call needs. */
+  void prepare() throws Exception;
+
+  /** The timeout that the call is given. */
+  Duration timeout();
+
+  /** Makes the call that is to be struck. */
+  void call() throws Exception;
+
+  /** Does what happens meanwhile; the call may be in flight. */
+  void interfere() throws Exception;
+
+  /** How long the call stands at its fault at most, while {@link #interfere} has not ended. */
+  Duration standstill();
+
+  /** Lets everybody go on, now that the network is whole, and fails if a rule was broken. */
+  void judge() throws Exception;
+}

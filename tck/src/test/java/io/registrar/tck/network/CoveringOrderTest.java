@@ -1,0 +1,56 @@
+package io.registrar.tck.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class CoveringOrderTest {
+  private final List<Combination> product = new ArrayList<>();
+
+  CoveringOrderTest() {
+    for (SpiCall call : SpiCall.COMMIT.to(SpiCall.CONFIRM)) {
+      for (int number = 1; number <= 3; number++) {
+        for (Fate fate : Fate.values()) {
+          for (Meanwhile meanwhile : Meanwhile.values()) {
+            product.add(new Combination(call, new Exchange(number, 3, 0), fate, meanwhile));
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void theOrderIsOfTheWholeProductAndFollowsTheSeed() {
+    List<Combination> order = CoveringOrder.of(product, new Random(1)).all();
+    assertThat(order)
+        .hasSameSizeAs(product)
+        .isEqualTo(CoveringOrder.of(product, new Random(1)).all());
+    assertThat(new HashSet<>(order)).isEqualTo(new HashSet<>(product));
+    assertThat(order).isNotEqualTo(CoveringOrder.of(product, new Random(2)).all());
+  }
+
+  @Test
+  void everyCallAndFateComesFirstAndThenEveryPair() {
+    CoveringOrder order = CoveringOrder.of(product, new Random(1));
+    List<Combination> least = order.all().subList(0, order.least());
+    assertThat(least).hasSizeLessThan(20).extracting(Combination::fate).contains(Fate.values());
+    assertThat(least).extracting(Combination::call).containsAll(SpiCall.COMMIT.to(SpiCall.CONFIRM));
+    int pairs = Fate.values().length * Meanwhile.values().length;
+    assertThat(
+            order.all().stream()
+                .limit(pairs + 35L)
+                .map(it -> List.of(it.fate(), it.meanwhile()))
+                .distinct())
+        .hasSize(pairs);
+  }
+
+  @Test
+  void aSampleOfExchangesKeepsBothEnds() {
+    assertThat(Exchange.sample(3, 8, new Random(1))).containsExactly(1, 2, 3);
+    assertThat(Exchange.sample(50, 8, new Random(1))).hasSize(8).contains(1, 49, 50);
+  }
+}
