@@ -71,7 +71,13 @@ class EmbedderClusterTest {
     return new EmbeddedMaster(
         EmbeddedMaster.log(
             work.resolve("m" + id), Map.of("log_replica_id", "" + id, "log_members", all)),
-        Map.of("credentials", work.resolve("credentials").toString(), "private_kinds", "secret"));
+        Map.of(
+            "credentials",
+            work.resolve("credentials").toString(),
+            "allow_repairs",
+            "true",
+            "private_kinds",
+            "secret"));
   }
 
   private EmbeddedMaster leader() {

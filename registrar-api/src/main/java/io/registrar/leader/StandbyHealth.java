@@ -3,6 +3,7 @@ package io.registrar.leader;
 import io.registrar.internal.Succession;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.witness.Unreadable;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
@@ -76,7 +77,7 @@ final class StandbyHealth {
 
   private String vote() {
     boolean needed = state.storage().flatMap(OpenStorage::members).isPresent();
-    return needed && !votes ? "it does not vote, or is behind" : "";
+    return needed && !votes ? ElectorView.NO_VOTE : "";
   }
 
   /** Asks the storage's members, which may block briefly. */

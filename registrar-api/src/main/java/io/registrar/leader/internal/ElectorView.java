@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  * What our own admin port and meters see of an elector, beyond its promised methods. Thread-safe.
  */
 public interface ElectorView {
+  /** The explanation of a standby that lacks nothing but its vote. */
+  String NO_VOTE = "it does not vote, or is behind";
+
   static ElectorView of(LeaderElector elector) {
     return ((Source) elector).view();
   }

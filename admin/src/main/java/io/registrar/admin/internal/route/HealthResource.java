@@ -10,7 +10,11 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderHealth;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
+import java.util.Optional;
 
 /** The probes: whether this master lives, whether it leads, and whether it is in order. */
 record HealthResource(Leader leader) implements Resource {
@@ -49,8 +53,15 @@ record HealthResource(Leader leader) implements Resource {
   /** The probe needs no login, so it gives no detail of the storage. */
   private void inOrder(Context ctx) {
     leader.standby().ifPresent(leader::currentCopy);
-    if (leader.elector().filter(it -> !it.health().isInOrder()).isPresent()) {
-      throw RequestException.plain(503, "this master is not in order; /status says why");
+    Optional<LeaderHealth> trouble =
+        leader.elector().map(LeaderElector::health).filter(now -> !now.isInOrder());
+    if (trouble.isPresent()) {
+      boolean voteOnly = trouble.get().explanation().equals(ElectorView.NO_VOTE);
+      throw RequestException.plain(
+          503,
+          voteOnly
+              ? "this master does not vote, or is behind"
+              : "this master is not in order; /status says why");
     } else if (leader.standby().isEmpty()) {
       ready(ctx);
     } else {
