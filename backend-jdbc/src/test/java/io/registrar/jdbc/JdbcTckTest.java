@@ -61,14 +61,17 @@ class JdbcTckTest extends StorageTck {
               String database = url.substring(url.lastIndexOf('/') + 1);
               return target.with("jdbc_url", PostgresServer.url(proxy, database));
             })
+        .withForgetting(target -> execute(target, "vacuum"))
         .withForeignFormat(
-            target -> {
-              String url = target.options().get("jdbc_url");
-              String database = url.substring(url.lastIndexOf('/') + 1);
-              try (Connection connection = PostgresServer.shared().connect(database);
-                  Statement statement = connection.createStatement()) {
-                statement.execute("create table registrar_record (name text, value text)");
-              }
-            });
+            target -> execute(target, "create table registrar_record (name text, value text)"));
+  }
+
+  private static void execute(StorageTarget target, String sql) throws SQLException {
+    String url = target.options().get("jdbc_url");
+    String database = url.substring(url.lastIndexOf('/') + 1);
+    try (Connection connection = PostgresServer.shared().connect(database);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 }

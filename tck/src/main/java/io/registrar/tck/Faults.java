@@ -12,22 +12,25 @@ import org.jspecify.annotations.Nullable;
  * reason. Immutable.
  */
 public final class Faults {
-  private static final Faults NONE = new Faults(null, 0, null, null);
+  private static final Faults NONE = new Faults(null, 0, null, null, null);
 
   private final @Nullable Place files;
   private final long diskBytes;
   private final @Nullable Disguise foreign;
   private final @Nullable Connection connection;
+  private final @Nullable Forgetting forgetting;
 
   private Faults(
       @Nullable Place files,
       long diskBytes,
       @Nullable Disguise foreign,
-      @Nullable Connection connection) {
+      @Nullable Connection connection,
+      @Nullable Forgetting forgetting) {
     this.files = files;
     this.diskBytes = diskBytes;
     this.foreign = foreign;
     this.connection = connection;
+    this.forgetting = forgetting;
   }
 
   /** No faults: the kit cannot access the engine. */
@@ -40,7 +43,7 @@ public final class Faults {
    * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
-    return new Faults(place, diskBytes, foreign, connection);
+    return new Faults(place, diskBytes, foreign, connection, forgetting);
   }
 
   /**
@@ -50,12 +53,12 @@ public final class Faults {
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
   public Faults withFullDisk(long bytes) {
-    return new Faults(files, bytes, foreign, connection);
+    return new Faults(files, bytes, foreign, connection, forgetting);
   }
 
   /** How to put something of another format in the registry's place (rule 7.2). */
   public Faults withForeignFormat(Disguise disguise) {
-    return new Faults(files, diskBytes, disguise, connection);
+    return new Faults(files, diskBytes, disguise, connection, forgetting);
   }
 
   /**
@@ -66,7 +69,19 @@ public final class Faults {
    * @param detour how a target is reached through the proxy
    */
   public Faults withConnection(InetSocketAddress engine, Detour detour) {
-    return new Faults(files, diskBytes, foreign, new Connection(engine, detour));
+    return new Faults(files, diskBytes, foreign, new Connection(engine, detour), forgetting);
+  }
+
+  /**
+   * The engine keeps old versions for a while, and snapshots or feeds read them: the kit may have
+   * it forget them at once, as a compaction does, while those are open (rules 4.3, 9.2, 9.4).
+   */
+  public Faults withForgetting(Forgetting how) {
+    return new Faults(files, diskBytes, foreign, connection, how);
+  }
+
+  Optional<Forgetting> forgetting() {
+    return Optional.ofNullable(forgetting);
   }
 
   Optional<Place> files() {
@@ -96,6 +111,16 @@ public final class Faults {
   @FunctionalInterface
   public interface Disguise {
     void lay(StorageTarget target) throws Exception;
+  }
+
+  /** Makes the engine discard its history. */
+  @FunctionalInterface
+  public interface Forgetting {
+    /**
+     * Returns when the engine has dropped what it can of this open registry's earlier versions. If
+     * that affects other registries too, the rules must not run in parallel.
+     */
+    void forget(StorageTarget target) throws Exception;
   }
 
   /** Routes a target's connections through a proxy. */

@@ -1,5 +1,6 @@
 package io.registrar.tck;
 
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.history.Histories;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,5 +56,18 @@ interface HistoryRules extends RuleGroup {
     }
     int checked = new Histories(targets, SteadyStorage::new, SEED).run(CALLS, LEAST_CALLS, LONGEST);
     underTest().found("history calls checked", String.format(Locale.ROOT, "%,d", checked));
+    requireAllChecked(checked, CALLS);
+  }
+
+  /** Histories that ran out of time have found nothing, which is less than was asked for. */
+  static void requireAllChecked(int checked, int wanted) {
+    if (checked < wanted) {
+      throw new MachineTooBusy(
+          String.format(
+              Locale.ROOT,
+              "only %,d of %,d calls were checked in time; repeat the test, with a greater time factor if the storage is slow",
+              checked,
+              wanted));
+    }
   }
 }

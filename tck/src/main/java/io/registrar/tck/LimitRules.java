@@ -7,6 +7,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
@@ -73,21 +74,23 @@ interface LimitRules extends RuleGroup {
       expects = "a batch of exactly limits().maxBatchBytes() is one commit",
       lookAt = "packet and transaction sizes of the engine, below the limit that is declared")
   default void rule_2_4_aBatchAtTheByteLimitIsOneCommit() throws Exception {
-    Storage storage = underTest().open();
-    takesOneCommit(storage, batchOf(storage.limits(), storage.limits().maxBatchBytes()));
+    takesOneCommit(underTest().open(), FullBatch.LARGEST_VALUES);
   }
 
   @Rule(
       value = "2.4",
-      expects = "a batch of exactly limits().maxBatchKeys() keys, where they fit, is one commit",
+      expects = "as many keys as the limits allow are one commit, as puts and as deletes",
       lookAt = "limits of the engine on operations in one transaction, parameters in one statement")
   default void rule_2_4_aBatchAtTheKeyLimitIsOneCommit() throws Exception {
-    Storage storage = underTest().open();
-    Limits limits = storage.limits();
-    if (!keysFit(limits, limits.maxBatchKeys())) {
-      throw new NotApplicable("a batch of this storage is at the byte limit before the key limit");
-    }
-    takesOneCommit(storage, Samples.puts(limits.maxBatchKeys(), ""));
+    takesOneCommit(underTest().open(), FullBatch.MOST_KEYS);
+  }
+
+  @Rule(
+      value = "2.4",
+      expects = "a batch that is full of the longest keys is one commit, as puts and as deletes",
+      lookAt = "keys that are escaped, or sent twice, in a request whose size the engine limits")
+  default void rule_2_4_aBatchOfTheLongestKeysIsOneCommit() throws Exception {
+    takesOneCommit(underTest().open(), FullBatch.LONGEST_KEYS);
   }
 
   @Rule(
@@ -101,19 +104,21 @@ interface LimitRules extends RuleGroup {
     RegistryContents state =
         RegistryContents.EMPTY.after(puts, RegistryUnderTest.commit(session, puts));
     RegistryUnderTest.read(storage).mustBe(state, "after 4,000 puts");
-    Batch.Builder builder = Batch.of(Samples.HEADER);
-    puts.puts().forEach(put -> builder.delete(put.key()));
-    Batch deletes = builder.build();
+    Batch deletes = FullBatch.undoing(puts);
     state = state.after(deletes, RegistryUnderTest.commit(session, deletes));
     RegistryUnderTest.read(storage).mustBe(state, "after 4,000 deletes");
   }
 
-  private static void takesOneCommit(Storage storage, Batch batch) throws Exception {
+  private static void takesOneCommit(Storage storage, FullBatch shape) throws Exception {
     StorageSession session = RegistryUnderTest.lead(storage);
-    RegistryContents before = RegistryUnderTest.read(storage);
-    long version = RegistryUnderTest.commit(session, batch);
-    Assertions.assertEquals(before.version() + 1, version, "the version of one commit");
-    RegistryUnderTest.read(storage).mustBe(before.after(batch, version), "after " + batch);
+    RegistryContents state = RegistryUnderTest.read(storage);
+    Batch puts = shape.within(storage.limits());
+    for (Batch batch : List.of(puts, FullBatch.undoing(puts))) {
+      long version = RegistryUnderTest.commit(session, batch);
+      Assertions.assertEquals(state.version() + 1, version, "the version of one commit");
+      state = state.after(batch, version);
+      RegistryUnderTest.read(storage).mustBe(state, "after " + batch);
+    }
   }
 
   private static LimitExceededException refusedWithoutEffect(

@@ -27,6 +27,7 @@ final class LongestFirst implements MethodOrderer {
           ConnectionRules.class,
           DurabilityRules.class,
           LifeCycleRules.class,
+          LargeStepRules.class,
           ReplayRules.class,
           SharedRules.class);
 

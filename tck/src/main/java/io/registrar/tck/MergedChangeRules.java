@@ -110,11 +110,7 @@ interface MergedChangeRules extends RuleGroup {
 
   /** The provider's own storage, since the kit's wrappers hide optional interfaces. */
   private Storage merging() throws StorageException {
-    Storage own = underTest().openUnwrapped();
-    if (!(own instanceof MergedChanges)) {
-      throw new NotApplicable("MergedChanges is not implemented");
-    }
-    return own;
+    return FeedKind.MERGED.required(underTest());
   }
 
   private static ChangeEvent next(ChangeFeed feed, Duration wait) throws StorageException {

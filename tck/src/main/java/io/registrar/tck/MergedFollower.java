@@ -2,7 +2,6 @@ package io.registrar.tck;
 
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
-import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.Deadline;
@@ -11,17 +10,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
 
-/** Collects the steps of a feed of merged changes, and compares them with what was committed. */
+/**
+ * Collects the steps of a feed, by default a merged one, and compares them with what was committed.
+ */
 final class MergedFollower implements AutoCloseable {
   final ChangeFeed feed;
   final List<ChangeEvent.Committed> steps = new ArrayList<>();
   private final long start;
+  private final FeedKind kind;
   private long at;
 
   MergedFollower(Storage own, long start) throws StorageException {
-    this.feed = ((MergedChanges) own).mergedChanges(start);
+    this(FeedKind.MERGED, FeedKind.MERGED.open(own, start), start);
+  }
+
+  MergedFollower(FeedKind kind, ChangeFeed feed, long start) {
+    this.kind = kind;
+    this.feed = feed;
     this.start = start;
     this.at = start;
+  }
+
+  static MergedFollower of(FeedKind kind, Storage own, long start) throws StorageException {
+    return new MergedFollower(kind, kind.open(own, start), start);
   }
 
   /** Follows up to a version; false if the feed answers {@code StartFromSnapshot} instead. */
@@ -45,7 +56,12 @@ final class MergedFollower implements AutoCloseable {
   /** Fails unless the feed arrives at the latest version, by correct steps. */
   void mustKeepUp(FeedReplay replay, String who) throws StorageException {
     Assertions.assertTrue(reaches(replay.version()), () -> who + " gave up at version " + at);
-    replay.mustMatch(start, steps, who, true);
+    mustBeRight(replay, who);
+  }
+
+  /** Fails unless each step so far is correct. */
+  void mustBeRight(FeedReplay replay, String who) {
+    replay.mustMatch(start, steps, who, kind == FeedKind.MERGED);
   }
 
   @Override

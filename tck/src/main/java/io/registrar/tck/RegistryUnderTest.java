@@ -10,6 +10,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.report.TckReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,9 +85,7 @@ final class RegistryUnderTest {
   }
 
   Faults.Connection offeredConnection() {
-    return faults
-        .connection()
-        .orElseThrow(() -> new NotApplicable("the backend offers no connection to cut"));
+    return faults.connection().orElseThrow(() -> new NotApplicable(TckReport.NO_CONNECTION));
   }
 
   long offeredDiskBytes() {
@@ -127,7 +126,11 @@ final class RegistryUnderTest {
 
   /** Opens the provider's own storage, with its optional interfaces and without retries. */
   Storage openUnwrapped() throws StorageException {
-    return keep(target().open());
+    return openUnwrapped(target());
+  }
+
+  Storage openUnwrapped(StorageTarget which) throws StorageException {
+    return keep(which.open());
   }
 
   private Storage keep(Storage storage) {

@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.tck.fault.FaultNotAvailable;
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.report.Verdict;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -74,6 +75,9 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
       record.add(rule, test, Verdict.KEPT, null, System.nanoTime() - began);
     } catch (NotApplicable | FaultNotAvailable e) {
       record.add(rule, test, Verdict.NOT_APPLICABLE, e, System.nanoTime() - began);
+      throw e;
+    } catch (MachineTooBusy e) {
+      record.add(rule, test, Verdict.NOT_RUN, e, System.nanoTime() - began);
       throw e;
     } catch (Throwable e) {
       Throwable why =

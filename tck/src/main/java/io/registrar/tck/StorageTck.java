@@ -58,6 +58,10 @@ public abstract class StorageTck
         ChangeRules,
         ReplayRules,
         MergedChangeRules,
+        LargeStepRules,
+        ForgettingRules,
+        IsolationRules,
+        SharedArrayRules,
         FailedWriteRules,
         HistoryRules {
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import io.registrar.tck.plain.ChosenStorageProvider;
+import io.registrar.tck.plain.ForgetfulPlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -95,7 +96,7 @@ class BrokenStoragesTest {
 
     @Override
     protected Faults faults() {
-      return PlainTckTest.plainFaults();
+      return PlainTckTest.plainFaults().withForgetting(ForgetfulPlainStorage::forget);
     }
   }
 

@@ -27,6 +27,10 @@ final class KillMatrix {
     add("1.2", BrokenBatches.KeepsValuesAsText.class, "values are converted to text");
     add("1.3", BrokenRecords.WritesBeforeItChecksLimits.class, "limits are checked after a write");
     add("1.3", BrokenOutcomes.BurnsAVersionOnARefusal.class, "a refused batch uses up a version");
+    add(
+        "1.4",
+        BrokenCorners.MergesIntoTheLastArrays.class,
+        "a merged step reuses the last one's arrays");
     add("1.4", BrokenRecords.KeepsTheCallersArray.class, "the caller's array is stored uncopied");
     add("1.4", BrokenRecords.HandsOutItsOwnArrays.class, "the stored array is handed out");
     add("1.4", BrokenShortcuts.SharesPastTheFence.class, "commitShared is not fenced");
@@ -46,6 +50,8 @@ final class KillMatrix {
         BrokenOutcomes.CallsTheSameBytesNoCommit.class,
         "an unchanged value gets no version");
     add("2.3", BrokenFences.KnowsStatesByAnInt.class, "a cache whose key is (int) version");
+    add("2.4", BrokenCorners.BearsOneLimitAtATime.class, "fails at both limits at once");
+    add("2.4", BrokenCorners.SendsEachKeyTwice.class, "deletes of long keys outgrow a request");
     add("2.4", BrokenBatches.TakesFewerKeysThanItSays.class, "1,000 keys at most, 4,000 declared");
     add("2.5", BrokenRecords.IgnoresDeletes.class, "deletes are ignored");
     add("2.5", BrokenBatches.FailsToDeleteTheAbsent.class, "deleting an absent key fails");
@@ -124,6 +130,11 @@ final class KillMatrix {
         "the record that crosses 16 MiB is lost");
     add("4.2", BrokenPages.PinsOnlyTheFirstPage.class, "pages after 5,000 records are live");
     add("4.2", BrokenOutcomes.ReadsUntilNobodyCommits.class, "read waits until nobody commits");
+    add("4.3", BrokenCorners.EndsAForgottenSnapshot.class, "a forgotten version ends the listing");
+    add(
+        "4.3",
+        BrokenCorners.ReadsOnAtTheLatestVersion.class,
+        "newer records replace forgotten ones");
     add("4.3", BrokenRecords.SnapshotsAreLive.class, "a snapshot shows later commits");
     add(
         "5.2",
@@ -152,6 +163,8 @@ final class KillMatrix {
     add("6.3", BrokenRestarts.NamesNoHolder.class, "the refusal does not name the holder");
     add("6.4", BrokenSessions.LeaksAThread.class, "a thread is left at each close");
     add("6.4", BrokenRestarts.LeaksAFile.class, "a file is left open at each close");
+    add("6.5", BrokenCorners.NamesOneLeaderForAll.class, "the leader is another registry's");
+    add("6.5", BrokenCorners.HasOneJournalForAll.class, "a feed tells another registry's changes");
     add("6.5", BrokenSessions.FoldsRegistryNames.class, "a.b and a_b are one registry");
     add("6.5", BrokenRestarts.FoldsTheCaseOfRegistries.class, "a and A are one registry");
     add("7.1", BrokenRestarts.CrashesOverDamage.class, "damage is an unchecked exception");
@@ -160,20 +173,24 @@ final class KillMatrix {
     add("7.3", BrokenSessions.SwallowsTheErrorsOfTheDisk.class, "disk errors are only logged");
     add("7.3", BrokenErrors.WritesTheFailedWithTheNext.class, "a failed batch is written later");
     add("7.3", BrokenErrors.TakesBackPutsAlone.class, "a failed commit's deletes stay");
+    add("9.1", BrokenCorners.TellsOnlyWhatFitsAMessage.class, "keys beyond 256 KiB are left out");
     add("9.1", BrokenChanges.SkipsAChange.class, "every seventh change is skipped");
     add("9.1", BrokenChanges.TellsAChangeTwice.class, "every seventh change is repeated");
     add("9.1", BrokenChanges.TellsTheLatestFirst.class, "the newest pending change comes first");
     add("9.1", BrokenChanges.TellsBeforeItIsDurable.class, "published before it is written");
     add("9.1", BrokenChanges.TellsWhatIsRefused.class, "published before the fence is checked");
+    add("9.2", BrokenCorners.TellsPastTheForgotten.class, "forgotten commits are skipped");
     add("9.2", BrokenChanges.LeavesAGap.class, "begins with the oldest change that is kept");
     add("9.2", BrokenChanges.ForgetsItAllUnsaid.class, "changes of earlier processes are skipped");
     add("9.2", BrokenChanges.WaitsForWhatIsBeyond.class, "waits for a version that is not there");
     add("9.2", BrokenChanges.GoesOnAfterTheSnapshot.class, "continues after StartFromSnapshot");
+    add("9.3", BrokenCorners.ReadsALargeStepInPages.class, "a large step mixes versions");
     add("9.3", BrokenMerges.MergesWithoutDeletes.class, "only the keys of puts are journalled");
     add("9.3", BrokenMerges.CancelsAPutByADelete.class, "a put and a later delete cancel out");
     add("9.3", BrokenMerges.ReadsValuesAfterTheHead.class, "values are newer than the version");
     add("9.3", BrokenMerges.MergesUnderTheFirstEpoch.class, "the epoch is read only once");
     add("9.3", BrokenMerges.GivesUpAtATakeover.class, "a new session empties the journal");
+    add("9.4", BrokenCorners.MergesPastTheForgotten.class, "forgotten versions are left out");
     add("9.4", BrokenMerges.MergesWhatIsLeft.class, "a journal that has wrapped is used");
     add("9.4", BrokenMerges.JournalsNoLargeCommit.class, "a large commit counts as empty");
     add("9.4", BrokenMerges.AwaitsAVersionBeyond.class, "waits for a version that is not there");

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.tck.plain.PlainStorageProvider;
+import io.registrar.tck.report.TckReport;
+import io.registrar.tck.report.Verdict;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -79,6 +83,15 @@ class RuleExtensionTest {
                     .hasMessageContaining("rule_2_5_deletingAnAbsentKeyIsNoError (not now)"));
   }
 
+  @Test
+  void aTestOnABusyMachineIsNeitherPassedNorInapplicable() throws Exception {
+    assertThat(run(RunsOutOfTimeOnce.class)).isEmpty();
+
+    TckReport report = TckReport.read(Path.of("target/tck-report/RunsOutOfTimeOnce/report.json"));
+    assertThat(report.verdict("2.5")).contains(Verdict.NOT_RUN);
+    assertThat(report.headline()).contains("too busy: only 3,562 of 10,000 calls");
+  }
+
   private static List<Throwable> run(Class<? extends StorageTck> kit) {
     return BrokenStoragesTest.run(kit, PlainStorageProvider.class, "2.5");
   }
@@ -125,6 +138,21 @@ class RuleExtensionTest {
     protected StorageTarget target(Path directory) {
       Assumptions.assumeTrue(false, "not today");
       return super.target(directory);
+    }
+  }
+
+  static class RunsOutOfTimeOnce extends BrokenStoragesTest.KitOfTheBroken {
+    private boolean busy;
+
+    @Override
+    protected StorageTarget target(Path directory) {
+      HistoryRules.requireAllChecked(busy ? 3_562 : 10_000, 10_000);
+      return super.target(directory);
+    }
+
+    @BeforeEach
+    void choose(TestInfo test) {
+      busy = test.getDisplayName().contains("aDeletedRecordIsAbsent");
     }
   }
 }

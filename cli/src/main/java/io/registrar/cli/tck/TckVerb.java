@@ -93,6 +93,14 @@ public final class TckVerb implements Callable<Integer> {
   private @Nullable Long diskBytes;
 
   @Option(
+      names = "--proxy_to",
+      paramLabel = "HOST:PORT",
+      description =
+          "The engine's address on this machine, as the storage's options spell it. Lets the kit"
+              + " put its proxy in between, and lose, delay and cut off requests and replies.")
+  private @Nullable String proxyTo;
+
+  @Option(
       names = "--history_calls",
       paramLabel = "N",
       description = "The number of calls in the random histories; at least 300. Default: 10000")
@@ -159,8 +167,21 @@ public final class TckVerb implements Callable<Integer> {
     if (diskBytes != null) {
       faults = faults.withFullDisk(diskBytes);
     }
+    if (proxyTo != null) {
+      EngineAddress engine = engineAt(proxyTo);
+      faults = faults.withConnection(engine.address(), engine);
+    }
     return new KitPlan(
         provider.getClass(), storage.options(), faults, only, new KitPlan.Registries());
+  }
+
+  private EngineAddress engineAt(String text) {
+    try {
+      return EngineAddress.in(storage.options(), text);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(
+          spec.commandLine(), "--proxy_to=" + text + " " + e.getMessage(), e);
+    }
   }
 
   /** The kit destroys these files, so they must be inside a directory that it created. */

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -270,12 +269,7 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   private char state() {
-    try {
-      String status = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-      return status.charAt(status.lastIndexOf(')') + 2);
-    } catch (IOException e) {
-      throw new FaultNotAvailable("the state of a process cannot be read from /proc here", e);
-    }
+    return ProcessState.of(process, Path.of("/proc"), Deadline.after(REAP_TIMEOUT));
   }
 
   private void keepError(String line) {

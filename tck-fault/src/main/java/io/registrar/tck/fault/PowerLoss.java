@@ -1,5 +1,6 @@
 package io.registrar.tck.fault;
 
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -150,7 +151,10 @@ public final class PowerLoss {
     }
     String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
-      if (!compiler.waitFor(1, TimeUnit.MINUTES) || compiler.exitValue() != 0) {
+      // A status above 128 is that of a signal, as when memory runs out.
+      if (!compiler.waitFor(1, TimeUnit.MINUTES) || compiler.exitValue() > 128) {
+        throw new MachineTooBusy("gcc did not finish; repeat the test");
+      } else if (compiler.exitValue() != 0) {
         throw new FaultNotAvailable(
             "simulating a power loss requires Linux; gcc output: " + output);
       }

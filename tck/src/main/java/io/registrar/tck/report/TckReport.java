@@ -35,6 +35,9 @@ public record TckReport(
     Map<String, String> profile,
     long millis) {
 
+  /** Why a test is not applicable that needs the kit's proxy in front of the engine. */
+  public static final String NO_CONNECTION = "the backend offers no connection to cut";
+
   public TckReport {
     results = List.copyOf(results);
   }
@@ -68,9 +71,39 @@ public record TckReport(
     if (broken > 0) {
       verdict = broken + " of " + results.size() + " tests show a broken rule: " + broken() + ".";
     } else if (notRun > 0) {
-      verdict = "Proves nothing: " + notRun + " of " + results.size() + " tests were not run.";
+      verdict =
+          "Proves nothing: "
+              + notRun
+              + " of "
+              + results.size()
+              + " tests were not run."
+              + unfinished();
     }
-    return durable + verdict + (excluded > 0 ? " " + excluded + " were excluded." : "");
+    return withoutProxy()
+        + durable
+        + verdict
+        + (excluded > 0 ? " " + excluded + " were excluded." : "");
+  }
+
+  /** Most mistakes of a shared storage show only when its connection fails. */
+  private String withoutProxy() {
+    long skipped =
+        results.stream()
+            .filter(result -> result.verdict() == Verdict.NOT_APPLICABLE)
+            .filter(result -> result.detail().endsWith(NO_CONNECTION))
+            .count();
+    return skipped > 0 && facts.getOrDefault("capabilities", "").contains("SHARED")
+        ? "Not tested: lost, late and cut-off requests and replies ("
+            + skipped
+            + " tests need the kit's proxy). "
+        : "";
+  }
+
+  private String unfinished() {
+    return results.stream()
+        .filter(result -> result.verdict() == Verdict.NOT_RUN && !result.detail().isEmpty())
+        .map(result -> " For " + result.test() + ", " + result.detail() + ".")
+        .collect(Collectors.joining());
   }
 
   private String broken() {

@@ -10,7 +10,7 @@ public enum Verdict {
   KEPT("kept"),
   /** By the backend's exclusions file. */
   EXCLUDED("excluded"),
-  /** The run was of some tests only, or ended before this one. */
+  /** The run was of some tests only, ended before this one, or the machine was too busy for it. */
   NOT_RUN("not run"),
   BROKEN("broken");
 

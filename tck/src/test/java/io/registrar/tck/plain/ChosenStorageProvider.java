@@ -35,6 +35,9 @@ public final class ChosenStorageProvider extends PlainStorageProvider {
         ReflectionSupport.tryToLoadClass(settings.get(CLASS))
             .getOrThrow(IllegalArgumentException::new);
     PlainStorage storage = (PlainStorage) ReflectionSupport.newInstance(chosen);
+    if (storage instanceof ForgetfulPlainStorage forgetful) {
+      forgetful.opensIn(settings.workDirectory());
+    }
     PlainStorageProvider files =
         storage instanceof SharedPlainStorage ? new SharedPlainStorageProvider() : this;
     return files.open(storage, settings);

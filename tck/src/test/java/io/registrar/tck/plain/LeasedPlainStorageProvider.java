@@ -22,7 +22,11 @@ public class LeasedPlainStorageProvider extends RemotePlainStorageProvider {
     InetSocketAddress server =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.get(PORT));
     Election election =
-        election(new RemotePlainStore(server, settings.workDirectory() + "/lease", this::follows));
+        election(
+            new RemotePlainStore(
+                server,
+                settings.workDirectory() + "/lease/" + settings.registry().text(),
+                this::follows));
     return new ForwardingStorage(super.open(settings, timeout)) {
       @Override
       public Set<Capability> capabilities() {

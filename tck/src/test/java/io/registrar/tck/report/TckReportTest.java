@@ -43,6 +43,25 @@ class TckReportTest {
     assertThat(report("DURABLE", KEPT, EXCLUDED).headline()).endsWith("1 were excluded.");
   }
 
+  @Test
+  void aSharedStorageWithoutAProxySaysSoFirst() {
+    RuleResult uncut =
+        new RuleResult("5.2", "rule_5_2_d", "", Verdict.NOT_APPLICABLE, TckReport.NO_CONNECTION, 0);
+
+    assertThat(report("DURABLE, SHARED", KEPT, uncut).headline()).startsWith("Not tested: lost");
+    assertThat(report("DURABLE, SHARED", KEPT, uncut).contractKept()).isTrue();
+    assertThat(report("DURABLE, SHARED", KEPT).headline()).startsWith("Keeps");
+    assertThat(report("DURABLE", KEPT, uncut).headline()).startsWith("Keeps");
+  }
+
+  @Test
+  void aTestThatCouldNotFinishIsNamed() {
+    RuleResult busy = new RuleResult("H", "rule_H_e", "", Verdict.NOT_RUN, "it was busy", 0);
+
+    assertThat(report("DURABLE", KEPT, busy).headline())
+        .isEqualTo("Proves nothing: 1 of 2 tests were not run. For rule_H_e, it was busy.");
+  }
+
   private static TckReport report(String capabilities, RuleResult... results) {
     return new TckReport(
         "mine",

@@ -1,0 +1,90 @@
+package io.registrar.tck;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.Header;
+import io.registrar.spi.Limits;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSession;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Rules 9.1 and 9.3 for steps as large as a batch may be, while commits go on. */
+interface LargeStepRules extends RuleGroup {
+  /** The most commits beside one step; the pauses between them double. */
+  int COMMITS_BESIDE = 12;
+
+  @Rule(
+      value = "9.1",
+      expects = "the largest batches are delivered whole, while their records are changed again",
+      lookAt = "message sizes of the feed; a step that begins anew whenever next runs out of time")
+  default void rule_9_1_theLargestCommitsAreToldBesideOthers() throws Exception {
+    followsFullBatches(FeedKind.EACH_COMMIT);
+  }
+
+  @Rule(
+      value = "9.3",
+      expects = "the largest steps are of one version, while their records are changed again",
+      lookAt = "pages of a step that are read at different versions, or anew after each timeout")
+  default void rule_9_3_theLargestStepsAreOfOneVersion() throws Exception {
+    followsFullBatches(FeedKind.MERGED);
+  }
+
+  private void followsFullBatches(FeedKind kind) throws Exception {
+    Limits declared = kind.required(underTest()).limits();
+    // A feed may give up on the largest commits (9.4), and still deliver smaller ones in pages.
+    for (Limits limits : Stream.of(Limits.LEAST, declared).distinct().toList()) {
+      for (FullBatch shape : FullBatch.values()) {
+        Path directory = underTest().directory(shape.name() + limits.equals(declared));
+        try (Storage own = underTest().targetIn(directory).open()) {
+          follows(kind, own, shape.within(limits), "a feed of " + shape);
+        }
+      }
+    }
+  }
+
+  private static void follows(FeedKind kind, Storage own, Batch full, String who) throws Exception {
+    StorageSession session = RegistryUnderTest.lead(new SteadyStorage(own));
+    FeedReplay replay = new FeedReplay();
+    replay.commit(session, full);
+    long large = replay.version();
+    CountDownLatch arrived = new CountDownLatch(1);
+    try (MergedFollower follower = MergedFollower.of(kind, own, 0);
+        Workers workers = new Workers()) {
+      Future<Boolean> following =
+          workers.start(
+              () -> {
+                try {
+                  return follower.reaches(large);
+                } finally {
+                  arrived.countDown();
+                }
+              });
+      int n = 0;
+      do {
+        replay.commit(session, changing(full, n));
+      } while (++n < COMMITS_BESIDE && !arrived.await(1L << n, TimeUnit.MILLISECONDS));
+      if (Workers.result(following)) {
+        follower.reaches(replay.version());
+      }
+      follower.mustBeRight(replay, who);
+    }
+    try (MergedFollower anew = MergedFollower.of(kind, own, replay.version())) {
+      replay.commit(session, Samples.put("afterwards", "small"));
+      anew.mustKeepUp(replay, "a new feed after " + full);
+    }
+  }
+
+  /** Changes records at both ends and in the middle, so that any two pages of a step disagree. */
+  private static Batch changing(Batch full, int n) {
+    Batch.Builder batch = Batch.of(Header.of(Samples.bytes(8, n)));
+    int last = full.puts().size() - 1;
+    IntStream.of(0, last / 2, last)
+        .distinct()
+        .forEach(at -> batch.put(full.puts().get(at).key(), Samples.bytes(16, n)));
+    return batch.build();
+  }
+}

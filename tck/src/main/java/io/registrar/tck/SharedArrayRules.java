@@ -1,0 +1,58 @@
+package io.registrar.tck;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageSession;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rule 1.4 over time: an array that was shared stays as it is, whatever is called later. */
+interface SharedArrayRules extends RuleGroup {
+  @Rule(
+      value = "1.4",
+      expects = "an array from a snapshot or a feed of either kind is unchanged by later calls",
+      lookAt = "buffers that nextShared() uses again; puts and deletes that recycle the old array")
+  default void rule_1_4_sharedArraysOutliveLaterCalls() throws Exception {
+    Storage own = underTest().openUnwrapped();
+    SharingView view = new SharingView();
+    Storage sharing = new SteadyStorage((Storage) view.of(Storage.class, own));
+    FeedReplay replay = new FeedReplay();
+    List<MergedFollower> followers = new ArrayList<>();
+    for (FeedKind kind : FeedKind.of(own)) {
+      ChangeFeed feed = (ChangeFeed) view.of(ChangeFeed.class, kind.open(own, 0));
+      followers.add(new MergedFollower(kind, feed, 0));
+    }
+    for (int round = 0; round < 8; round++) {
+      // The ordinary commit must spare shared arrays too.
+      StorageSession session = replay.settle(round % 2 == 0 ? sharing : new SteadyStorage(own));
+      replay.commit(session, sameSizes(round));
+      view.arraysMustBeUnchanged();
+      RegistryUnderTest.read(sharing);
+      for (MergedFollower follower : followers) {
+        follower.reaches(replay.version());
+      }
+      view.arraysMustBeUnchanged();
+    }
+    followers.forEach(MergedFollower::close);
+    own.close();
+    view.arraysMustBeUnchanged();
+    if (!view.sawSharing()) {
+      throw new NotApplicable("no interface of SharedArrays is implemented");
+    }
+    followers.forEach(follower -> follower.mustBeRight(replay, "a feed that shares its arrays"));
+  }
+
+  /** New values that fit the arrays of the old ones; each record is deleted now and then. */
+  private static Batch sameSizes(int round) {
+    Batch.Builder batch = Batch.of(Samples.HEADER);
+    for (int n = 0; n < 5; n++) {
+      if (n == round % 5) {
+        batch.delete(Samples.key("n" + n));
+      } else {
+        batch.put(Samples.key("n" + n), Samples.bytes(1 << 4 * n, 5L * round + n));
+      }
+    }
+    return batch.build();
+  }
+}
