@@ -10,7 +10,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Rules 9.1 and 9.3 for steps as large as a batch may be, while commits go on. */
 interface LargeStepRules extends RuleGroup {
@@ -35,22 +34,30 @@ interface LargeStepRules extends RuleGroup {
 
   private void followsFullBatches(FeedKind kind) throws Exception {
     Limits declared = kind.required(underTest()).limits();
-    // A feed may give up on the largest commits (9.4), and still deliver smaller ones in pages.
-    for (Limits limits : Stream.of(Limits.LEAST, declared).distinct().toList()) {
-      for (FullBatch shape : FullBatch.values()) {
-        Path directory = underTest().directory(shape.name() + limits.equals(declared));
-        try (Storage own = underTest().targetIn(directory).open()) {
-          follows(kind, own, shape.within(limits), "a feed of " + shape);
-        }
+    for (FullBatch shape : FullBatch.values()) {
+      // A feed may give up on large commits (9.4). One that does so at the least limits is spared
+      // the declared ones; one that does so only at those has still shown a large step.
+      if (delivers(kind, shape, Limits.LEAST) && !declared.equals(Limits.LEAST)) {
+        delivers(kind, shape, declared);
       }
     }
   }
 
-  private static void follows(FeedKind kind, Storage own, Batch full, String who) throws Exception {
+  private boolean delivers(FeedKind kind, FullBatch shape, Limits limits) throws Exception {
+    Path directory = underTest().directory(shape.name() + limits.equals(Limits.LEAST));
+    try (Storage own = underTest().targetIn(directory).open()) {
+      return follows(kind, own, shape.within(limits), "a feed of " + shape);
+    }
+  }
+
+  /** False if the feed has answered {@code StartFromSnapshot} instead of the large step. */
+  private static boolean follows(FeedKind kind, Storage own, Batch full, String who)
+      throws Exception {
     StorageSession session = RegistryUnderTest.lead(new SteadyStorage(own));
     FeedReplay replay = new FeedReplay();
     replay.commit(session, full);
     long large = replay.version();
+    boolean delivered;
     CountDownLatch arrived = new CountDownLatch(1);
     try (MergedFollower follower = MergedFollower.of(kind, own, 0);
         Workers workers = new Workers()) {
@@ -67,7 +74,8 @@ interface LargeStepRules extends RuleGroup {
       do {
         replay.commit(session, changing(full, n));
       } while (++n < COMMITS_BESIDE && !arrived.await(1L << n, TimeUnit.MILLISECONDS));
-      if (Workers.result(following)) {
+      delivered = Workers.result(following);
+      if (delivered) {
         follower.reaches(replay.version());
       }
       follower.mustBeRight(replay, who);
@@ -76,6 +84,7 @@ interface LargeStepRules extends RuleGroup {
       replay.commit(session, Samples.put("afterwards", "small"));
       anew.mustKeepUp(replay, "a new feed after " + full);
     }
+    return delivered;
   }
 
   /** Changes records at both ends and in the middle, so that any two pages of a step disagree. */
