@@ -211,9 +211,25 @@ class RepairTest {
     EmbeddedMaster failed = start(ON, NEW);
     await().until(() -> failed.elector.health().explanation().contains("job/j1"));
     String replaces = "&replaces=" + digest(stored(leader));
-    assertThat(put(failed, replaces, ANN).refused(503)).contains("leader's admin port");
+    await().atMost(LONG).until(() -> put(failed, replaces, ANN).status() == 307);
+    assertThat(ask(failed, "GET /status").json().path("leader").asText())
+        .isEqualTo(leader.admin.address().toString());
     assertThat(put(leader, replaces, ANN).changes()).isTrue();
     failed.awaitStatus("/health/in-order", 200);
+  }
+
+  @Test
+  void aStandbyWhoseCopyIsStuckFindsTheNextLeader() throws Exception {
+    EmbeddedMaster first = start(ON, OLD).awaitLeads();
+    EmbeddedMaster failed = start(ON, NEW).awaitStatus("/health/in-order", 200);
+    write(first, OLD, new Old("j1", null));
+    await().atMost(LONG).until(() -> failed.elector.health().explanation().contains("job/j1"));
+    EmbeddedMaster next = start(ON, OLD).awaitStatus("/health/in-order", 200);
+    first.close();
+    String address = next.awaitLeads().admin.address().toString();
+    await()
+        .atMost(LONG)
+        .until(() -> ask(failed, "GET /status").json().path("leader").asText().equals(address));
   }
 
   @Test
@@ -307,10 +323,14 @@ class RepairTest {
   private static Answer ask(
       EmbeddedMaster master, String route, RecordKey key, String more, byte... body)
       throws Exception {
-    String[] parts = route.split(" ", 2);
     String query = "?kind=" + key.kind() + "&id=" + URLEncoder.encode(key.id(), UTF_8) + more;
+    return ask(master, route + query, body);
+  }
+
+  private static Answer ask(EmbeddedMaster master, String route, byte... body) throws Exception {
+    String[] parts = route.split(" ", 2);
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(master.admin.address() + parts[1] + query))
+        HttpRequest.newBuilder(URI.create(master.admin.address() + parts[1]))
             .header("X-Registrar-Principal", "zoe")
             .timeout(LONG)
             .method(parts[0], BodyPublishers.ofByteArray(body))

@@ -43,7 +43,6 @@ record LeaderlessRepair(LeaderElector elector) {
         throw new NotLeadingException();
       }
     } catch (UnavailableException e) {
-      // The address of the leader's port is among the records, of which this master has no copy.
       throw new RequestException(
           503,
           "nothing was changed: another master may lead, but this one cannot tell where ("

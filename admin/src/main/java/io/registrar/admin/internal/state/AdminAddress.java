@@ -5,9 +5,10 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
-import io.registrar.leader.RegistryCopy;
 import io.registrar.record.RecordType;
+import io.registrar.record.Records;
 import io.registrar.spi.Candidate;
+import io.registrar.spi.RecordKey;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ record AdminAddress(String master, String address) {
   private static final String ID = "leading";
   private static final RecordType<AdminAddress> TYPE =
       RecordType.json("registrar-admin", AdminAddress.class, any -> ID);
+  static final RecordKey KEY = TYPE.key(ID);
 
   /**
    * Writes or removes it in the background, and retries until the term is over.
@@ -70,9 +72,10 @@ record AdminAddress(String master, String address) {
   }
 
   /** The address of this leader's admin port, if these records have it. */
-  static Optional<String> of(Candidate leader, Optional<RegistryCopy> copy) {
+  static Optional<String> of(Candidate leader, Records records) {
     try {
-      return copy.flatMap(it -> it.registry().get(TYPE, ID))
+      return records
+          .get(TYPE, ID)
           .filter(known -> leader.id().equals(known.master()))
           .map(AdminAddress::address);
     } catch (IllegalArgumentException damaged) {

@@ -113,9 +113,7 @@ public final class Leader implements AutoCloseable {
 
   private String addressOf(Candidate found, LeaderElector standby) throws UnavailableException {
     Optional<String> recorded =
-        OpenPorts.of(standby).isRecorded()
-            ? AdminAddress.of(found, currentCopy(standby))
-            : Optional.empty();
+        OpenPorts.of(standby).isRecorded() ? recordedAddress(found, standby) : Optional.empty();
     if (recorded.isEmpty() && ownPort) {
       throw new UnavailableException(
           "the leader at '"
@@ -123,6 +121,13 @@ public final class Leader implements AutoCloseable {
               + "' has not started an admin port, or has closed it");
     }
     return recorded.orElse(found.address());
+  }
+
+  private Optional<String> recordedAddress(Candidate found, LeaderElector standby) {
+    ElectorView view = ElectorView.of(standby);
+    return currentCopy(standby)
+        .flatMap(copy -> AdminAddress.of(found, copy.registry().records()))
+        .or(() -> view.copy().unreadable().flatMap(stuck -> StoredAddress.of(view).find(found)));
   }
 
   /** The copy, refreshed if that takes under a second: status and probes must not hang. */
