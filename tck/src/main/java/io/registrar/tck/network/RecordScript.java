@@ -1,7 +1,9 @@
 package io.registrar.tck.network;
 
+import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
+import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.history.BatchKind;
@@ -29,6 +31,7 @@ final class RecordScript implements TrialScript {
   private volatile @Nullable ObservedSession holder;
   private volatile @Nullable ObservedSession own;
   private volatile @Nullable ObservedFeed feed;
+  private volatile @Nullable ObservedFeed bystander;
   private volatile long committed;
 
   /**
@@ -64,11 +67,22 @@ final class RecordScript implements TrialScript {
       session.commit(BatchKind.SMALL, PATIENT);
       if (call == SpiCall.CONFIRM_FENCED) {
         holder = lead(near, Floor.NONE);
+      } else if (call.isACommit() && combination.meanwhile() != Meanwhile.MANY_COMMITS) {
+        prepareBystander();
       }
     } else {
       // Leaves behind what a backend may cache, and makes it stale.
       registry.read(far, PATIENT);
       commitNear(BatchKind.SMALL);
+    }
+  }
+
+  /** What a struck commit leaves for feeds may be wrong, although its records are right. */
+  private void prepareBystander() {
+    if (near.capabilities().contains(Capability.CHANGES)) {
+      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, PATIENT);
+    } else if (near instanceof MergedChanges) {
+      bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.MERGED, near, PATIENT);
     }
   }
 
@@ -178,6 +192,10 @@ final class RecordScript implements TrialScript {
     }
     holder = lead(near, Floor.NONE);
     commitNear(BatchKind.SMALL);
+    ObservedFeed unharmed = bystander;
+    if (unharmed != null) {
+      unharmed.mustReach(committed, call.size(), PATIENT);
+    }
     if (!registry.isClosed(far)) {
       ObservedFeed follower = feed;
       if (follower != null) {
