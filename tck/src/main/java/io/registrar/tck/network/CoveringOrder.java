@@ -1,8 +1,11 @@
 package io.registrar.tck.network;
 
+import io.registrar.tck.history.BatchKind;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -10,15 +13,18 @@ import java.util.function.Function;
 
 /**
  * Orders combinations so that a run which is cut short has seen the most: first every item of each
- * list, then pairs, then triples, then the rest. A mistake seldom depends on all four.
+ * list, then the races, then pairs, then triples, then the rest.
  *
  * @param all every combination, in that order
  * @param least how many of the first cover every call and every fate
  */
 record CoveringOrder(List<Combination> all, int least) {
+  private static final Function<Combination, List<Object>> RACES = CoveringOrder::race;
+
   private static final List<Function<Combination, List<Object>>> ROUNDS =
       List.of(
           it -> List.of(it.call(), it.fate()),
+          RACES,
           it ->
               List.of(
                   List.of(it.fate(), it.meanwhile()), List.of(it.call(), it.exchange().number())),
@@ -32,12 +38,14 @@ record CoveringOrder(List<Combination> all, int least) {
   static CoveringOrder of(List<Combination> combinations, Random random) {
     List<Combination> shuffled = new ArrayList<>(combinations);
     Collections.shuffle(shuffled, random);
-    Set<Combination> ordered = new java.util.LinkedHashSet<>();
+    List<Combination> shortestFirst = new ArrayList<>(shuffled);
+    shortestFirst.sort(Comparator.comparingInt(it -> it.exchange().of()));
+    Set<Combination> ordered = new LinkedHashSet<>();
     int least = 0;
     for (Function<Combination, List<Object>> round : ROUNDS) {
       Set<Object> covered = new HashSet<>();
       ordered.forEach(taken -> covered.addAll(round.apply(taken)));
-      for (Combination next : shuffled) {
+      for (Combination next : round == RACES ? shortestFirst : shuffled) {
         if (covered.addAll(round.apply(next))) {
           ordered.add(next);
         }
@@ -45,5 +53,25 @@ record CoveringOrder(List<Combination> all, int least) {
       least = least == 0 ? ordered.size() : least;
     }
     return new CoveringOrder(List.copyOf(ordered), least);
+  }
+
+  /**
+   * Taking a rival's write for one's own shows only at one exchange, with one kind of fate and with
+   * that rival, which pairs seldom bring together. Small calls are cheap enough to try them all.
+   */
+  private static List<Object> race(Combination it) {
+    Fate fate = it.fate();
+    Meanwhile rival =
+        it.call().isOfAnElection() ? Meanwhile.RIVAL_ACQUIRES : Meanwhile.RIVAL_COMMITS;
+    // A rival ends the session, and so hides what the call does when it carries on.
+    boolean alone =
+        it.meanwhile() == Meanwhile.NOTHING && !fate.cutsOff() && !it.call().isOfAnElection();
+    boolean wanted = alone || it.meanwhile() == rival;
+    if (!wanted || it.call().size() != BatchKind.SMALL || fate.hasASecondPart()) {
+      return List.of();
+    }
+    Object kind =
+        fate.cutsOff() ? fate.sequel : List.of(fate.strikes, fate.harm == Fate.Harm.WAITS);
+    return List.of(List.of(it.call(), it.exchange().number(), kind, alone));
   }
 }

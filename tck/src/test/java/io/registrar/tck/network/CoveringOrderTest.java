@@ -2,6 +2,7 @@ package io.registrar.tck.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.tck.history.BatchKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +10,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class CoveringOrderTest {
+  /**
+   * Three small calls, of three exchanges each, and six kinds of fate with a rival, four without.
+   */
+  private static final int RACES = 3 * 3 * (6 + 4);
+
   private final List<Combination> product = new ArrayList<>();
 
   CoveringOrderTest() {
@@ -42,10 +48,24 @@ class CoveringOrderTest {
     int pairs = Fate.values().length * Meanwhile.values().length;
     assertThat(
             order.all().stream()
-                .limit(pairs + 35L)
+                .limit(pairs + 35L + RACES)
                 .map(it -> List.of(it.fate(), it.meanwhile()))
                 .distinct())
         .hasSize(pairs);
+  }
+
+  @Test
+  void everyExchangeOfASmallCallMeetsARivalBeforeThePairs() {
+    CoveringOrder order = CoveringOrder.of(product, new Random(1));
+    assertThat(
+            order.all().stream()
+                .limit(order.least() + RACES)
+                .filter(it -> it.meanwhile() == Meanwhile.RIVAL_COMMITS)
+                .filter(it -> it.call().size() == BatchKind.SMALL)
+                .filter(it -> it.fate().sequel == Fate.Sequel.OUTAGE)
+                .map(it -> List.of(it.call(), it.exchange()))
+                .distinct())
+        .hasSize(3 * 3);
   }
 
   @Test
