@@ -105,7 +105,7 @@ class SuccessionTest {
       Deadline.after(CALL).await("it refuses", () -> ((Succession) one).wouldRefuse(2));
       assertThatThrownBy(() -> one.nameSuccessor("2"))
           .isInstanceOf(UnavailableException.class)
-          .hasMessageContaining("'2' would refuse to lead");
+          .hasMessageContaining("'2' is not in order");
       assertThatThrownBy(() -> one.nameSuccessor("9")).hasMessageContaining("no other master");
       refuses.set(false);
       Deadline.after(CALL).await("it is willing", () -> !((Succession) one).wouldRefuse(2));
