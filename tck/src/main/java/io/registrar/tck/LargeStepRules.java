@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Rules 9.1 and 9.3 for steps as large as a batch may be, while commits go on. */
@@ -37,16 +38,19 @@ interface LargeStepRules extends RuleGroup {
     for (FullBatch shape : FullBatch.values()) {
       // A feed may give up on large commits (9.4). One that does so at the least limits is spared
       // the declared ones; one that does so only at those has still shown a large step.
-      if (delivers(kind, shape, Limits.LEAST) && !declared.equals(Limits.LEAST)) {
-        delivers(kind, shape, declared);
+      if (delivers(kind, shape, "least", own -> Limits.LEAST) && !declared.equals(Limits.LEAST)) {
+        // Limits may depend on the location, as ZooKeeper's do on the length of its path.
+        delivers(kind, shape, "declared", Storage::limits);
       }
     }
   }
 
-  private boolean delivers(FeedKind kind, FullBatch shape, Limits limits) throws Exception {
-    Path directory = underTest().directory(shape.name() + limits.equals(Limits.LEAST));
+  private boolean delivers(
+      FeedKind kind, FullBatch shape, String name, Function<Storage, Limits> limits)
+      throws Exception {
+    Path directory = underTest().directory(shape.name() + "-" + name);
     try (Storage own = underTest().targetIn(directory).open()) {
-      return follows(kind, own, shape.within(limits), "a feed of " + shape);
+      return follows(kind, own, shape.within(limits.apply(own)), "a feed of " + shape);
     }
   }
 
