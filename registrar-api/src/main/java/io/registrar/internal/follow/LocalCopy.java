@@ -170,13 +170,13 @@ public final class LocalCopy {
 
   /** Why a standby with this copy is not in order; empty if it is. Does not block. */
   public String trouble() {
+    // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
+    boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
     refresh(Duration.ZERO);
     String outage = watch.map(HeadWatch::outage).orElse("");
     if (!outage.isEmpty()) {
       return outage;
     }
-    // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
-    boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
     if (last().isEmpty()) {
       return "it has no copy of the records yet";
     }
