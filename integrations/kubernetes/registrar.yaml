@@ -28,6 +28,8 @@ metadata:
   name: registrar
 spec:
   maxUnavailable: 1
+  # Otherwise no pod could be evicted while none is ready, and no node drained.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {app: registrar}
 ---
@@ -96,7 +98,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: MEMBER
               valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}
-            - {name: REGISTRAR_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
+            # Below 2 GiB or two processors, Java would choose the serial collector, whose pauses can cost the lead.
+            - {name: REGISTRAR_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60 -XX:+AlwaysActAsServerClassMachine"}
           ports:
             - {name: https, containerPort: 5050}
             - {name: log, containerPort: 5051}

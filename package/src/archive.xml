@@ -97,6 +97,7 @@
       <includes>
         <include>Dockerfile</include>
         <include>registrar.yaml</include>
+        <include>restore.yaml</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -3,6 +3,8 @@ package io.registrar.kubernetes;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Service;
@@ -19,6 +21,8 @@ record KubernetesManifest(List<Object> objects) {
   private static final Map<String, Class<?>> MODELS =
       Map.of(
           "v1 Service", V1Service.class,
+          "v1 PersistentVolumeClaim", V1PersistentVolumeClaim.class,
+          "batch/v1 Job", V1Job.class,
           "policy/v1 PodDisruptionBudget", V1PodDisruptionBudget.class,
           "apps/v1 StatefulSet", V1StatefulSet.class);
 

@@ -3,8 +3,11 @@ package io.registrar.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
-import io.kubernetes.client.openapi.models.V1PodSecurityContext;
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the model says of the manifest, and what the rehearsal takes for granted. */
+/** What Kubernetes' published model says of the manifests, without a cluster. */
 class KubernetesManifestTest {
   private final String text = Files.readString(Path.of("registrar.yaml"));
   private final KubernetesManifest manifest = KubernetesManifest.parse(text);
@@ -48,13 +51,25 @@ class KubernetesManifestTest {
   }
 
   @Test
-  void theImageHasThePodsUserAndTheRehearsalsLayout() throws IOException {
-    V1PodSecurityContext user = manifest.pod().getSecurityContext();
-    assertThat(Files.readAllLines(Path.of("Dockerfile")))
-        .contains(
-            "COPY . /opt/registrar",
-            "ENV PATH=/opt/registrar/bin:$PATH",
-            "USER " + user.getRunAsUser() + ":" + user.getRunAsGroup());
-    assertThat(manifest.container().getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
+  void theRestoreFillsTheVolumeOfMemberOneAsItsMasterExpects() throws IOException {
+    KubernetesManifest restore =
+        KubernetesManifest.parse(Files.readString(Path.of("restore.yaml")));
+    V1PersistentVolumeClaim claim = restore.all(V1PersistentVolumeClaim.class).get(0);
+    V1PersistentVolumeClaim template = manifest.set().getVolumeClaimTemplates().get(0);
+    assertThat(claim.getMetadata().getName())
+        .isEqualTo(template.getMetadata().getName() + "-registrar-1");
+    assertThat(claim.getMetadata().getLabels())
+        .isEqualTo(manifest.set().getSelector().getMatchLabels());
+    assertThat(claim.getSpec()).isEqualTo(template.getSpec());
+
+    V1PodSpec pod = restore.all(V1Job.class).get(0).getSpec().getTemplate().getSpec();
+    assertThat(pod.getSecurityContext()).isEqualTo(manifest.pod().getSecurityContext());
+    V1Container container = pod.getContainers().get(0);
+    assertThat(container.getImage()).isEqualTo(manifest.container().getImage());
+    assertThat(manifest.container().getVolumeMounts()).containsAll(container.getVolumeMounts());
+    assertThat(container.getArgs())
+        .filteredOn(argument -> argument.startsWith("--work_dir="))
+        .singleElement()
+        .isIn(manifest.container().getArgs());
   }
 }
