@@ -50,7 +50,7 @@
       <artifactId>backend-jdbc</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- Spark brings the same leveldbjni, whose natives cannot be relocated, and the same Curator and ZooKeeper. -->
+    <!-- Spark brings the same leveldbjni, whose natives cannot be relocated, and a Curator and ZooKeeper. -->
     <dependency>
       <groupId>io.registrar</groupId>
       <artifactId>backend-leveldb</artifactId>
@@ -82,6 +82,16 @@
     </dependency>
     <dependency>
       <groupId>io.registrar</groupId>
+      <artifactId>spark-home-3.5_2.12</artifactId>
+      <scope>test</scope>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.registrar</groupId>
       <artifactId>tck-fault</artifactId>
       <scope>test</scope>
     </dependency>
@@ -90,6 +100,11 @@
       <artifactId>backend-jdbc</artifactId>
       <scope>test</scope>
       <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>
@@ -209,6 +224,12 @@
                 <relocation><pattern>kotlin.</pattern><shadedPattern>${shaded}.kotlin.</shadedPattern></relocation>
                 <relocation><pattern>org.HdrHistogram.</pattern><shadedPattern>${shaded}.org.HdrHistogram.</shadedPattern></relocation>
                 <relocation><pattern>org.eclipse.jetty.</pattern><shadedPattern>${shaded}.org.eclipse.jetty.</shadedPattern></relocation>
+                <relocation>
+                  <pattern>org.iq80.leveldb.</pattern>
+                  <shadedPattern>${shaded}.org.iq80.leveldb.</shadedPattern>
+                  <!-- The top package holds interfaces, which come with Spark's leveldbjni and are not in this jar. -->
+                  <excludes><exclude>org.iq80.leveldb.?*</exclude></excludes>
+                </relocation>
                 <relocation><pattern>org.jdbi.</pattern><shadedPattern>${shaded}.org.jdbi.</shadedPattern></relocation>
                 <relocation><pattern>org.objectweb.asm.</pattern><shadedPattern>${shaded}.org.objectweb.asm.</shadedPattern></relocation>
                 <relocation><pattern>org.pcollections.</pattern><shadedPattern>${shaded}.org.pcollections.</shadedPattern></relocation>
@@ -246,4 +267,32 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.registrar</groupId>
+          <artifactId>spark-home-3.5_2.13</artifactId>
+          <scope>test</scope>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.registrar</groupId>
+          <artifactId>spark-home-4.0_2.13</artifactId>
+          <scope>test</scope>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <exclusions>
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -10,15 +10,22 @@
   <packaging>pom</packaging>
   <name>Registrar: Spark's jars, for tests</name>
 
+  <!-- This is the newest Spark. Each module names an older one. -->
+  <modules>
+    <module>3.5_2.12</module>
+  </modules>
+
   <properties>
+    <spark.version>4.3.0</spark.version>
+    <scala.version>2.13</scala.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>org.apache.spark</groupId>
-      <artifactId>spark-core_2.13</artifactId>
-      <version>4.3.0</version>
+      <artifactId>spark-core_${scala.version}</artifactId>
+      <version>${spark.version}</version>
     </dependency>
   </dependencies>
 
@@ -39,4 +46,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>3.5_2.13</module>
+        <module>4.0_2.13</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -25,6 +25,8 @@ public final class RegistrarRecoveryModeFactory extends StandaloneRecoveryModeFa
       election = new SparkElection(SparkSettings.read(conf), RegistrarRecoveryModeFactory::exit);
     } catch (IOException | IllegalArgumentException e) {
       throw exit("check spark.registrar.* in Spark's configuration: " + e);
+    } catch (RuntimeException | Error e) {
+      throw cannotStart(e);
     }
   }
 
@@ -37,8 +39,18 @@ public final class RegistrarRecoveryModeFactory extends StandaloneRecoveryModeFa
   public LeaderElectionAgent createLeaderElectionAgent(LeaderElectable master) {
     // Spark does not stop its agent on SIGTERM, nor when it exits after a revocation.
     Runtime.getRuntime().addShutdownHook(new Thread(election::stop, "registrar-shutdown"));
-    election.start(master);
+    try {
+      election.start(master);
+    } catch (RuntimeException | Error e) {
+      throw cannotStart(e);
+    }
     return election;
+  }
+
+  private static IllegalStateException cannotStart(Throwable cause) {
+    LoggerFactory.getLogger(RegistrarRecoveryModeFactory.class).error("cannot start", cause);
+    return exit(
+        "it cannot join the election; see the versions of Spark in docs/spark.md: " + cause);
   }
 
   /** Spark would only log an exception, and leave a master running that can never lead. */

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.spark.deploy.master.LeaderElectable;
 import org.apache.spark.deploy.master.LeaderElectionAgent;
+import org.apache.spark.rpc.RpcEndpoint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,11 +80,20 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
     Thread.sleep(settings.pause().toMillis());
     term = Optional.of(registrar);
     master.join().electedLeader();
+    if (master.join() instanceof RpcEndpoint spark) { // unless another factory has wrapped it
+      RecoveryWatch.of(spark).awaitAlive(settings.recoverWithin());
+    }
   }
 
+  /** A revocation makes Spark exit with status 0, which must not hide a failure. */
   @Override
   public void stopLeading(LeaderEnd why) {
-    term.ifPresent(announced -> stepDown(why.explanation()));
+    if (why.next() == LeaderEnd.Next.REPAIR || why.reason() == LeaderEnd.Reason.FAULT) {
+      // Not on this thread: the lead is given up, and the shutdown ends, only once it has returned.
+      finish(() -> elector.join().ended().thenRun(() -> exit.accept(why.explanation())));
+    } else {
+      term.ifPresent(announced -> stepDown(why.explanation()));
+    }
   }
 
   @Override

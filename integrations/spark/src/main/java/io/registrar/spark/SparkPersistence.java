@@ -3,8 +3,10 @@ package io.registrar.spark;
 import io.registrar.BusyException;
 import io.registrar.Operation;
 import io.registrar.Outcome;
+import io.registrar.OutcomeUnknownException;
 import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.RegistrarEndedException;
 import io.registrar.RegistrarException;
 import io.registrar.UnreachableException;
 import io.registrar.record.RecordType;
@@ -21,14 +23,13 @@ import org.apache.spark.serializer.Serializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.collection.immutable.Seq;
-import scala.jdk.javaapi.CollectionConverters;
 import scala.reflect.ClassTag;
 
 /**
  * Keeps Spark's applications, drivers and workers. Spark only logs what is thrown here and goes on
  * leading, so a master whose memory may differ from the registry steps down.
  */
-final class SparkPersistence extends PersistenceEngine {
+final class SparkPersistence extends PersistenceEngine implements ReadingOnScala212 {
   /** Stays serialized, because only Spark's thread can bind the RPC references in it. */
   record Stored(String name, String base64) {}
 
@@ -72,6 +73,9 @@ final class SparkPersistence extends PersistenceEngine {
     Outcome<String> outcome;
     try {
       outcome = retrying(registrar, change);
+    } catch (RegistrarEndedException | OutcomeUnknownException e) {
+      // The elector ends the term by itself, and knows whether damage was the cause.
+      throw new IllegalStateException(what + " failed: " + e.getMessage(), e);
     } catch (RegistrarException | InterruptedException | RuntimeException e) {
       election.stepDown(what + " failed: " + e.getMessage());
       if (e instanceof InterruptedException) {
@@ -105,8 +109,7 @@ final class SparkPersistence extends PersistenceEngine {
   public <T> Seq<T> read(String prefix, ClassTag<T> tag) {
     List<T> values = new ArrayList<>();
     for (Stored stored : election.registrar().registry().withPrefix(TYPE, prefix).toList()) {
-      byte[] bytes = Base64.getDecoder().decode(stored.base64());
-      try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
+      try (ObjectInputStream in = open(stored)) {
         in.setObjectInputFilter(election.settings.filter());
         values.add(tag.unapply(in.readObject()).get());
       } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
@@ -114,6 +117,20 @@ final class SparkPersistence extends PersistenceEngine {
         LOG.error("{} is skipped: unreadable, or barred by the filter", stored.name(), e);
       }
     }
-    return CollectionConverters.asScala(values).toList();
+    return asScala(values);
+  }
+
+  private static ObjectInputStream open(Stored stored) throws IOException {
+    byte[] bytes = Base64.getDecoder().decode(stored.base64());
+    return new ObjectInputStream(new ByteArrayInputStream(bytes));
+  }
+
+  /** Built by hand, because Scala 2.12 and 2.13 have their converters in different places. */
+  private static <T> Seq<T> asScala(List<T> values) {
+    scala.collection.immutable.List<T> list = scala.collection.immutable.List$.MODULE$.empty();
+    for (int i = values.size() - 1; i >= 0; i--) {
+      list = list.$colon$colon(values.get(i));
+    }
+    return list;
   }
 }

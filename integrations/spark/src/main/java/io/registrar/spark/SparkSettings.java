@@ -22,7 +22,8 @@ record SparkSettings(
     Map<String, String> admin,
     ObjectInputFilter filter,
     Duration pause,
-    Duration retryFor) {
+    Duration retryFor,
+    Duration recoverWithin) {
   static final String FILTER = "spark.deploy.recoverySerializationFilter";
   static final String DEFAULT_FILTER = "java.**;scala.**;org.apache.spark.**;!*";
   private static final String PREFIX = "spark.registrar.";
@@ -40,6 +41,7 @@ record SparkSettings(
     Path work = Path.of(own.getOrDefault("work_dir", ""));
     RegistryName name = new RegistryName(own.getOrDefault("name", RegistryName.DEFAULT.text()));
     Map<String, String> options = under(conf, PREFIX + "options.");
+    BorrowedLibraries.require(storage, options, SparkSettings.class.getClassLoader());
     StorageSource source = StorageSource.named(storage, name, work, options);
     boolean shared = options.containsKey("log_members") || options.containsKey("log_listen");
     require(
@@ -63,7 +65,17 @@ record SparkSettings(
     Function<StorageSource, ElectorBuilder> elector =
         from -> LeaderElector.on(storage, work, from).name(name.text());
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
-    return new SparkSettings(source, elector, admin, filter, Duration.ofSeconds(2), retryFor);
+    return new SparkSettings(
+        source, elector, admin, filter, Duration.ofSeconds(2), retryFor, recoverWithin(conf));
+  }
+
+  /** Spark 4 waits for the first setting if it is given; Spark 3.5 always for the second. */
+  private static Duration recoverWithin(SparkConf conf) {
+    long waits =
+        Math.max(
+            conf.getTimeAsSeconds("spark.deploy.recoveryTimeout", "0"),
+            conf.getTimeAsSeconds("spark.worker.timeout", "60"));
+    return Duration.ofSeconds(waits + 10); // its timer may fire late
   }
 
   private static Map<String, String> under(SparkConf conf, String prefix) {

@@ -2,6 +2,8 @@ package io.registrar.spark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Scanner;
@@ -12,6 +14,7 @@ import org.apache.spark.deploy.master.LeaderElectionAgent;
 import org.apache.spark.deploy.master.PersistenceEngine;
 import org.apache.spark.deploy.master.StandaloneRecoveryModeFactory;
 import org.apache.spark.deploy.master.ZooKeeperRecoveryModeFactory;
+import org.apache.spark.rpc.RpcEndpoint;
 import org.apache.spark.serializer.Serializer;
 
 /** Our recovery mode or Spark's on ZooKeeper, in a master that also writes when its input says. */
@@ -39,19 +42,14 @@ public final class ProbedRecovery extends StandaloneRecoveryModeFactory {
 
   @Override
   public LeaderElectionAgent createLeaderElectionAgent(LeaderElectable master) {
-    LeaderElectionAgent agent =
-        real.createLeaderElectionAgent(
-            new LeaderElectable() {
-              @Override
-              public void electedLeader() {
-                master.electedLeader();
-              }
-
-              @Override
-              public void revokedLeadership() {
-                mayExit.thenRun(master::revokedLeadership);
-              }
-            });
+    InvocationHandler holding =
+        (proxy, method, arguments) ->
+            method.getName().equals("revokedLeadership")
+                ? mayExit.thenRun(master::revokedLeadership)
+                : method.invoke(master, arguments);
+    Class<?>[] types = {LeaderElectable.class, RpcEndpoint.class};
+    Object held = Proxy.newProxyInstance(getClass().getClassLoader(), types, holding);
+    LeaderElectionAgent agent = real.createLeaderElectionAgent((LeaderElectable) held);
     new Thread(this::obey).start();
     return agent;
   }

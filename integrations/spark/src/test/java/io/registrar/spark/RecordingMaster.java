@@ -51,18 +51,26 @@ final class RecordingMaster implements LeaderElectable, AutoCloseable {
             Map.of(),
             ObjectInputFilter.Config.createFilter(SparkSettings.DEFAULT_FILTER),
             pause,
-            retryFor));
+            retryFor,
+            Duration.ZERO),
+        pause);
   }
 
+  /** Has no workers to pause for. */
   RecordingMaster(SparkSettings given) {
+    this(given, Duration.ZERO);
+  }
+
+  private RecordingMaster(SparkSettings given, Duration pause) {
     SparkSettings settings =
         new SparkSettings(
             () -> disturbed(given.storage()),
             given.elector(),
             given.admin(),
             given.filter(),
-            given.pause(),
-            given.retryFor());
+            pause,
+            given.retryFor(),
+            given.recoverWithin());
     election = new SparkElection(settings, why -> told.add("exit: " + why));
     engine = new SparkPersistence(election, new JavaSerializer(new SparkConf(false)));
     election.start(this);

@@ -14,23 +14,34 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.apache.spark.launcher.JavaModuleOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Spark's own processes, whose leading master is killed or stopped while applications compute. */
 @Tag("packaged")
 class SparkFailoverTest {
   /**
    * @param blows how many of each signal
-   * @param supervised whether a second application runs, in cluster mode
+   * @param thorough whether there are two workers and a second application, in cluster mode, writes
+   *     are timed, and the JVMs verify their classes
    */
-  private record Series(String name, int blows, int workers, boolean supervised) {
+  private record Series(String name, SparkBuild build, int blows, boolean thorough) {
     static Series full(String name, int blows) {
-      return new Series(name, Integer.getInteger("spark.blows." + name, blows), 2, true);
+      int given = Integer.getInteger("spark.blows." + name, blows);
+      return new Series(name, SparkBuild.NEWEST, given, true);
+    }
+
+    int workers() {
+      return thorough ? 2 : 1;
     }
   }
+
+  private static final String ADMIN = "spark.registrar.admin.port 0\n";
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
@@ -39,15 +50,23 @@ class SparkFailoverTest {
   private final Map<String, List<Long>> millis = new TreeMap<>();
   private final List<String> deposedWrites = new ArrayList<>();
 
-  @Test
-  void applicationOutlivesAKilledAndAStoppedLeader() throws Exception {
-    runFenced(new Series("short", 1, 1, false), log());
+  @ParameterizedTest
+  @EnumSource(names = {"NEWEST", "V3_5_SCALA_2_12"})
+  void applicationOutlivesAKilledAndAStoppedLeader(SparkBuild build) throws Exception {
+    runFenced(new Series("short", build, 1, false), log(""));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NEWEST", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("full")
+  void seriesOnOlderSpark(SparkBuild build) throws Exception {
+    runFenced(new Series("older", build, 1, true), log(ADMIN));
   }
 
   @Test
   @Tag("full")
   void seriesOnTheLog() throws Exception {
-    runFenced(Series.full("log", 10), log());
+    runFenced(Series.full("log", 10), log(ADMIN));
   }
 
   @Test
@@ -58,7 +77,7 @@ class SparkFailoverTest {
         option("jdbc_url", server.url(server.createDatabase()))
             + option("jdbc_user", PostgresServer.USER)
             + option("jdbc_password_file", server.passwordFile());
-    runFenced(Series.full("jdbc", 3), place -> storage("jdbc", place) + settings);
+    runFenced(Series.full("jdbc", 3), place -> storage("jdbc", place) + ADMIN + settings);
   }
 
   /** For comparison. Its servers end a session after 10 seconds; Spark asks for 60. */
@@ -70,20 +89,21 @@ class SparkFailoverTest {
     }
   }
 
-  private IntFunction<String> log() {
+  private IntFunction<String> log(String more) {
     List<Integer> ports = SparkMasters.freePorts(3);
     String members =
         String.join(
             ",", Stream.of(0, 1, 2).map(it -> (it + 1) + "@127.0.0.1:" + ports.get(it)).toList());
     return place ->
         storage("replicated_log", place)
+            + more
             + option("log_members", members)
             + option("log_election_timeout", "3secs")
             + option("log_replica_id", place + 1);
   }
 
   private static String storage(String name, int place) {
-    return "spark.registrar.admin.port 0\nspark.registrar.storage "
+    return "spark.registrar.storage "
         + name
         + ("\nspark.registrar.work_dir registry" + place + "\n");
   }
@@ -98,17 +118,20 @@ class SparkFailoverTest {
   }
 
   private void run(Series series, IntFunction<String> settings) throws Exception {
-    try (SparkHome home = new SparkHome(directory)) {
+    String[] flags = series.thorough() ? new String[0] : new String[] {SparkHome.UNVERIFIED};
+    try (SparkHome home = new SparkHome(directory, series.build(), flags)) {
       SparkMasters masters = new SparkMasters(home, settings);
       SparkProcess first = masters.settle();
-      first.send("time");
-      String persist = first.await("probe time: ");
+      if (series.thorough()) {
+        first.send("time");
+        System.out.println(series + ": persist " + first.await("probe time: "));
+      }
       for (int i = 0; i < series.workers(); i++) {
         Object[] arguments = {"-c", 3, "-m", "2g", "--webui-port", 0, masters.url()};
         home.start("worker", "worker.Worker", arguments);
       }
       SparkProcess application = submit(home, masters, "client", series.workers());
-      if (series.supervised()) {
+      if (series.thorough()) {
         Deadline.after(SparkProcess.PATIENCE).await("a job ends", () -> jobs(jobFiles.get(0)) > 0);
         submit(home, masters, "cluster", 1);
       }
@@ -118,7 +141,7 @@ class SparkFailoverTest {
         failOver(masters, "STOP");
       }
       finish(series, application);
-      System.out.println(series + ": persist " + persist + "; restarts " + masters.restarts());
+      System.out.println(series + ": restarts " + masters.restarts());
       System.out.println("  jobs " + jobFiles.stream().map(SparkFailoverTest::jobs).toList());
       millis.forEach((what, all) -> System.out.println("  " + what + ", ms " + all));
       deposedWrites.forEach(outcome -> System.out.println("  deposed write " + outcome));
@@ -142,8 +165,12 @@ class SparkFailoverTest {
                 "spark.testing.reservedMemory 0",
                 "spark.driver.memory 256m",
                 "spark.executor.memory 256m",
-                "spark.driver.extraJavaOptions " + SparkHome.SMALL,
-                "spark.executor.extraJavaOptions " + SparkHome.SMALL));
+                // A worker of Spark 3.5 does not open the JDK's modules for a driver.
+                "spark.driver.extraJavaOptions "
+                    + SparkHome.SMALL
+                    + " "
+                    + JavaModuleOptions.defaultModuleOptions(),
+                "spark.executor.extraJavaOptions " + SparkHome.SMALL + " " + SparkHome.UNVERIFIED));
     Object[] arguments = {
       "--supervise",
       "--properties-file",
@@ -163,6 +190,9 @@ class SparkFailoverTest {
     old.await("probe holds");
     long begun = System.nanoTime();
     old.signal(signal);
+    if (signal.equals("KILL")) {
+      old.awaitExit();
+    }
     SparkProcess next = masters.awaitSuccessor(old);
     note(signal + " until elected", begun);
     next.await("Recovery complete");
@@ -184,7 +214,7 @@ class SparkFailoverTest {
     }
     assertThat(launched)
         .as("executors and drivers, of which none was started again")
-        .hasSize(series.workers() + (series.supervised() ? 2 : 0));
+        .hasSize(series.workers() + (series.thorough() ? 2 : 0));
     Files.createFile(directory.resolve("finish"));
     assertThat(application.awaitExit()).isZero();
     for (Path file : jobFiles) {

@@ -2,7 +2,6 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +17,26 @@ final class SparkHome implements AutoCloseable {
   static final Path JAR = Path.of(System.getProperty("registrar.spark.jar"));
   static final String SMALL = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData";
 
+  /** Starts Spark faster. */
+  static final String UNVERIFIED = "-Xverify:none";
+
   private final Path home;
+  private final SparkBuild build;
+  private final List<String> flags;
   private final List<SparkProcess> started = new ArrayList<>();
 
-  SparkHome(Path home) throws IOException {
+  /**
+   * @param flags for the JVMs that {@link #start} starts
+   */
+  SparkHome(Path home, SparkBuild build, String... flags) throws IOException {
     this.home = home;
+    this.build = build;
+    this.flags = List.of(flags);
     Path jars = Files.createDirectories(home.resolve("jars"));
     Files.createFile(home.resolve("RELEASE"));
-    String all = Files.readString(Path.of("home/target/jars.txt")) + File.pathSeparator + JAR;
-    for (String jar : all.split(File.pathSeparator)) {
-      Files.createSymbolicLink(jars.resolve(Path.of(jar).getFileName()), Path.of(jar));
+    install(JAR);
+    for (Path jar : build.jars()) {
+      install(jar);
     }
     String[] pack = {"cf", testJar().toString(), "-C", "target/test-classes", "io"};
     assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, pack))
@@ -42,9 +51,15 @@ final class SparkHome implements AutoCloseable {
         appender.console.layout.pattern = %d{HH:mm:ss.SSS} %p %c{1}: %m%n
         logger.quiet.name = org.apache.spark
         logger.quiet.level = warn
+        logger.jetty.name = org.sparkproject
+        logger.jetty.level = warn
         logger.deploy.name = org.apache.spark.deploy
         logger.deploy.level = info
         """);
+  }
+
+  void install(Path jar) throws IOException {
+    Files.createSymbolicLink(home.resolve("jars").resolve(jar.getFileName()), jar);
   }
 
   Path testJar() {
@@ -64,6 +79,7 @@ final class SparkHome implements AutoCloseable {
     String java = System.getProperty("java.home");
     List<String> command = new ArrayList<>(List.of(java + "/bin/java", "-Xmx256m"));
     command.addAll(List.of(SMALL.split(" ")));
+    command.addAll(flags);
     command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
     command.add("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")));
     command.addAll(List.of("-cp", "conf:jars/*", "org.apache.spark.deploy." + main));
@@ -79,7 +95,7 @@ final class SparkHome implements AutoCloseable {
                 "SPARK_HOME",
                 home.toString(),
                 "SPARK_SCALA_VERSION",
-                "2.13",
+                build.scala,
                 "SPARK_LOCAL_DIRS",
                 home.resolve("tmp").toString(),
                 "SPARK_LOCAL_IP",

@@ -1,11 +1,14 @@
 package io.registrar.spark;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.jdbc.MySqlServer;
 import io.registrar.zookeeper.Quorum;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,12 +18,18 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.apache.spark.SparkConf;
+import org.apache.spark.deploy.master.DriverInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.mariadb.jdbc.Driver;
 
 /** The jar's contents, and one master configured as the manual says. */
 @Tag("packaged")
@@ -32,6 +41,11 @@ class SparkJarTest {
       spark.registrar.work_dir registry
       """;
 
+  private static final Map<String, String> UNRELOCATED =
+      Map.of(
+          "io/registrar/.*", "ours, with the relocated libraries in spark/internal",
+          "META-INF/(?!.*[.]class$).*", "licences, and service files, which are checked below");
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
@@ -39,8 +53,9 @@ class SparkJarTest {
   void jarShadowsNothingOfSparkOrItsApplications() throws IOException {
     try (ZipFile jar = new ZipFile(SparkHome.JAR.toFile())) {
       List<String> names = jar.stream().map(ZipEntry::getName).toList();
-      assertThat(names.stream().filter(it -> !it.matches("META-INF/.*|.*/")))
-          .allMatch(it -> it.matches("(io/registrar|org/iq80/leveldb/(impl|table|util))/.*"));
+      assertThat(names.stream().filter(it -> !it.endsWith("/")))
+          .as("relocate a library in pom.xml, or list it here with the reason: %s", UNRELOCATED)
+          .allMatch(name -> UNRELOCATED.keySet().stream().anyMatch(name::matches));
       assertThat(names.stream().filter(it -> it.matches("META-INF/services/.+")))
           .allMatch(it -> it.startsWith("META-INF/services/io.registrar."));
       assertThat(names)
@@ -49,9 +64,43 @@ class SparkJarTest {
     }
   }
 
+  /** With the old name, it would quietly leave the port to name files by the default locale. */
+  @Test
+  void loaderOfLevelDbsPortKnowsTheRelocatedName() throws IOException {
+    try (ZipFile jar = new ZipFile(SparkHome.JAR.toFile())) {
+      assertThat(jar.getInputStream(jar.getEntry("io/registrar/leveldb/PortLoader.class")))
+          .asString(ISO_8859_1)
+          .contains("spark.internal.org.iq80.leveldb.", "spark/internal/org/iq80/leveldb/impl/");
+    }
+  }
+
+  /** Spark throws on a driver without a description, after it has read all records. */
+  @Test
+  void masterWhoseRecoveryFailsInSparksCodeExits() throws IOException {
+    SparkConf conf =
+        new SparkConf(false)
+            .set("spark.registrar.storage", "leveldb")
+            .set("spark.registrar.work_dir", directory.resolve("registry").toString());
+    try (RecordingMaster earlier = new RecordingMaster(SparkSettings.read(conf))) {
+      earlier.await("elected").engine.addDriver(new DriverInfo(0, "driver-1", null, null));
+    }
+    try (SparkHome home = new SparkHome(directory, SparkBuild.NEWEST, SparkHome.UNVERIFIED)) {
+      String settings =
+          """
+          spark.registrar.storage leveldb
+          spark.registrar.options.leveldb_engine java
+          spark.deploy.recoveryTimeout 1
+          """;
+      SparkProcess master = home.master("master", 0, MODE + settings);
+      assertThat(master.awaitExit()).isEqualTo(1);
+      assertThat(master.await("the master stops: "))
+          .contains("Spark's recovery has failed", "COMPLETING_RECOVERY");
+    }
+  }
+
   @Test
   void misspeltSettingEndsTheMaster() throws IOException {
-    try (SparkHome home = new SparkHome(directory)) {
+    try (SparkHome home = new SparkHome(directory, SparkBuild.NEWEST, SparkHome.UNVERIFIED)) {
       String settings = "spark.registrar.storage leveldb\nspark.registrar.admin.prot 0";
       SparkProcess master = home.master("master", 0, MODE + settings);
       assertThat(master.awaitExit()).isEqualTo(1);
@@ -66,7 +115,7 @@ class SparkJarTest {
     Files.write(
         directory.resolve("logins"),
         List.of("ann administrator sha256:" + hash, "rob reader sha256:" + hash));
-    try (SparkHome home = new SparkHome(directory)) {
+    try (SparkHome home = new SparkHome(directory, SparkBuild.NEWEST)) {
       String settings =
           """
           spark.registrar.storage leveldb
@@ -92,10 +141,47 @@ class SparkJarTest {
   @Tag("full")
   void masterLeadsOnZooKeeperWithSparksCurator() throws Exception {
     try (Quorum quorum = Quorum.start(40);
-        SparkHome home = new SparkHome(directory)) {
+        SparkHome home = new SparkHome(directory, SparkBuild.NEWEST)) {
       String settings = "spark.registrar.storage zookeeper\nspark.registrar.options.zk zk://";
       home.master("master", 0, MODE + settings + quorum.addresses() + "/spark")
           .await("New state: ALIVE");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NEWEST", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("full")
+  void olderSparkLeadsOnLevelDbAndRefusesZooKeeper(SparkBuild build) throws IOException {
+    try (SparkHome home = new SparkHome(directory, build)) {
+      String settings = "spark.registrar.storage leveldb\nspark.registrar.options.leveldb_engine ";
+      for (String engine : List.of("native", "java")) {
+        SparkProcess master = home.master(engine, 0, MODE + settings + engine);
+        master.await("New state: ALIVE");
+        master.kill();
+      }
+      SparkProcess refused = home.master("refused", 0, MODE + "spark.registrar.storage zookeeper");
+      assertThat(refused.awaitExit()).isEqualTo(1);
+      assertThat(refused.await("the master stops: ")).contains("too old in this Spark");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NEWEST", "V3_5_SCALA_2_12"})
+  @Tag("full")
+  void masterLeadsOnMariaDbOnceItHasTheDriver(SparkBuild build) throws Exception {
+    MySqlServer server = MySqlServer.shared(MySqlServer.Flavour.MARIADB);
+    StringBuilder settings = new StringBuilder(MODE + "spark.registrar.storage jdbc\n");
+    server
+        .options(server.url(server.createDatabase()))
+        .forEach(
+            (key, value) -> settings.append("spark.registrar.options." + key + " " + value + "\n"));
+    try (SparkHome home = new SparkHome(directory, build)) {
+      SparkProcess without = home.master("without", 0, settings.toString());
+      assertThat(without.awaitExit()).isEqualTo(1);
+      assertThat(without.await("the master stops: ")).contains("mariadb-java-client", "/jars");
+      URL driver = Driver.class.getProtectionDomain().getCodeSource().getLocation();
+      home.install(Path.of(driver.toURI()));
+      home.master("with", 0, settings.toString()).await("New state: ALIVE");
     }
   }
 

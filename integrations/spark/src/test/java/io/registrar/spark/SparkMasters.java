@@ -1,5 +1,8 @@
 package io.registrar.spark;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,6 +85,7 @@ final class SparkMasters {
   }
 
   SparkProcess awaitSuccessor(SparkProcess old) {
+    restartExited(); // at once, as a supervisor would
     List<SparkProcess> others = running.stream().filter(it -> !it.equals(old)).toList();
     Deadline.after(SparkProcess.PATIENCE)
         .await(
@@ -93,6 +97,10 @@ final class SparkMasters {
     try {
       for (int place = 0; place < running.size(); place++) {
         if (!running.get(place).process().isAlive()) {
+          assertThat(running.get(place).log())
+              .as("a master that exited")
+              .content(ISO_8859_1)
+              .contains("probe started");
           running.set(place, launch(place));
           restarts++;
         }

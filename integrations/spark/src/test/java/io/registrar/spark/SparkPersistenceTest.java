@@ -114,6 +114,19 @@ class SparkPersistenceTest {
   }
 
   @Test
+  void damageFoundWhileLeadingIsAFailureAndNoRevocation() throws IOException {
+    RecordingMaster master = leader();
+    master.nextCommits.add(
+        commit -> {
+          throw new DamagedException("a bad block");
+        });
+    assertThatIllegalStateException().isThrownBy(() -> master.engine.persist("app_1", "a"));
+    assertThatIllegalStateException().isThrownBy(() -> master.engine.persist("app_2", "b"));
+    assertThat(master.await("exit").told).hasSize(2).last().asString().contains("a bad block");
+    leader();
+  }
+
+  @Test
   void masterDeposedDuringAWriteIsFenced() throws IOException {
     RecordingMaster master = leader();
     RecordingMaster next = start();

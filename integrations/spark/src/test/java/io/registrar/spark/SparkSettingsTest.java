@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.apache.spark.SparkConf;
 import org.apache.spark.internal.config.Deploy;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +61,30 @@ class SparkSettingsTest {
     assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "spark");
     conf.set("spark.registrar.admin.private-kinds", "");
     assertThat(SparkSettings.read(conf).admin()).containsEntry("private_kinds", "");
+  }
+
+  @Test
+  void recoveryMayTakeLongerThanSparkWaits() throws IOException {
+    assertThat(SparkSettings.read(conf).recoverWithin()).hasSeconds(70);
+    conf.set("spark.worker.timeout", "100");
+    assertThat(SparkSettings.read(conf).recoverWithin()).hasSeconds(110);
+    conf.set(Deploy.RECOVERY_TIMEOUT().key(), "5min");
+    assertThat(SparkSettings.read(conf).recoverWithin()).hasSeconds(310);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jdbc, jdbc:mariadb://db/spark, mariadb-java-client",
+    "jdbc, jdbc:mysql://db/spark, mariadb-java-client",
+    "zookeeper, '', too old in this Spark",
+  })
+  void missingLibraryIsNamed(String storage, String url, String message) {
+    Map<String, String> options = Map.of("jdbc_url", url);
+    ClassLoader none = ClassLoader.getPlatformClassLoader();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> BorrowedLibraries.require(storage, options, none))
+        .withMessageContaining(message);
+    BorrowedLibraries.require(storage, options, getClass().getClassLoader());
   }
 
   @Test

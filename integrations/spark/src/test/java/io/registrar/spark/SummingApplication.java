@@ -17,7 +17,7 @@ public final class SummingApplication {
       while (!Files.exists(Path.of(given[1]))) {
         int sum = spark.parallelize(List.of(1, 2, 3, 4), 2).reduce(Integer::sum);
         note(jobs, "sum " + sum);
-        Thread.sleep(500); // leaves the processor to the masters
+        Thread.sleep(250); // leaves the processor to the masters
       }
     }
     note(jobs, "finished");

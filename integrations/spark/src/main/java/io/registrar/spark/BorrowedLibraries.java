@@ -1,0 +1,34 @@
+package io.registrar.spark;
+
+import java.util.Map;
+
+/** Checks for the libraries that a storage needs and our jar lacks, to say how to get them. */
+final class BorrowedLibraries {
+  private BorrowedLibraries() {}
+
+  /**
+   * @throws IllegalArgumentException if one is not among Spark's jars
+   */
+  static void require(String storage, Map<String, String> options, ClassLoader jars) {
+    String url = storage.equals("jdbc") ? options.getOrDefault("jdbc_url", "") : "";
+    boolean mySql = url.startsWith("jdbc:mysql:");
+    if ((mySql || url.startsWith("jdbc:mariadb:"))
+        && !has(jars, "org.mariadb.jdbc.Driver")
+        && !(mySql && has(jars, "com.mysql.cj.jdbc.Driver"))) {
+      throw new IllegalArgumentException(
+          "spark.registrar.options.jdbc_url needs MariaDB's driver, which this jar leaves out"
+              + " because it is under the LGPL: copy the jar of org.mariadb.jdbc:mariadb-java-client,"
+              + " 3.5.11 or newer, to $SPARK_HOME/jars on every master (see docs/spark.md)");
+    }
+    // The newest of ZooKeeper's classes that the backend uses.
+    if (storage.equals("zookeeper") && !has(jars, "org.apache.zookeeper.common.ConfigException")) {
+      throw new IllegalArgumentException(
+          "spark.registrar.storage zookeeper uses Spark's own ZooKeeper client, which is too old in"
+              + " this Spark: choose replicated_log or jdbc, or a newer Spark (see docs/spark.md)");
+    }
+  }
+
+  private static boolean has(ClassLoader jars, String type) {
+    return jars.getResource(type.replace('.', '/') + ".class") != null;
+  }
+}
