@@ -12,13 +12,13 @@
 
   <artifactId>registrar-kubernetes</artifactId>
   <name>Registrar: Kubernetes</name>
-  <description>Checks and rehearses the manifest that the archive ships.</description>
+  <description>Checks and runs the image and the manifests that the archive ships.</description>
 
   <properties>
     <module.name>io.registrar.kubernetes</module.name>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Whoever builds this module asks for the rehearsal. -->
+    <!-- Whoever builds this module asks for the test of the image. -->
     <test.excluded>full</test.excluded>
   </properties>
 
