@@ -72,9 +72,14 @@ final class AgentClient implements AutoCloseable {
     busy.add(connection);
     try {
       // A thread that has just found a new leader may have missed closing this connection.
-      return leader.last().equals(master)
-          ? ask(connection, master, agent, target)
-          : new Answer.NeverSent();
+      if (!leader.last().equals(master)) {
+        return new Answer.NeverSent();
+      }
+      Answer answer = ask(connection, master, agent, target);
+      if (answer instanceof Answer.Status status && status.code() == 307) {
+        leader.redirectedBy(master);
+      }
+      return answer;
     } catch (IOException e) {
       // The idle connections lead to the same master, which is probably down.
       close();

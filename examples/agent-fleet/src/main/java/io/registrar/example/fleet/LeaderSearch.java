@@ -14,19 +14,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds the leader by trying the last known one, the given masters, and their redirects. A master
  * that reports an older epoch than one already seen is a stale leader.
  *
- * <p>Used by one thread; {@link #last} may be read by any.
+ * <p>Used by one thread; any may call {@link #last} and {@link #redirectedBy}.
  */
 final class LeaderSearch {
+  private static final System.Logger LOG = System.getLogger(LeaderSearch.class.getName());
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final List<URI> given;
   private final HttpClient http;
+  private final Set<URI> redirecting = ConcurrentHashMap.newKeySet();
   private long highest = Long.MIN_VALUE;
   private volatile URI last;
 
@@ -50,6 +53,14 @@ final class LeaderSearch {
   /** The last known leader; initially the first given master. */
   URI last() {
     return last;
+  }
+
+  /**
+   * Notes that a change sent there was redirected. It may be a load balancer, which can show the
+   * leader to one connection and a standby to the next, so the leader's own address is preferred.
+   */
+  void redirectedBy(URI address) {
+    redirecting.add(address);
   }
 
   /**
@@ -78,18 +89,34 @@ final class LeaderSearch {
 
   private Found ask(URI master) throws IOException, InterruptedException {
     HttpResponse<String> ready = get(master, "/health/ready");
-    if (ready.statusCode() == 200) {
-      return found(master, ready.body());
+    if (ready.statusCode() != 200) {
+      return named(master)
+          .orElseThrow(
+              () ->
+                  new IOException(
+                      MasterUrls.asked(ready)
+                          + " returned "
+                          + ready.statusCode()
+                          + " "
+                          + ready.body()));
     }
-    Optional<URI> leader = redirected(master);
-    if (leader.isPresent() && !leader.get().equals(master)) {
-      HttpResponse<String> there = get(leader.get(), "/health/ready");
-      if (there.statusCode() == 200) {
-        return found(leader.get(), there.body());
-      }
+    Found here = found(master, ready.body());
+    try {
+      return redirecting.contains(master) ? named(master).orElse(here) : here;
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "the leader's own address cannot be used", e);
+      return here;
     }
-    throw new IOException(
-        MasterUrls.asked(ready) + " returned " + ready.statusCode() + " " + ready.body());
+  }
+
+  /** The leader that this master names, if that has another address and is ready. */
+  private Optional<Found> named(URI master) throws IOException, InterruptedException {
+    URI leader = redirected(master).orElse(master);
+    if (leader.equals(master)) {
+      return Optional.empty();
+    }
+    HttpResponse<String> there = get(leader, "/health/ready");
+    return there.statusCode() == 200 ? Optional.of(found(leader, there.body())) : Optional.empty();
   }
 
   private Found found(URI master, String health) throws IOException {
