@@ -66,4 +66,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- This module's property would win over the parent's profile. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <test.excluded>none</test.excluded>
+      </properties>
+    </profile>
+  </profiles>
 </project>
