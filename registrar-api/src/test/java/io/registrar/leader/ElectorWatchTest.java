@@ -17,7 +17,6 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
-import io.registrar.watch.internal.OnDemand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -262,28 +260,6 @@ class ElectorWatchTest {
     }
     storage.keepsJournal = true;
     awaitVersion(standby, transfer(leader(), "a", "b", 1));
-  }
-
-  @Test
-  void aListenerThatIsNotInDemandCausesNoRead() throws Exception {
-    start(memory::open, NEVER);
-    transfer(leader(), "a", "b", 1);
-    PolledStorage storage = new PolledStorage(memory.open());
-    AtomicInteger asked = new AtomicInteger();
-    AtomicBoolean wanted = new AtomicBoolean();
-    class Idle extends Mirror implements OnDemand {
-      @Override
-      public boolean isInDemand() {
-        asked.incrementAndGet();
-        return wanted.get();
-      }
-    }
-    Idle mirror = new Idle();
-    start(() -> storage, Duration.ZERO).watch(CELL, mirror);
-    soon().until(() -> asked.get() > 3);
-    assertThat(storage.fullReads).hasValue(0);
-    wanted.set(true);
-    mirror.awaitEqualTo(model);
   }
 
   @Test

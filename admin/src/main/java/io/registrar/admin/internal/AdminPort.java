@@ -7,6 +7,7 @@ import io.registrar.admin.internal.http.AccessFilter;
 import io.registrar.admin.internal.http.Changes;
 import io.registrar.admin.internal.http.CrossOriginFilter;
 import io.registrar.admin.internal.http.HttpServer;
+import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.LeaderRedirect;
 import io.registrar.admin.internal.http.PrivateKinds;
 import io.registrar.admin.internal.http.ReadSource;
@@ -16,7 +17,6 @@ import io.registrar.admin.internal.metric.LastHour;
 import io.registrar.admin.internal.route.AdminRoutes;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.admin.internal.watch.WatchFeed;
 import io.registrar.admin.internal.watch.WatchResource;
 import io.registrar.leader.LeaderElector;
@@ -25,19 +25,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * The admin port and its parts. A program that has routes of its own builds them from the parts,
  * and passes them to {@link #server}. The order is: listen, {@link #attach}, close.
  */
 public final class AdminPort implements AutoCloseable {
-  private static final int MAX_THREADS = 64;
-  private static final int MIN_THREADS = 8;
-
   private final AdminSettings settings;
   private final Leader leader;
-  private final QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
+  private final HttpThreads threads = new HttpThreads();
   private final Authorizer authorizer;
   private final AccessFilter access;
   private final Changes changes;
@@ -46,7 +42,6 @@ public final class AdminPort implements AutoCloseable {
   private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
 
   public AdminPort(AdminSettings settings) {
-    threads.setName("http");
     threads.setDaemon(settings.threads() == AdminSettings.Threads.DAEMON);
     this.settings = settings;
     this.leader = new Leader(settings);
@@ -55,14 +50,14 @@ public final class AdminPort implements AutoCloseable {
         new AccessFilter(new Authenticator(settings.access()), authorizer, settings.access());
     this.changes = new Changes(leader, threads);
     this.meters = new AdminMeters(authorizer, settings.access());
-    this.feed = new WatchFeed(new StorageInfo(leader));
+    this.feed = new WatchFeed(leader);
   }
 
   public Leader leader() {
     return leader;
   }
 
-  public QueuedThreadPool threads() {
+  public HttpThreads threads() {
     return threads;
   }
 
@@ -109,8 +104,8 @@ public final class AdminPort implements AutoCloseable {
    */
   public void attach(LeaderElector elector, URI advertised) {
     closers.push(meters.watch(elector));
+    WatchFeed.prepare(elector);
     leader.attach(elector, advertised);
-    feed.serve(elector);
   }
 
   /** Completes the requests in flight, and releases the port. Idempotent. */

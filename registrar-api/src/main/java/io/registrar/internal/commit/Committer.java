@@ -29,7 +29,7 @@ final class Committer {
   /** Callbacks to the registrar. */
   interface Owner {
     /** A new state is durable. */
-    void published(Registry registry);
+    void published(Registry registry, Batch changes);
 
     /** The registry is now active in another storage. */
     void moved(RegistrySuccessor there);
@@ -120,7 +120,7 @@ final class Committer {
     sent = true;
     try {
       if (taken.size() < BatchFiller.LARGE) {
-        committed(batch, session.commit(changes));
+        committed(batch, changes, session.commit(changes));
       } else {
         commitAndDecideNext(batch, changes, clock);
       }
@@ -139,7 +139,7 @@ final class Committer {
     try {
       next = filler.decideDuring(commit, batch, clock);
     } finally { // an error in a later operation does not make this commit's outcome unknown
-      committed(batch, session.await(commit));
+      committed(batch, changes, session.await(commit));
       endRound();
     }
     filler.goOnWith(next);
@@ -150,8 +150,8 @@ final class Committer {
     sent = false;
   }
 
-  private void committed(PendingBatch batch, WatchedSession.Durable commit) {
-    owner.published(state.advance(batch, commit.version()));
+  private void committed(PendingBatch batch, Batch changes, WatchedSession.Durable commit) {
+    owner.published(state.advance(batch, commit.version()), changes);
     MoveCommit move = batch.moveCommit();
     Termination moved = move == null ? null : activateTarget(move, commit.version());
     notifier.answered(batch, commit.version(), Optional.of(commit.took()));

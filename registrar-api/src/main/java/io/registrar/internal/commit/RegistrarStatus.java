@@ -8,6 +8,7 @@ import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.Registry;
+import io.registrar.spi.Batch;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import io.registrar.watch.internal.LatestRegistry;
@@ -57,10 +58,11 @@ final class RegistrarStatus implements Committer.Owner {
   }
 
   @Override
-  public void published(Registry now) {
+  public void published(Registry now, Batch changes) {
+    LatestRegistry.Step step = new LatestRegistry.Step(registry.version(), changes);
     registry = now; // first: a listener may read it
-    latest.advance(now);
-    electorsCopy.advance(now);
+    latest.advance(now, step);
+    electorsCopy.advance(now, step);
     witness.saw(now);
   }
 

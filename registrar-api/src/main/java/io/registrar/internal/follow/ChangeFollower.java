@@ -97,8 +97,9 @@ final class ChangeFollower {
           if (!header.describes(after)) {
             return Break.MISMATCH;
           }
+          LatestRegistry.Step step = new LatestRegistry.Step(now.version(), commit.batch());
           now = new Registry(commit.version(), commit.epoch(), after);
-          latest.advance(now, new HeaderLineage(header));
+          latest.advance(now, new HeaderLineage(header), step);
           copy.keep(now);
           unrecorded = commit;
         }

@@ -130,6 +130,11 @@ public final class LocalCopy {
     last.ifPresent(HeadWatch::awaitEnd);
   }
 
+  /** For those who wait for the copy's changes on a thread of their own. */
+  public LatestRegistry latest() {
+    return latest;
+  }
+
   /** The copy, however old. Does not block. */
   public Optional<State> last() {
     return latest.state();

@@ -1,8 +1,12 @@
 package io.registrar.watch.internal;
 
+import io.registrar.record.Digest;
 import io.registrar.record.Records;
 import io.registrar.record.Registry;
+import io.registrar.spi.Batch;
+import io.registrar.spi.RecordKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -27,6 +31,8 @@ public final class LatestRegistry {
   private long awaitedVersion = Long.MAX_VALUE;
   private long awaitedSince;
 
+  private @Nullable RecentKeys recent;
+
   /**
    * @param lineage what its header tells of earlier states
    * @param rollbacks how often the storage was found to have gone back
@@ -40,6 +46,9 @@ public final class LatestRegistry {
 
   /** What was known when a read of the storage began. The read must show at least that. */
   public record Mark(@Nullable State known, long nanos) {}
+
+  /** A batch, and the version that it was applied to. */
+  public record Step(long from, Batch batch) {}
 
   public Optional<State> state() {
     return Optional.ofNullable(state);
@@ -61,9 +70,10 @@ public final class LatestRegistry {
           } else if (known == null || known.rollbacks == now.rollbacks) {
             if (known != null && isBehind(found, known.registry)) {
               awaitedVersion = Long.MAX_VALUE;
+              forgetKeys();
               publish(new State(found, lineage, now.rollbacks + 1, mark.nanos));
             } else {
-              advance(found, lineage);
+              advance(found, lineage, null);
               confirm(found.version(), mark.nanos);
             }
           }
@@ -81,21 +91,30 @@ public final class LatestRegistry {
   }
 
   /** Takes the state after a commit that was made on top of one that was {@link #read}. */
-  public void advance(Registry next) {
+  public void advance(Registry next, Step step) {
     State now = state;
     if (now != null) {
-      advance(next, now.lineage);
+      advance(next, now.lineage, step);
     }
   }
 
-  /** Takes a state that was followed or read. A higher version may still have given up commits. */
-  public void advance(Registry next, Lineage lineage) {
+  /**
+   * Takes a state that was followed or read. A higher version may still have given up commits.
+   *
+   * @param step what led to it, if that is known
+   */
+  public void advance(Registry next, Lineage lineage, @Nullable Step step) {
     lock.lock();
     try {
       State now = state;
       if (now != null && next.version() > now.registry.version()) {
-        int rollbacks = now.rollbacks + (undoes(next, lineage, now) ? 1 : 0);
-        publish(new State(next, lineage, rollbacks, now.currentAt));
+        boolean wentBack = undoes(next, lineage, now);
+        if (wentBack) {
+          forgetKeys();
+        } else {
+          rememberKeys(now, next, step);
+        }
+        publish(new State(next, lineage, now.rollbacks + (wentBack ? 1 : 0), now.currentAt));
         if (next.version() >= awaitedVersion) {
           awaitedVersion = Long.MAX_VALUE;
           confirm(next.version(), awaitedSince);
@@ -117,18 +136,39 @@ public final class LatestRegistry {
     return reached.get();
   }
 
+  /** Remembers from now on which keys change, for {@link #keysSince}. Idempotent. */
+  public void keepRecentKeys() {
+    locked(() -> recent = recent == null ? new RecentKeys() : recent);
+  }
+
+  /** Every key that changed after that state, some repeatedly; empty if the state is not known. */
+  public Optional<List<RecordKey>> keysSince(String registry, long version, Digest digest) {
+    lock.lock();
+    try {
+      State now = state;
+      if (now != null && now.registry.version() == version) {
+        boolean same =
+            now.lineage.registry().equals(registry) && now.registry.digest().equals(digest);
+        return same ? Optional.of(List.of()) : Optional.empty();
+      }
+      return recent == null ? Optional.empty() : recent.since(registry, version, digest);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Lets each watch end once it has delivered the last state. */
   public void close() {
     closed = true;
     wakeAll();
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return closed;
   }
 
   /** Waits until the condition holds, which is tested again after each change, or time is up. */
-  void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+  public void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
     lock.lockInterruptibly();
     try {
       long left = timeout.toNanos();
@@ -140,8 +180,23 @@ public final class LatestRegistry {
     }
   }
 
-  void wakeAll() {
+  /** Has every {@link #await} test its condition again. */
+  public void wakeAll() {
     locked(changed::signalAll);
+  }
+
+  private void rememberKeys(State before, Registry next, @Nullable Step step) {
+    if (recent != null && step != null && step.from == before.registry.version()) {
+      recent.add(before, step.batch);
+    } else if (recent != null) {
+      recent.add(before, next);
+    }
+  }
+
+  private void forgetKeys() {
+    if (recent != null) {
+      recent.clear();
+    }
   }
 
   private static boolean isBehind(Registry found, Registry known) {

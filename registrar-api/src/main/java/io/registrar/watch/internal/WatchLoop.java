@@ -100,7 +100,7 @@ public final class WatchLoop<V> implements Watch {
       State now = unseen();
       if (now != null) {
         deliver(now);
-      } else if (!(listener instanceof OnDemand demand) || demand.isInDemand()) {
+      } else {
         refresh.run();
       }
       failing = false;

@@ -1,49 +1,53 @@
 package io.registrar.admin.internal.watch;
 
 import io.registrar.admin.internal.http.RequestException;
-import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.admin.internal.state.Leader;
+import io.registrar.internal.follow.LocalCopy;
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Digest;
 import io.registrar.record.Registry;
 import io.registrar.spi.RecordKey;
-import io.registrar.watch.Watch;
-import io.registrar.watch.internal.OnDemand;
+import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.LatestRegistry.State;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The master's one {@link Watch}, which all streams of {@code /watch} share. Thread-safe. */
-public final class WatchFeed implements Consumer<Watch.Update<byte[]>>, OnDemand, AutoCloseable {
+/**
+ * What the streams of {@code /watch} read: the master's own copy. It has no thread, so without a
+ * stream nothing is woken, compared or read. Thread-safe.
+ */
+public final class WatchFeed implements AutoCloseable {
   private static final int MAX_STREAMS = 128;
   private static final String NO_ID = "unknown";
 
-  /** While there is no stream, commits are merged for this long, so that few wake a thread. */
-  private static final Duration UNWATCHED_PAUSE = Duration.ofMillis(10);
+  /** How often a waiting stream has a copy read again that no feed keeps current. */
+  private static final long REFRESH_NANOS = Duration.ofMillis(200).toNanos();
 
-  private final StorageInfo storage;
+  private final Leader leader;
   private final Set<Runnable> streams = new HashSet<>();
-  private RecentKeys recent = new RecentKeys();
-  private @Nullable LeaderElector elector;
-  private @Nullable Watch watch;
-  private volatile @Nullable Latest latest;
-  private boolean closed;
+  private volatile boolean closed;
 
   /**
    * @param rollbacks how often the registry has gone back
    */
   record Latest(Registry registry, String id, int rollbacks) {
+    static Latest of(State state) {
+      String id = state.lineage().registry();
+      return new Latest(state.registry(), id.isEmpty() ? NO_ID : id, state.rollbacks());
+    }
+
     /** Has the digest because a storage that was rolled back uses its epochs and versions again. */
     String position() {
       return id + ":" + registry.epoch() + ":" + registry.version() + ":" + registry.digest();
     }
 
-    /** Does not retain the view. A commit that changes no record brings no update. */
+    /** Does not retain the view. */
     static Predicate<Latest> including(Registry other) {
       long version = other.version();
       Digest digest = other.digest();
@@ -51,21 +55,13 @@ public final class WatchFeed implements Consumer<Watch.Update<byte[]>>, OnDemand
     }
   }
 
-  public WatchFeed(StorageInfo storage) {
-    this.storage = storage;
+  public WatchFeed(Leader leader) {
+    this.leader = leader;
   }
 
-  /** Watches even without a stream, so that another master's clients can resume. Idempotent. */
-  public synchronized void serve(LeaderElector source) {
-    if (watch == null && !closed) {
-      elector = source;
-      watch = source.watchAll(this);
-    }
-  }
-
-  @Override
-  public synchronized boolean isInDemand() {
-    return !streams.isEmpty();
+  /** Has changes remembered from now on, so that another master's clients can resume here. */
+  public static void prepare(LeaderElector elector) {
+    ElectorView.of(elector).copy().latest().keepRecentKeys();
   }
 
   /** Admits a stream, given as the action that ends it at once. */
@@ -82,66 +78,60 @@ public final class WatchFeed implements Consumer<Watch.Update<byte[]>>, OnDemand
   }
 
   /** The latest state, once it is wanted or time is up; null if there is none, or at shutdown. */
-  synchronized @Nullable Latest await(Predicate<Latest> wanted, long until)
-      throws InterruptedException {
-    while (!closed && (latest == null || !wanted.test(latest)) && until - System.nanoTime() > 0) {
-      TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
+  @Nullable Latest await(Predicate<Latest> wanted, long until) throws InterruptedException {
+    LatestRegistry latest = copy().latest();
+    while (!closed) {
+      State seen = latest.state().orElse(null);
+      Latest now = seen == null ? null : Latest.of(seen);
+      long left = until - System.nanoTime();
+      if ((now != null && wanted.test(now)) || left <= 0) {
+        return now;
+      } else if (latest.isClosed()) {
+        break;
+      }
+      copy().refresh(Duration.ZERO);
+      latest.await(
+          () -> closed || latest.state().orElse(null) != seen,
+          Duration.ofNanos(Math.min(left, REFRESH_NANOS)));
     }
-    return latest;
+    return null;
   }
 
-  /** See {@link RecentKeys#since}. */
-  synchronized List<RecordKey> since(String seen) {
-    return recent.since(seen);
+  /**
+   * See {@link LatestRegistry#keysSince}. Ignores the position's epoch, which a reader may see rise
+   * before the next commit.
+   */
+  Optional<List<RecordKey>> since(String position) {
+    String[] parts = position.split(":", -1);
+    String registry = parts[0].equals(NO_ID) ? "" : parts[0];
+    return copy().latest().keysSince(registry, Long.parseLong(parts[2]), Digest.parse(parts[3]));
   }
 
-  /** See {@link LostPosition#wasUndone}. Asks the storage, so it does not hold the lock. */
+  /** See {@link LostPosition#wasUndone}. */
   boolean hasUndone(LostPosition position, Latest now) throws InterruptedException {
-    LeaderElector source;
-    synchronized (this) {
-      source = elector;
-    }
-    return source != null && position.wasUndone(source, now);
+    return position.wasUndone(elector(), now);
   }
 
   /** How old this master's records may be. */
-  synchronized long ageMillis() {
-    return elector == null ? 0 : elector.lastCopy().orElseThrow().age().toMillis();
+  long ageMillis() {
+    return elector().lastCopy().orElseThrow().age().toMillis();
   }
 
   /** Ends all streams, so that the server need not wait for them. */
   @Override
   public synchronized void close() {
     closed = true;
-    latest = null;
-    if (watch != null) {
-      watch.close();
-    }
-    notifyAll();
+    leader.elector().ifPresent(attached -> copy().latest().wakeAll());
     streams.forEach(Runnable::run);
   }
 
-  @Override
-  public void accept(Watch.Update<byte[]> update) {
-    Latest last = latest;
-    Registry now = update.registry();
-    boolean goesOn = last != null && !update.wentBack();
-    String known = last != null && last.registry().epoch() == now.epoch() ? last.id() : NO_ID;
-    String id = goesOn && !known.equals(NO_ID) ? known : storage.registryId().orElse(NO_ID);
-    synchronized (this) {
-      if (closed) {
-        return;
-      } else if (last != null && goesOn && update.changes().size() <= RecentKeys.MAX_KEYS) {
-        recent.add(last.position(), update.changes().stream().map(Watch.Change::key).toList());
-      } else {
-        recent = new RecentKeys();
-      }
-      latest = new Latest(now, id, last == null ? 0 : last.rollbacks() + (goesOn ? 0 : 1));
-      notifyAll();
-      if (!streams.isEmpty()) {
-        return;
-      }
-    }
-    LockSupport.parkNanos(UNWATCHED_PAUSE.toNanos());
+  private LocalCopy copy() {
+    return ElectorView.of(elector()).copy();
+  }
+
+  private LeaderElector elector() {
+    return leader
+        .elector()
+        .orElseThrow(() -> RequestException.plain(503, "this master is starting; try again"));
   }
 }

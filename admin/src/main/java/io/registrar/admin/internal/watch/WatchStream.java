@@ -53,11 +53,12 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
 
   private void begin(String seen, long version, Latest now, long askedAt)
       throws IOException, InterruptedException {
-    List<RecordKey> keys = version < now.registry().version() ? feed.since(seen) : List.of();
+    Optional<List<RecordKey>> keys =
+        seen.isEmpty() || version > now.registry().version() ? Optional.empty() : feed.since(seen);
     if (seen.isEmpty()) {
       reset(now, "no position was given", false);
-    } else if (!keys.isEmpty() || RecentKeys.state(seen).equals(RecentKeys.state(now.position()))) {
-      send(new TreeSet<>(keys).iterator(), now);
+    } else if (keys.isPresent()) {
+      send(new TreeSet<>(keys.get()).iterator(), now);
     } else if (feed.hasUndone(new LostPosition(seen.split(":", -1)[0], version, askedAt), now)) {
       reset(now, "cannot resume: the registry went back", true);
     } else if (!seen.startsWith(now.id() + ":")) {

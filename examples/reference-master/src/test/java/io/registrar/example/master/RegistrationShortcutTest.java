@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,25 @@ class RegistrationShortcutTest {
           agent, AGENT + "GET /agents/a1 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
       assertThat(answers.lines().collect(Collectors.joining()))
           .containsSubsequence("HTTP/1.1 201", "h1", "HTTP/1.1 200", "h1");
+    }
+  }
+
+  @Test
+  void pipelinedRequestsAreAnsweredInOrderByWhicheverThreadFindsThem() throws Exception {
+    StringBuilder requests = new StringBuilder();
+    List<String> expected = new ArrayList<>();
+    for (int n = 0; n < 100; n++) {
+      requests.append(HEAD.replace("a1", "p" + n)).append("\r\n").append(AGENT);
+      Collections.addAll(expected, "HTTP/1.1 201", "\"p" + n + "\"");
+      if (n % 10 == 0) {
+        requests.append("GET /agents/p" + n + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        Collections.addAll(expected, "HTTP/1.1 200", "\"p" + n + "\"");
+      }
+    }
+    try (RunningMaster master = RunningMaster.inMemory();
+        Socket agent = connect(master)) {
+      BufferedReader answers = send(agent, requests + HEAD + "Connection: close\r\n\r\n" + AGENT);
+      assertThat(answers.lines().collect(Collectors.joining())).containsSubsequence(expected);
     }
   }
 

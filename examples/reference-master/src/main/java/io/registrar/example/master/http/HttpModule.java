@@ -7,12 +7,12 @@ import io.registrar.admin.internal.access.AccessRules;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.http.AccessFilter;
 import io.registrar.admin.internal.http.Changes;
+import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.state.Leader;
 import java.util.List;
 import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Binds the master's own resources, and the parts of the admin port that they use. */
 public final class HttpModule extends AbstractModule {
@@ -47,7 +47,7 @@ public final class HttpModule extends AbstractModule {
     bind(Leader.class).toInstance(port.leader());
     bind(AccessFilter.class).toInstance(port.access());
     bind(Changes.class).toInstance(port.changes());
-    bind(QueuedThreadPool.class).toInstance(port.threads());
+    bind(HttpThreads.class).toInstance(port.threads());
     bind(ReadSource.class).toInstance(new ReadSource(port.leader()));
     bind(Handler.Wrapper.class).to(RegistrationShortcut.class);
   }

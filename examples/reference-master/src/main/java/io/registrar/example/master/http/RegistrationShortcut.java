@@ -8,6 +8,7 @@ import io.registrar.admin.internal.http.AccessFilter;
 import io.registrar.admin.internal.http.Caller;
 import io.registrar.admin.internal.http.ChangeResponse;
 import io.registrar.admin.internal.http.ErrorMapper;
+import io.registrar.admin.internal.http.HttpThreads;
 import io.registrar.admin.internal.http.JettyErrors;
 import io.registrar.admin.internal.http.JsonResponses;
 import io.registrar.admin.internal.http.RequestBody;
@@ -25,7 +26,6 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Promise;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
  * Answers the usual {@code PUT /agents/ID} at the leader without the router and the servlet layer.
@@ -33,7 +33,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
  * this class, they take 1.6 to 1.9 times as long to come back.
  *
  * <p>Access, parsing and answers are the route's own code. This handler is called on the thread
- * that watches the connections, so whatever may block goes to the thread pool.
+ * that watches the connections, or on the one that has just answered, so whatever may block goes to
+ * the thread pool.
  */
 final class RegistrationShortcut extends Handler.Wrapper {
   private static final String PREFIX = "/agents/";
@@ -47,7 +48,7 @@ final class RegistrationShortcut extends Handler.Wrapper {
   private final Leader leader;
   private final AccessFilter access;
   private final AgentResource agents;
-  private final Executor pool;
+  private final HttpThreads pool;
   private final Executor logins;
 
   @Inject
@@ -56,7 +57,7 @@ final class RegistrationShortcut extends Handler.Wrapper {
       AccessFilter access,
       AccessRules rules,
       AgentResource agents,
-      QueuedThreadPool threads) {
+      HttpThreads threads) {
     super(false);
     this.leader = leader;
     this.access = access;
@@ -77,7 +78,11 @@ final class RegistrationShortcut extends Handler.Wrapper {
     if (registrar.isPresent() && isUsualRegistration(request)) {
       register(registrar.get(), request)
           .thenAccept(
-              answer -> JsonResponses.send(response, answer.status(), answer.content(), callback))
+              answer ->
+                  pool.answerAndResume(
+                      () ->
+                          JsonResponses.send(
+                              response, answer.status(), answer.content(), callback)))
           .exceptionally(
               failure -> {
                 fail(failure, request, response, callback);
