@@ -17,6 +17,8 @@ import java.util.Optional;
  *       the other grants expire at about the same time. A late reply counts only briefly, because
  *       another candidate may have won since.
  *   <li>Voters take turns in id order, skipping the last holder, to avoid split votes.
+ *   <li>Each new position discards the replies. While the lease is held, it causes no new request,
+ *       or every standby would add two messages to every commit.
  * </ol>
  */
 final class PreVotePhase extends CoordinatorPhase {
@@ -36,13 +38,18 @@ final class PreVotePhase extends CoordinatorPhase {
   private long retryAt;
 
   PreVotePhase(Coordinator coordinator) {
+    this(coordinator, 0);
+    sendRequests();
+  }
+
+  private PreVotePhase(Coordinator coordinator, long retryAt) {
+    this.retryAt = retryAt;
     this.coordinator = coordinator;
     this.context = coordinator.context;
     this.position = context.log.next();
     this.votes = new VoteCounter(context.log.membership(), context.observations);
     this.round = context.entropy.nextLong() & Long.MAX_VALUE;
     this.until = context.now() + 3L * context.timing().retry();
-    sendRequests();
   }
 
   private void sendRequests() {
@@ -74,7 +81,11 @@ final class PreVotePhase extends CoordinatorPhase {
           Message.Takeover.AFTER_LEASE,
           PendingProposal.Barrier.AHEAD);
     }
-    if (context.now() >= until || !context.log.next().equals(position)) {
+    boolean advanced = !context.log.next().equals(position);
+    if (advanced && !isFree()) {
+      return new PreVotePhase(coordinator, retryAt);
+    }
+    if (advanced || context.now() >= until) {
       return new PreVotePhase(coordinator);
     }
     if (attempts == 0 && isFree()) {
