@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.LongSupplier;
 
 /**
  * A registry as of one log position. Immutable.
@@ -17,11 +18,12 @@ import java.util.NoSuchElementException;
  * @param records one per key, unordered; the arrays are never modified
  */
 record AppliedState(long epoch, long version, Header header, Iterable<StoredRecord> records) {
-  /** Small, because a commit may have to wait for one. */
-  private static final int CHUNK_BYTES = 256 << 10;
-
-  /** The records as lazily encoded payloads. There is at least one, to carry the header. */
-  Iterator<Bytes> chunks() {
+  /**
+   * The records as lazily encoded payloads. There is at least one, to carry the header.
+   *
+   * @param size asked for each chunk, which ends with the record that reaches so many bytes
+   */
+  Iterator<Bytes> chunks(LongSupplier size) {
     Iterator<StoredRecord> rows = records.iterator();
     return new Iterator<>() {
       private boolean first = true;
@@ -39,7 +41,8 @@ record AppliedState(long epoch, long version, Header header, Iterable<StoredReco
         first = false;
         List<StoredRecord> taken = new ArrayList<>();
         long counted = 0;
-        while (counted < CHUNK_BYTES && rows.hasNext()) {
+        long wanted = size.getAsLong();
+        while (counted < wanted && rows.hasNext()) {
           StoredRecord next = rows.next();
           taken.add(next);
           counted += next.countedBytes();

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 final class LogCompactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
 
-  /** A shorter tail never justifies a snapshot. */
-  private static final long MIN_TAIL_BYTES = 2L << 20;
+  /** Half a segment. More frequent snapshots would delay commits and free no file sooner. */
+  private static final long MIN_TAIL_BYTES = 8L << 20;
 
   /** A snapshot of a log that was only filled frees nothing, and hides that nobody has led it. */
   private static final int FILLING_FACTOR = 8;
@@ -85,7 +85,7 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = capture.get().base();
     long session = base.epoch();
-    Iterator<Bytes> chunks = capture.get().state().chunks();
+    Iterator<Bytes> chunks = capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes));
     int written = 0;
     while (chunks.hasNext()) {
 

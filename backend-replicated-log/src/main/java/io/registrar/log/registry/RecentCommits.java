@@ -1,33 +1,48 @@
 package io.registrar.log.registry;
 
+import io.registrar.log.paxos.Bytes;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.DamagedException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The latest commits, bounded in number and bytes, for change feeds. Thread-safe. */
 final class RecentCommits {
   private static final int MAX_COMMITS = 10_000;
   private static final long MAX_BYTES = 8L << 20;
 
+  /**
+   * The newest commits stay decoded too, so that a feed that keeps up shares the table's arrays.
+   * For all, the collector would have to copy several objects a record at each of its pauses.
+   */
+  private static final long MAX_DECODED_BYTES = 1L << 20;
+
+  private static final int MAX_DECODED = 1_000;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition added = lock.newCondition();
   private final TreeMap<Long, Commit> kept = new TreeMap<>();
+  private final TreeMap<Long, EntryPayload> decoded = new TreeMap<>();
+  private long decodedBytes;
   private long after;
   private long latest;
   private long bytes;
 
-  record Commit(long version, long epoch, EntryPayload changes, int encodedBytes) {}
+  record Commit(long version, long epoch, Bytes payload) {}
 
   /** Discards all commits; none at or before this version is available afterwards. */
   void reset(long version) {
     lock.lock();
     try {
       kept.clear();
+      decoded.clear();
+      decodedBytes = 0;
       bytes = 0;
       after = version;
       latest = version;
@@ -37,15 +52,22 @@ final class RecentCommits {
     }
   }
 
-  void add(Commit commit) {
+  void add(Commit commit, EntryPayload changes) {
     lock.lock();
     try {
       kept.put(commit.version(), commit);
       latest = commit.version();
-      bytes += commit.encodedBytes();
+      bytes += commit.payload().size();
+      decoded.put(commit.version(), changes);
+      decodedBytes += commit.payload().size();
+      while (decoded.size() > MAX_DECODED
+          || decodedBytes > MAX_DECODED_BYTES && decoded.size() > 1) {
+        Commit oldest = Objects.requireNonNull(kept.get(decoded.pollFirstEntry().getKey()));
+        decodedBytes -= oldest.payload().size();
+      }
       while (kept.size() > MAX_COMMITS || bytes > MAX_BYTES && kept.size() > 1) {
         Commit oldest = kept.pollFirstEntry().getValue();
-        bytes -= oldest.encodedBytes();
+        bytes -= oldest.payload().size();
         after = oldest.version();
       }
       added.signalAll();
@@ -72,6 +94,7 @@ final class RecentCommits {
   Optional<ChangeEvent> next(long version, long nanos, BooleanSupplier ended)
       throws InterruptedException, DamagedException {
     Map.Entry<Long, Commit> next;
+    EntryPayload changes;
     long left = nanos;
     lock.lockInterruptibly();
     try {
@@ -82,17 +105,19 @@ final class RecentCommits {
         return Optional.of(new ChangeEvent.StartFromSnapshot(after));
       }
       next = kept.higherEntry(version);
+      changes = next == null ? null : decoded.get(next.getKey());
     } finally {
       lock.unlock();
     }
-    return next == null ? Optional.empty() : Optional.of(toEvent(next.getValue()));
+    return next == null ? Optional.empty() : Optional.of(toEvent(next.getValue(), changes));
   }
 
   /** Runs on the reader's thread, to keep the replica's thread free for the next entry. */
-  private static ChangeEvent toEvent(Commit commit) throws DamagedException {
+  private static ChangeEvent toEvent(Commit commit, @Nullable EntryPayload known)
+      throws DamagedException {
     try {
-      return new ChangeEvent.Committed(
-          commit.version(), commit.epoch(), commit.changes().toBatch());
+      EntryPayload changes = known == null ? PayloadCodec.decode(commit.payload()) : known;
+      return new ChangeEvent.Committed(commit.version(), commit.epoch(), changes.toBatch());
     } catch (IllegalArgumentException e) {
       throw RegistryStateMachine.damaged(e);
     }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * {@link LogStorage#read} does. A request is aborted when its client disconnects.
  */
 final class RegistryClientHandler implements ClientHandler {
+  private static final int CHUNK_BYTES = 256 << 10;
+
   /** Clients enforce their own timeouts by disconnecting; this limits those that never do. */
   private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
@@ -77,7 +79,7 @@ final class RegistryClientHandler implements ClientHandler {
       throws IOException, InterruptedException, StorageException {
     AppliedState state = here.currentState(READ_TIMEOUT);
     answer.send(ResponseCodec.head(state));
-    for (Iterator<Bytes> chunks = state.chunks(); chunks.hasNext(); ) {
+    for (Iterator<Bytes> chunks = state.chunks(() -> CHUNK_BYTES); chunks.hasNext(); ) {
       answer.send(chunks.next());
     }
   }

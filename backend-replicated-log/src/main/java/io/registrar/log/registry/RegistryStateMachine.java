@@ -210,7 +210,7 @@ final class RegistryStateMachine implements StateMachine {
       version = it.version();
       bytes = records.bytes();
       tailBytes += it.payload().size();
-      recentCommits.add(new RecentCommits.Commit(version, epoch, changes, it.payload().size()));
+      recentCommits.add(new RecentCommits.Commit(version, epoch, it.payload()), changes);
     } else if (event instanceof EpochBegun it) {
       epochSkipped = it.epoch() > epoch + 1;
       epoch = it.epoch();

@@ -35,8 +35,8 @@ class DiskUseTest {
   /** About so much goes into one commit, as a registrar groups what waits. */
   private static final int COMMIT_BYTES = 100_000;
 
-  /** Twice the tail that is due to be cut where the state is small. */
-  private static final long TAIL_TO_BE_CUT = 4L << 20;
+  /** A quarter more than the tail that is due to be cut where the state is small. */
+  private static final long TAIL_TO_BE_CUT = 10L << 20;
 
   @TempDir private Path root;
 

@@ -24,7 +24,7 @@ class PayloadCodecTest {
 
     List<EntryPayload> chunks = new ArrayList<>();
     new AppliedState(1, 1, HEADER, all.puts())
-        .chunks()
+        .chunks(() -> 256 << 10)
         .forEachRemaining(chunk -> chunks.add(PayloadCodec.decode(chunk)));
     assertThat(chunks).hasSizeGreaterThan(2).allMatch(chunk -> chunk.header().equals(HEADER));
     List<StoredRecord> puts = chunks.stream().flatMap(chunk -> chunk.puts().stream()).toList();
@@ -34,7 +34,7 @@ class PayloadCodecTest {
 
   @Test
   void anEmptyStateHasOneChunkForItsHeader() {
-    assertThat(new AppliedState(1, 1, HEADER, List.of()).chunks())
+    assertThat(new AppliedState(1, 1, HEADER, List.of()).chunks(() -> 256 << 10))
         .toIterable()
         .containsExactly(PayloadCodec.encode(new EntryPayload(HEADER, List.of(), List.of())));
   }

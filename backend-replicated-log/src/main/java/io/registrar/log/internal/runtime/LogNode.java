@@ -97,7 +97,8 @@ public final class LogNode implements Peers, AutoCloseable {
     SortedSet<MemberId> members = new TreeSet<>(options.members().keySet());
     members.addAll(memory.members().keySet());
     members.add(options.self());
-    RecordStore store = SegmentedStore.open(directory, options.self(), SegmentSizes.DEFAULT);
+    RecordStore store =
+        SegmentedStore.open(directory, options.self(), SegmentSizes.of(options.self()));
     AtomicReference<ReplicaLoop> running = new AtomicReference<>();
     PeerNetwork network =
         network(

@@ -2,7 +2,6 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
-import io.registrar.log.replica.ReplicaStatus;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +31,7 @@ final class PeriodicTasks {
 
   private void run() {
     try {
-      while (!loop.await(ReplicaStatus::hasEnded, EVERY_NANOS).hasEnded()) {
+      while (!loop.awaitEnd(EVERY_NANOS)) {
         tasks.forEach(PeriodicTasks::runOrLog);
       }
     } catch (InterruptedException e) {

@@ -50,6 +50,7 @@ final class ReplicaDriver {
   private long sequence;
   private long synced;
   private boolean readsFail;
+  private boolean truncated = true;
 
   private ReplicaDriver(
       ReplicaSetup setup,
@@ -117,9 +118,11 @@ final class ReplicaDriver {
     deliverWaiting();
   }
 
-  /** Deletes at most one obsolete segment. */
-  void deleteObsoleteSegment() throws IOException {
-    store.deleteObsoleteSegment();
+  /** Whether segments may have become obsolete since the last call, or before the first. */
+  boolean takeTruncation() {
+    boolean was = truncated;
+    truncated = false;
+    return was;
   }
 
   ReplicaMetrics metrics() {
@@ -237,6 +240,7 @@ final class ReplicaDriver {
       replay(it);
     } else if (delivery instanceof Delivery.Truncated it) {
       store.truncate(it.footing());
+      truncated = true;
     } else if (delivery instanceof Delivery.ResetRequired it) {
       discardAndRecover(it);
     } else {

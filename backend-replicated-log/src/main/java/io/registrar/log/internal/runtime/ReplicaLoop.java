@@ -57,6 +57,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private final LastHeard lastHeard = new LastHeard();
   private final Patience patience = new Patience();
   private final StatusPublisher published;
+  private final SegmentDeleter deleter;
   private final Thread thread;
   private volatile boolean closing;
 
@@ -73,6 +74,7 @@ public final class ReplicaLoop implements AutoCloseable {
     this.driver = driver;
     this.requests = requests;
     this.published = new StatusPublisher(driver.status());
+    this.deleter = new SegmentDeleter(setup.config().self(), setup.store(), mailbox);
     this.thread = Daemons.unstarted("log-replica-" + setup.config().self(), this::run);
   }
 
@@ -231,6 +233,11 @@ public final class ReplicaLoop implements AutoCloseable {
     return published.await(condition, nanos);
   }
 
+  /** See {@link StatusPublisher#awaitEnd}. */
+  boolean awaitEnd(long nanos) throws InterruptedException {
+    return published.awaitEnd(nanos);
+  }
+
   /**
    * Makes threads in {@link #await(Predicate, long)} recheck their condition. Needed if it depends
    * on more than the status.
@@ -316,7 +323,9 @@ public final class ReplicaLoop implements AutoCloseable {
       if (due > 0) {
         saveEnsemble(published.now()); // addresses change outside of the status
       }
-      driver.deleteObsoleteSegment();
+      if (driver.takeTruncation()) {
+        deleter.wake();
+      }
     }
     saveEnsemble(published.now());
   }
@@ -359,6 +368,7 @@ public final class ReplicaLoop implements AutoCloseable {
       published.publishFailure(published.now(), why);
     }
     listener.ended();
+    deleter.close();
     try {
       setup.network().close();
     } catch (RuntimeException e) {

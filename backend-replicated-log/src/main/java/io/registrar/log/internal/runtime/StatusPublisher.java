@@ -2,6 +2,8 @@ package io.registrar.log.internal.runtime;
 
 import io.registrar.log.paxos.Phase;
 import io.registrar.log.replica.ReplicaStatus;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -10,6 +12,7 @@ import java.util.function.Predicate;
 final class StatusPublisher {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private final CountDownLatch ended = new CountDownLatch(1);
   private volatile ReplicaStatus status;
 
   StatusPublisher(ReplicaStatus first) {
@@ -28,6 +31,9 @@ final class StatusPublisher {
     try {
       status = next;
       changed.signalAll();
+      if (next.hasEnded()) {
+        ended.countDown();
+      }
     } finally {
       lock.unlock();
     }
@@ -69,5 +75,10 @@ final class StatusPublisher {
             ReplicaStatus.Role.FOLLOWER,
             last.stopped(),
             cause));
+  }
+
+  /** Whether the replica has ended in time. Unlike {@link #await}, no commit wakes this. */
+  boolean awaitEnd(long nanos) throws InterruptedException {
+    return status.hasEnded() || ended.await(nanos, TimeUnit.NANOSECONDS);
   }
 }

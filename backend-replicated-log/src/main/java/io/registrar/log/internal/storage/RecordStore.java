@@ -13,10 +13,10 @@ import java.util.function.Supplier;
  * Stores a replica's {@link DurableRecord}s. On reopening, it returns a prefix of the appended
  * records that includes all synced ones, or reports damage.
  *
- * <p>Used by one thread at a time, except that any thread may call {@link #read}. After a failed
- * write, sync or preallocation, all further writes fail: the disk's contents are unknown, and a
- * later successful sync would prove nothing (Rebello et al., "Can Applications Recover from fsync
- * Failures?", USENIX ATC 2020).
+ * <p>Used by one thread at a time, except that any thread may call {@link #read} and {@link
+ * #deleteObsoleteSegment}. After a failed write, sync or preallocation, all further writes fail:
+ * the disk's contents are unknown, and a later successful sync would prove nothing (Rebello et al.,
+ * "Can Applications Recover from fsync Failures?", USENIX ATC 2020).
  */
 public interface RecordStore extends AutoCloseable {
 
@@ -69,12 +69,13 @@ public interface RecordStore extends AutoCloseable {
   void truncate(Footing footing) throws IOException;
 
   /**
-   * Deletes at most one obsolete file. There may be hundreds, each deletion takes time, and a
-   * leader must send heartbeats in between.
+   * Deletes the oldest obsolete file, which takes time. Only a write that begins a new file waits
+   * for it, and so do {@link #setAside} and {@link #close}.
    *
+   * @return false if there was none
    * @throws IOException if the store has failed permanently
    */
-  void deleteObsoleteSegment() throws IOException;
+  boolean deleteObsoleteSegment() throws IOException;
 
   /**
    * Moves all files aside, and continues as an empty store whose {@link #damage} is {@link

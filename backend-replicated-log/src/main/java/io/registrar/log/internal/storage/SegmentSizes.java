@@ -1,5 +1,7 @@
 package io.registrar.log.internal.storage;
 
+import io.registrar.log.paxos.MemberId;
+
 /**
  * The sizes of segment files.
  *
@@ -20,5 +22,14 @@ public record SegmentSizes(int segmentBytes, int aheadBytes) {
               + " and "
               + aheadBytes);
     }
+  }
+
+  /**
+   * The default, less up to a tenth. All members write the same bytes, and with one size they would
+   * all stop at the same entry to begin a file.
+   */
+  public static SegmentSizes of(MemberId member) {
+    int less = (member.value() - 1) % 7 * (256 << 10);
+    return new SegmentSizes(DEFAULT.segmentBytes - less, DEFAULT.aheadBytes);
   }
 }

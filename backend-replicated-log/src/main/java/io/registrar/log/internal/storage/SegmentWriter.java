@@ -44,6 +44,7 @@ final class SegmentWriter implements Closeable {
       throws IOException {
     SegmentFile file = directory.create(unfinished(header));
     SegmentWriter writer = new SegmentWriter(file, header, sizes, 0, 0);
+    writer.syncedSize = Long.MAX_VALUE; // nobody reads it before publish has synced it
     writer.batch.put(header.encode());
     return writer;
   }
@@ -152,11 +153,10 @@ final class SegmentWriter implements Closeable {
   }
 
   /** Flushes and syncs the segment, then gives it its final name. */
-  void publish(Directory directory) throws IOException {
+  void publish(SegmentRange range) throws IOException {
     flush();
     sync();
-    directory.rename(unfinished(header), SegmentName.of(header.number()));
-    directory.sync();
+    range.add(unfinished(header), header.number());
   }
 
   /** Whether the next segment is due. */

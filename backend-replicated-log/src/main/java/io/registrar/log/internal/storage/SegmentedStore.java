@@ -149,8 +149,10 @@ public final class SegmentedStore implements RecordStore {
   }
 
   @Override
-  public void deleteObsoleteSegment() throws IOException {
-    guard.write(segments::deleteObsoleteSegment);
+  public boolean deleteObsoleteSegment() throws IOException {
+    boolean[] deleted = {false};
+    guard.write(() -> deleted[0] = segments.deleteObsoleteSegment());
+    return deleted[0];
   }
 
   @Override
@@ -177,7 +179,7 @@ public final class SegmentedStore implements RecordStore {
     }
   }
 
-  /** Rejects all writes after the first failure. Not thread-safe. */
+  /** Rejects all writes after the first failure, whichever thread has met it. */
   private static final class WriteGuard {
     /** An operation that modifies files. */
     @FunctionalInterface
@@ -186,8 +188,8 @@ public final class SegmentedStore implements RecordStore {
     }
 
     private final Path home;
-    private @Nullable String refusal;
-    private @Nullable Exception cause;
+    private volatile @Nullable String refusal;
+    private volatile @Nullable Exception cause;
 
     WriteGuard(Path home) {
       this.home = home;
@@ -200,12 +202,12 @@ public final class SegmentedStore implements RecordStore {
       try {
         write.run();
       } catch (IOException | RuntimeException e) {
+        cause = e;
         refusal =
             "has failed, and accepts no more writes until it is reopened: the disk's"
                 + " contents are unknown ("
                 + e.getMessage()
                 + ")";
-        cause = e;
         throw e;
       }
     }

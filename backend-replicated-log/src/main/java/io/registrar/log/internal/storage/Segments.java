@@ -14,7 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of an undamaged store. One thread writes; any thread may {@link #read}.
+ * The files of an undamaged store. One thread writes; any thread may {@link #read} and {@link
+ * #deleteObsoleteSegment}.
  *
  * <ol>
  *   <li>Every segment except the last is fully synced and has an end frame.
@@ -30,13 +31,14 @@ final class Segments implements AutoCloseable {
   private final MemberId member;
   private final SegmentSizes sizes;
   private final EntryIndex index;
+  private final SegmentRange range;
   private @Nullable SegmentWriter current;
-  private long first = 1;
-  private long firstNeeded;
   private long nextSequence = 1;
   private long syncedThrough;
 
-  private Segments(Directory directory, MemberId member, SegmentSizes sizes, EntryIndex index) {
+  private Segments(
+      Directory directory, MemberId member, SegmentSizes sizes, EntryIndex index, long first) {
+    this.range = new SegmentRange(directory, first);
     this.directory = directory;
     this.member = member;
     this.sizes = sizes;
@@ -45,7 +47,7 @@ final class Segments implements AutoCloseable {
 
   /** No segments yet: the first one is made by the first {@link #append}. */
   static Segments none(Directory directory, MemberId member, SegmentSizes sizes) {
-    return new Segments(directory, member, sizes, new EntryIndex());
+    return new Segments(directory, member, sizes, new EntryIndex(), 1);
   }
 
   /** Resumes at the end found by a scan, and makes all recovered records durable. */
@@ -54,15 +56,15 @@ final class Segments implements AutoCloseable {
       throws IOException {
     StoreRecovery recovery = found.recovery();
     LogScan.Tail tail = found.tail();
-    Segments segments = new Segments(directory, member, sizes, recovery.index);
+    Segments segments =
+        new Segments(directory, member, sizes, recovery.index, recovery.segments.firstKey());
     SegmentWriter last =
         SegmentWriter.resume(
             directory, recovery.segments.lastEntry().getValue(), sizes, tail.end());
     segments.current = last;
-    segments.first = recovery.segments.firstKey();
     // An earlier truncation may have left obsolete segments to delete.
     long lastNumber = recovery.segments.lastKey();
-    segments.firstNeeded = Math.min(lastNumber, recovery.index.firstSegment().orElse(lastNumber));
+    segments.range.keepFrom(Math.min(lastNumber, recovery.index.firstSegment().orElse(lastNumber)));
     segments.nextSequence = tail.nextSequence();
     segments.syncedThrough = tail.nextSequence() - 1;
     try {
@@ -96,7 +98,7 @@ final class Segments implements AutoCloseable {
       throws IOException {
     SegmentWriter writer = current;
     if (writer == null) {
-      writer = begin(first, List.of());
+      writer = begin(1, List.of());
       current = writer;
     }
     write(writer, records);
@@ -111,7 +113,7 @@ final class Segments implements AutoCloseable {
     SegmentWriter writer = SegmentWriter.create(directory, header, sizes);
     try {
       write(writer, checkpoint);
-      writer.publish(directory);
+      writer.publish(range);
       syncedThrough = nextSequence - 1;
       return writer;
     } catch (IOException | RuntimeException e) {
@@ -161,17 +163,12 @@ final class Segments implements AutoCloseable {
     sync();
     index.dropBelow(begin);
     long last = current.header().number();
-    firstNeeded = Math.min(last, index.firstSegment().orElse(last));
+    range.keepFrom(Math.min(last, index.firstSegment().orElse(last)));
   }
 
-  /** Deletes the oldest segment if it is obsolete. */
-  void deleteObsoleteSegment() throws IOException {
-    if (first < firstNeeded) {
-      directory.delete(SegmentName.of(first));
-      // Sync after each deletion, so that a power loss leaves no gap.
-      directory.sync();
-      first++;
-    }
+  /** See {@link RecordStore#deleteObsoleteSegment}. */
+  boolean deleteObsoleteSegment() throws IOException {
+    return range.deleteOldest();
   }
 
   /** See {@link RecordStore#read}. */
@@ -183,6 +180,7 @@ final class Segments implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    range.close();
     if (current != null) {
       current.close();
       current = null;

@@ -22,6 +22,10 @@ final class WatchedStore implements RecordStore {
     default void reading() throws IOException {
       // Few look at these.
     }
+
+    default void deleting() throws IOException {
+      // Few look at these.
+    }
   }
 
   private final RecordStore store;
@@ -72,8 +76,9 @@ final class WatchedStore implements RecordStore {
   }
 
   @Override
-  public void deleteObsoleteSegment() throws IOException {
-    store.deleteObsoleteSegment();
+  public boolean deleteObsoleteSegment() throws IOException {
+    watch.deleting();
+    return store.deleteObsoleteSegment();
   }
 
   @Override

@@ -1,0 +1,81 @@
+package io.registrar.log.internal.storage;
+
+import java.io.IOException;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Which segments a directory holds. The writer adds them at one end while another thread deletes
+ * them at the other. Thread-safe.
+ *
+ * <p>The two take turns, and both stop at the first failure: of two syncs of one directory, only
+ * one may be told that it could not be written.
+ */
+final class SegmentRange {
+  private final Directory directory;
+
+  // Fair, so that the writer waits for one deletion and not for hundreds.
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  private volatile long firstNeeded;
+  private long first;
+  private boolean failed;
+  private boolean closed;
+
+  SegmentRange(Directory directory, long first) {
+    this.directory = directory;
+    this.first = first;
+  }
+
+  /** Gives a synced segment its final name, durably. */
+  void add(String unfinished, long number) throws IOException {
+    turn.lock();
+    try {
+      begin();
+      directory.rename(unfinished, SegmentName.of(number));
+      commit();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /** Makes the segments before this one obsolete. What supersedes them must be synced. */
+  void keepFrom(long number) {
+    firstNeeded = number;
+  }
+
+  /** Deletes the oldest segment; false if that is still needed. */
+  boolean deleteOldest() throws IOException {
+    turn.lock();
+    try {
+      if (closed || first >= firstNeeded) {
+        return false;
+      }
+      begin();
+      directory.delete(SegmentName.of(first));
+      commit(); // after each deletion, so that a power loss leaves no gap
+      first++;
+      return true;
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /** Waits for a deletion that is under way. None follows, so the directory may be moved. */
+  void close() {
+    turn.lock();
+    closed = true;
+    turn.unlock();
+  }
+
+  private void begin() throws IOException {
+    if (failed) {
+      throw new IOException("an earlier change of the directory " + directory.path("") + " failed");
+    }
+    failed = true;
+  }
+
+  private void commit() throws IOException {
+    directory.sync();
+    failed = false;
+  }
+}

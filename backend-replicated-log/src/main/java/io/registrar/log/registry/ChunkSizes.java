@@ -1,0 +1,37 @@
+package io.registrar.log.registry;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Sizes the chunks of one snapshot by the commits between them. One entry is in flight at a time,
+ * so each chunk takes a round that a commit may have to wait for. Among small commits that round
+ * should be short; among large ones, few rounds should go to chunks. Not thread-safe.
+ */
+final class ChunkSizes implements LongSupplier {
+  static final int MIN_BYTES = 32 << 10;
+
+  /** With one more value of the largest size, a chunk still fits into an entry. */
+  static final int MAX_BYTES = 1 << 20;
+
+  private static final int FACTOR = 4;
+
+  private final LongSupplier committed;
+  private long before;
+
+  /**
+   * @param committed a count of bytes that grows with each commit
+   */
+  ChunkSizes(LongSupplier committed) {
+    this.committed = committed;
+    this.before = committed.getAsLong();
+  }
+
+  /** The size of the next chunk. */
+  @Override
+  public long getAsLong() {
+    long now = committed.getAsLong();
+    long since = now - before;
+    before = now;
+    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, FACTOR * since));
+  }
+}

@@ -1,0 +1,30 @@
+package io.registrar.log.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.internal.consensus.step.Bounds;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class ChunkSizesTest {
+  @Test
+  void aChunkGrowsWithTheCommitsSinceTheLastWithinBounds() {
+    AtomicLong committed = new AtomicLong(9_000_000);
+    ChunkSizes sizes = new ChunkSizes(committed::get);
+    assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
+
+    committed.addAndGet(100_000);
+    assertThat(sizes.getAsLong()).isEqualTo(400_000);
+    committed.addAndGet(3_000_000);
+    assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MAX_BYTES);
+    committed.addAndGet(300);
+    assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
+  }
+
+  @Test
+  void theLargestChunkFitsIntoAnEntry() {
+    long oneMoreRecord = LogStorage.LIMITS.maxValueBytes();
+    assertThat(ChunkSizes.MAX_BYTES + oneMoreRecord)
+        .isLessThan(Bounds.DEFAULT.entryBytes() * 3L / 4);
+  }
+}
