@@ -239,7 +239,7 @@ final class WriteStores {
   /** So much that a log is cut, and LevelDB has tables. */
   private static void churn(Registrar registrar, Storage storage) throws Exception {
     String padding = "to be replaced, ".repeat(12_000);
-    for (int i = 0; i < 16; i++) {
+    for (int i = 0; i < 48; i++) {
       int retries = i;
       apply(
           registrar,

@@ -25,7 +25,7 @@ class QuorumLossTest {
   private static final Pace PACE = new Pace(Duration.ofSeconds(2), Duration.ofMillis(200));
 
   /** Enough of them that the log is cut, and stands on a snapshot. */
-  private static final int WRITES = 60;
+  private static final int WRITES = 150;
 
   private static final String LONG = "x".repeat(100_000);
 
