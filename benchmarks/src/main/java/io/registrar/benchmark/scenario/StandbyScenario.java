@@ -44,10 +44,14 @@ final class StandbyScenario {
     ask(standby, "lag 0.5");
     change(leader, RATE, (int) (RATE * trial.options().seconds));
     trial.report("lag99", ask(standby, "lag 0.99"));
-    long before = ProcFiles.io(standby.process(), "rchar");
-    change(leader, 3, SINGLE_CHANGES);
-    trial.report(
-        "read", (ProcFiles.io(standby.process(), "rchar") - before) / 1e3 / SINGLE_CHANGES);
+    // The median, because a snapshot of the log that the load has made due may still be under way.
+    Measurements read = new Measurements();
+    for (int i = 0; i < SINGLE_CHANGES; i++) {
+      long before = ProcFiles.io(standby.process(), "rchar");
+      change(leader, 3, 1);
+      read.add((ProcFiles.io(standby.process(), "rchar") - before) / 1e3);
+    }
+    trial.report("read", read.median());
     trial.report("lag", ask(standby, "lag 0.5"));
   }
 

@@ -69,7 +69,7 @@ final class WatchingMaster {
     CompletableFuture<?>[] writes = new CompletableFuture<?>[count];
     long start = System.nanoTime();
     for (int i = 0; i < count; i++) {
-      long due = start + i * 1_000_000_000L / rate;
+      long due = start + (i + 1) * 1_000_000_000L / rate;
       TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       writes[i] =
           registrar
