@@ -117,6 +117,7 @@
             <goals><goal>test-jar</goal></goals>
             <configuration>
               <includes>
+                <include>META-INF/LICENSE</include>
                 <include>io/registrar/jdbc/Postgres*</include>
                 <include>io/registrar/jdbc/MySqlServer*</include>
                 <include>io/registrar/jdbc/SqlServer*</include>

@@ -122,6 +122,7 @@
             <goals><goal>test-jar</goal></goals>
             <configuration>
               <includes>
+                <include>META-INF/LICENSE</include>
                 <include>io/registrar/zookeeper/Quorum*</include>
                 <include>io/registrar/zookeeper/ServerProcess*</include>
               </includes>

@@ -137,6 +137,19 @@
       <resource>
         <directory>../..</directory>
         <includes><include>LICENSE</include></includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+      <resource>
+        <!-- The texts that the libraries' jars lack, except those of libraries that only the archive has. -->
+        <directory>../../package/src/files/licences</directory>
+        <excludes>
+          <exclude>EPL-1.0.txt</exclude>
+          <exclude>leveldbjni/</exclude>
+          <exclude>logback/</exclude>
+          <exclude>mariadb-java-client/</exclude>
+          <exclude>netty/</exclude>
+          <exclude>zookeeper/</exclude>
+        </excludes>
         <targetPath>META-INF/licences</targetPath>
       </resource>
     </resources>
@@ -169,7 +182,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <excludeGroupIds>io.registrar</excludeGroupIds>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*,LICENSE*,NOTICE*</includes>
+              <includes>META-INF/*LICENSE*,META-INF/NOTICE*,LICENSE*,NOTICE*</includes>
               <outputDirectory>${licences}</outputDirectory>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
             </configuration>
@@ -205,7 +218,8 @@
                     <exclude>META-INF/*.kotlin_module</exclude>
                     <exclude>META-INF/*.properties</exclude>
                     <exclude>META-INF/versions/**</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
+                    <!-- Of the files named META-INF/LICENSE the first is kept, which is ours. -->
+                    <exclude>META-INF/LICENSE?*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <!-- It would answer the jdbc:postgresql: URLs of applications. -->
                     <exclude>META-INF/services/java.sql.Driver</exclude>

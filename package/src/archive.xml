@@ -44,7 +44,8 @@
       <unpack>true</unpack>
       <unpackOptions>
         <includes>
-          <include>META-INF/LICENSE*</include>
+          <include>META-INF/*LICENSE*</include>
+          <include>META-INF/licenses/**</include>
           <include>META-INF/NOTICE*</include>
           <include>LICENSE*</include>
           <include>NOTICE*</include>

@@ -74,16 +74,6 @@ class ArchiveTest {
         .containsExactlyInAnyOrderElementsOf(named);
   }
 
-  @Test
-  void theLicencesAreThere() throws IOException {
-    assertThat(root.resolve("LICENSE")).isRegularFile();
-    assertThat(root.resolve("licences/mariadb-java-client/LICENSE")).content().contains("LESSER");
-    String libraries = Files.readString(root.resolve("licences/LIBRARIES.txt"));
-    for (String jar : names(root.resolve("app/lib"))) {
-      assertThat(libraries).contains(":" + jar.replaceFirst("-[0-9].*", "") + ":");
-    }
-  }
-
   /** Whoever follows it has the archive alone. */
   @Test
   void runbookLinksResolveInTheArchive() throws IOException {

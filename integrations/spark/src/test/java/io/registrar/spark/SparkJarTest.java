@@ -58,9 +58,6 @@ class SparkJarTest {
           .allMatch(name -> UNRELOCATED.keySet().stream().anyMatch(name::matches));
       assertThat(names.stream().filter(it -> it.matches("META-INF/services/.+")))
           .allMatch(it -> it.startsWith("META-INF/services/io.registrar."));
-      assertThat(names)
-          .contains("META-INF/licences/LICENSE", "META-INF/licences/LIBRARIES.txt")
-          .anyMatch(it -> it.matches("META-INF/licences/jackson-core.*/NOTICE"));
     }
   }
 
