@@ -480,7 +480,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.3</version>
+          <version>3.12.0</version>
           <configuration>
             <!-- Comments say what a signature does not: none is asked for only to be there. -->
             <doclint>all,-missing</doclint>
@@ -642,18 +642,89 @@
       </properties>
     </profile>
     <profile>
-      <!-- What goes to a repository beside the jars and their sources: Javadoc, and the API's promise kept. -->
+      <!-- What bin/release needs beside the jars and their sources. A module is published unless it sets maven.deploy.skip. -->
       <id>release</id>
+      <properties>
+        <maven.deploy.skip>false</maven.deploy.skip>
+        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <!-- Other modules' tests depend on the jars of tests, which must exist even if no test is compiled. -->
+              <skip>false</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licence-of-the-javadoc</id>
+                <phase>prepare-package</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes><include>LICENSE</include></includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The jars name their modules but declare none, so they are documented from the class path. -->
+              <legacyMode>true</legacyMode>
+              <!-- It would link to a site below the project's url, where there may be none. -->
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <notimestamp>true</notimestamp>
+              <locale>en</locale>
+              <!-- The default names a copyright holder, and the POMs have none. -->
+              <bottom>Licensed under the Apache License 2.0.</bottom>
+            </configuration>
             <executions>
               <execution>
                 <id>javadoc</id>
                 <goals><goal>jar</goal></goals>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <!-- A published POM stands alone: it has no parent, and none of the tests' dependencies, which are not all published. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <executions>
+              <execution>
+                <id>published-pom</id>
+                <phase>package</phase>
+                <goals><goal>flatten</goal></goals>
+                <configuration>
+                  <skip>${maven.deploy.skip}</skip>
+                  <flattenMode>ossrh</flattenMode>
+                  <pomElements><profiles>remove</profiles></pomElements>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenedPomFilename>published.pom</flattenedPomFilename>
+                  <updatePomFile>false</updatePomFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <configuration>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <skipAttach>true</skipAttach>
+            </configuration>
           </plugin>
         </plugins>
       </build>
