@@ -503,6 +503,8 @@
               </dependency>
             </oldVersion>
             <parameter>
+              <!-- Packages named internal, and those below them, are not promised. -->
+              <excludes><exclude>*.internal</exclude></excludes>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
             </parameter>
