@@ -56,7 +56,8 @@ class MarkdownLinksTest {
     List<Path> shipped = pages(DOCS);
     shipped.addAll(List.of(ROOT.resolve("CHANGELOG.md"), ROOT.resolve("LICENSE")));
     String index = prose(INDEX);
-    String section = index.substring(index.indexOf("## Operate it"), index.indexOf("## Embed it"));
+    String section =
+        index.substring(index.indexOf("## Operate it"), index.indexOf("## Write a backend"));
     List<Link> links = new ArrayList<>();
     for (Link entry : links(INDEX, section)) {
       links.addAll(links(entry.target(), prose(entry.target())));
