@@ -19,6 +19,9 @@ final class Clients {
   private static final int MOST_UNANSWERED = 1_000;
   private static final int BURST = 700;
 
+  /** Enough for the replicated log to take a snapshot every minute or two. */
+  private static final int LARGE_BYTES = 16_000;
+
   private final Cluster cluster;
   private final Random random;
   private final int pace;
@@ -60,7 +63,7 @@ final class Clients {
   /** Some have large values, so that they fill several batches and segments. */
   synchronized void burst(Master master) {
     if (!resting) {
-      send(master, BURST, random.nextInt(4) == 0 ? 4_000 : 100);
+      send(master, BURST, random.nextInt(4) == 0 ? LARGE_BYTES : 100);
     }
   }
 
