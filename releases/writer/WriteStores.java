@@ -57,11 +57,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes the same registry into a storage of any kind, with the release on the class path; and lists
- * its records. Compiled against that release's public API alone.
+ * Writes the same registry into a storage of any kind, with the release on the class path; and
+ * lists its records. Compiled against that release's public API alone.
  *
- * <p>{@code WriteStores STORAGE RECORDS_FILE WORK_DIR[,WORK_DIR...] [OPTION=VALUE]...}: several work
- * directories are those of the members of one replicated log.
+ * <p>{@code WriteStores STORAGE RECORDS_FILE WORK_DIR[,WORK_DIR...] [OPTION=VALUE]...}: several
+ * work directories are those of the members of one replicated log.
  */
 final class WriteStores {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -70,7 +70,12 @@ final class WriteStores {
 
   /** What a later release could make of an agent: fields that this one does not know. */
   record LaterAgent(
-      String id, String hostname, int port, String state, Map<String, Object> rack, List<String> tags) {}
+      String id,
+      String hostname,
+      int port,
+      String state,
+      Map<String, Object> rack,
+      List<String> tags) {}
 
   /** A record type of an embedding master. */
   record Job(String name, List<Step> steps, Optional<Duration> limit) {}
@@ -162,8 +167,20 @@ final class WriteStores {
   private static void before(Registrar registrar) throws Exception {
     List<String> odd =
         List.of(
-            "a1", "with space", "slash/es//", "..", "%2F", "ä ö ü ß", "日本語", "\u0661\u0662\u0663", "🚀",
-            "tab\tand\nline", "'; drop table x; --", "Aa", "aA", "x".repeat(512));
+            "a1",
+            "with space",
+            "slash/es//",
+            "..",
+            "%2F",
+            "ä ö ü ß",
+            "日本語",
+            "\u0661\u0662\u0663",
+            "🚀",
+            "tab\tand\nline",
+            "'; drop table x; --",
+            "Aa",
+            "aA",
+            "x".repeat(512));
     for (String id : odd) {
       apply(registrar, new AdmitAgent(id, info("host-" + odd.indexOf(id))));
     }
@@ -173,23 +190,31 @@ final class WriteStores {
     apply(registrar, new MarkAgentUnreachable("unreachable", THEN.minusSeconds(90)));
     apply(registrar, new MarkAgentGone("gone", THEN.minusMillis(1)));
     apply(registrar, new DeactivateAgent("inactive"));
-    apply(registrar, new DrainAgent("draining", Optional.of(Duration.ofMinutes(10)), DrainAgent.Then.MARK_GONE));
+    apply(
+        registrar,
+        new DrainAgent("draining", Optional.of(Duration.ofMinutes(10)), DrainAgent.Then.MARK_GONE));
     apply(registrar, new DrainAgent("drained", Optional.empty(), DrainAgent.Then.KEEP));
     apply(registrar, new MarkAgentDrained("drained"));
     apply(
         registrar,
         new AdmitFramework(
             new Framework(
-                "f1", "spark", "hadoop", List.of("analytics", "batch/night"), List.of("MULTI_ROLE"),
-                Optional.of(Duration.ofDays(7)), Map.of("team", "data"))));
+                "f1",
+                "spark",
+                "hadoop",
+                List.of("analytics", "batch/night"),
+                List.of("MULTI_ROLE"),
+                Optional.of(Duration.ofDays(7)),
+                Map.of("team", "data"))));
     apply(
         registrar,
-        new AdmitFramework(
-            new Framework("f2", "bare", null, null, null, Optional.empty(), null)));
+        new AdmitFramework(new Framework("f2", "bare", null, null, null, Optional.empty(), null)));
     apply(registrar, new AdmitResourceProvider("rp1", "org.example.rp.disk", "disks"));
     apply(registrar, new AdmitResourceProvider("rp2", "org.example.rp.gpu", "gpus"));
     apply(registrar, new RemoveResourceProvider("rp2"));
-    apply(registrar, new UpdateWeights(List.of(new Weight("analytics", 2.5), new Weight("batch/night", 1e-3))));
+    apply(
+        registrar,
+        new UpdateWeights(List.of(new Weight("analytics", 2.5), new Weight("batch/night", 1e-3))));
   }
 
   private static void after(Registrar registrar) throws Exception {
@@ -199,7 +224,10 @@ final class WriteStores {
             List.of(
                 new Quota("analytics", Map.of("cpus", 8.0), Map.of("cpus", 16.0)),
                 new Quota("batch/night", Map.of(), Map.of("gpus", 0.0)))));
-    apply(registrar, new Reserve(new Reservation("a1", "analytics", Map.of("cpus", 1.5), Map.of("why", "test"))));
+    apply(
+        registrar,
+        new Reserve(
+            new Reservation("a1", "analytics", Map.of("cpus", 1.5), Map.of("why", "test"))));
     apply(
         registrar,
         new UpdateMaintenanceSchedule(
@@ -207,8 +235,11 @@ final class WriteStores {
                 "racks",
                 List.of(
                     new MaintenanceWindow(
-                        List.of(MachineId.named("Rack-1"), new MachineId(Optional.empty(), Optional.of("10.0.0.7"))),
-                        new Unavailability(THEN.plusSeconds(3600), Optional.of(Duration.ofHours(2)))),
+                        List.of(
+                            MachineId.named("Rack-1"),
+                            new MachineId(Optional.empty(), Optional.of("10.0.0.7"))),
+                        new Unavailability(
+                            THEN.plusSeconds(3600), Optional.of(Duration.ofHours(2)))),
                     new MaintenanceWindow(
                         List.of(new MachineId(Optional.of("rack-2"), Optional.of("fe80::1"))),
                         new Unavailability(THEN, Optional.empty()))))));
@@ -216,7 +247,12 @@ final class WriteStores {
     apply(
         registrar,
         edit -> {
-          edit.put(JOB, new Job("nightly", List.of(new Step("run", 3, "bash")), Optional.of(Duration.ofHours(1))));
+          edit.put(
+              JOB,
+              new Job(
+                  "nightly",
+                  List.of(new Step("run", 3, "bash")),
+                  Optional.of(Duration.ofHours(1))));
           byte[] all = new byte[257];
           for (int i = 1; i < all.length; i++) {
             all[i] = (byte) (i - 1);
@@ -230,8 +266,15 @@ final class WriteStores {
           edit.put(
               RecordType.json("agent", LaterAgent.class, LaterAgent::id),
               new LaterAgent(
-                  "later", "host-later", 5051, "REGISTERED", Map.of("row", 7, "unit", Map.of("u", 1)), List.of("x", "y")));
-          edit.put(RecordType.json("invention", Weight.class, Weight::role), new Weight("unknown-kind", 1));
+                  "later",
+                  "host-later",
+                  5051,
+                  "REGISTERED",
+                  Map.of("row", 7, "unit", Map.of("u", 1)),
+                  List.of("x", "y")));
+          edit.put(
+              RecordType.json("invention", Weight.class, Weight::role),
+              new Weight("unknown-kind", 1));
           return "";
         });
   }
@@ -244,7 +287,9 @@ final class WriteStores {
       apply(
           registrar,
           edit -> {
-            edit.put(JOB, new Job("filler", List.of(new Step(padding, retries, "sh")), Optional.empty()));
+            edit.put(
+                JOB,
+                new Job("filler", List.of(new Step(padding, retries, "sh")), Optional.empty()));
             return "";
           });
     }
@@ -265,7 +310,10 @@ final class WriteStores {
 
   private static AgentInfo info(String host) {
     return new AgentInfo(
-        host, 5051, Map.of("rack", "r-1", "os", "Linux"), Map.of("cpus", 8.0, "mem", 16384.0, "disk", 0.1));
+        host,
+        5051,
+        Map.of("rack", "r-1", "os", "Linux"),
+        Map.of("cpus", 8.0, "mem", 16384.0, "disk", 0.1));
   }
 
   private static <R> void apply(Registrar registrar, Operation<R> operation) throws Exception {
@@ -275,14 +323,19 @@ final class WriteStores {
     }
   }
 
-  /** Every record, a JSON array of kind, id and value a line: text, or Base64 of what is no text. */
+  /**
+   * Every record, a JSON array of kind, id and value a line: text, or Base64 of what is no text.
+   */
   private static void list(Storage storage, Path file) throws Exception {
     List<String> lines = new ArrayList<>();
     ObjectMapper json = new ObjectMapper();
     try (Snapshot snapshot = storage.read(PATIENCE)) {
-      for (Optional<StoredRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
+      for (Optional<StoredRecord> next = snapshot.next();
+          next.isPresent();
+          next = snapshot.next()) {
         byte[] value = next.get().value();
-        List<String> line = new ArrayList<>(List.of(next.get().key().kind(), next.get().key().id()));
+        List<String> line =
+            new ArrayList<>(List.of(next.get().key().kind(), next.get().key().id()));
         try {
           line.add(UTF_8.newDecoder().decode(ByteBuffer.wrap(value)).toString());
         } catch (CharacterCodingException e) {

@@ -8,8 +8,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,8 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Requests to a master, and what its answers look like: the status, and the path of every field. As
- * a program, it prints the conversation with a running master: {@code Conversation FILE URL}.
+ * Requests to a master, and what its answers look like: the status, and the path of every field.
  */
 final class Conversation {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,13 +36,17 @@ final class Conversation {
    * @param request method, path, and a body if there is one
    * @param answer status and fields
    */
-  record Exchange(String request, List<String> answer) {}
+  record Exchange(String request, List<String> answer) {
+    List<String> lines() {
+      return List.of(request, "  " + String.join(" ", answer));
+    }
+  }
 
   /** Reads a file: a line for each request, and an indented one for its answer. */
-  static List<Exchange> read(String text) {
+  static List<Exchange> read(List<String> lines) {
     List<Exchange> exchanges = new ArrayList<>();
     String request = "";
-    for (String line : text.lines().toList()) {
+    for (String line : lines) {
       if (line.startsWith("  ")) {
         exchanges.add(new Exchange(request, List.of(line.strip().split(" "))));
       } else {
@@ -133,15 +134,5 @@ final class Conversation {
         .filter(line -> !line.startsWith("#") && !line.isBlank())
         .forEach(line -> names.add(line.split("[{ ]")[0]));
     return names;
-  }
-
-  public static void main(String[] arguments) throws Exception {
-    Conversation conversation = new Conversation(arguments[1]);
-    for (String line : Files.readAllLines(Path.of(arguments[0]))) {
-      if (!line.startsWith("  ")) {
-        System.out.println(line);
-        System.out.println("  " + String.join(" ", conversation.ask(line)));
-      }
-    }
   }
 }

@@ -25,7 +25,7 @@ class PromisedAdminOptionsTest {
       String refusal =
           catchIllegalArgumentException(() -> AdminServer.start(elector, Map.of("unknown", "")))
               .getMessage();
-      PromisedLines.check("admin-options", List.of(refusal.split("\\W+")));
+      PromisedLines.check("admin-options", List.of(refusal.split("; it has ", 2)[1].split(", ")));
     }
   }
 }

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.example.master.Main;
 import io.registrar.release.Conversation.Exchange;
 import io.registrar.tck.fault.ChildJvm;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -29,19 +27,15 @@ class PromisedHttpTest {
       String url = master.await(LEADS).substring(LEADS.length()).split("[ ,]")[0];
       Conversation conversation = new Conversation(url);
       SoftAssertions all = new SoftAssertions();
-      for (Exchange promised : Conversation.read(text())) {
-        all.assertThat(conversation.ask(promised.request()))
-            .as(promised.request())
-            .containsAll(promised.answer());
+      List<String> today = new ArrayList<>();
+      for (Exchange promised : Conversation.read(PromisedLines.read("http"))) {
+        List<String> answer = conversation.ask(promised.request());
+        all.assertThat(answer).as(promised.request()).containsAll(promised.answer());
+        today.addAll(new Exchange(promised.request(), answer).lines());
       }
       all.assertAll();
       assertThat(master.isAlive()).isTrue();
-    }
-  }
-
-  private static String text() throws IOException {
-    try (InputStream file = PromisedHttpTest.class.getResourceAsStream("/promised/http.txt")) {
-      return new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
+      PromisedLines.promise("http", today);
     }
   }
 }

@@ -17,8 +17,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.params.provider.Arguments;
 
-/** A release whose stores are test data; see the README beside them. */
+/**
+ * A release whose stores are test data; see the README beside them. {@code releases/add-release}
+ * adds one.
+ */
 enum Release {
   FIRST("8f58f07"),
   SIXTH("044760f"),
@@ -39,6 +43,12 @@ enum Release {
   /** This release and all later ones. */
   Stream<Release> onwards() {
     return Stream.of(values()).filter(it -> it.compareTo(this) >= 0);
+  }
+
+  /** The same as a test's first argument, followed by these. */
+  Stream<Arguments> onwardsWith(String... more) {
+    return onwards()
+        .map(it -> Arguments.of(Stream.concat(Stream.of(it), Stream.of(more)).toArray()));
   }
 
   /** The records that each of its stores holds. */

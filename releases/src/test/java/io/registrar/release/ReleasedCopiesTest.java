@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an earlier release saved, restored or moved opens whole, for the masters that it did. */
@@ -35,6 +35,14 @@ class ReleasedCopiesTest {
 
   static Stream<Release> releases() {
     return Release.SIXTH.onwards();
+  }
+
+  static Stream<Arguments> restoredStores() {
+    return Stream.of("restored", "replaced").flatMap(Release.SIXTH::onwardsWith);
+  }
+
+  static Stream<Arguments> witnessesOfAMove() {
+    return Stream.of("target", "source", "down").flatMap(Release.SIXTH::onwardsWith);
   }
 
   static Stream<Release> releasesThatAcceptLosses() {
@@ -61,7 +69,7 @@ class ReleasedCopiesTest {
 
   /** The witness of the first names the copy, that of the second still the original. */
   @ParameterizedTest
-  @CsvSource({"SIXTH,restored", "SIXTH,replaced", "SEVENTH,restored", "SEVENTH,replaced"})
+  @MethodSource("restoredStores")
   void aRestoredRegistryIsLed(Release release, String store) throws Exception {
     release.unpack(store, home);
     new OpenedRegistry(release, RESTORED_EPOCH, release.records()).check("leveldb", home, Map.of());
@@ -94,14 +102,7 @@ class ReleasedCopiesTest {
 
   /** With the witness that the move wrote, of a master that saw it, and of one that was down. */
   @ParameterizedTest
-  @CsvSource({
-    "SIXTH,target",
-    "SIXTH,source",
-    "SIXTH,down",
-    "SEVENTH,target",
-    "SEVENTH,source",
-    "SEVENTH,down"
-  })
+  @MethodSource("witnessesOfAMove")
   void theTargetOfAMoveIsLed(Release release, String witness) throws Exception {
     Path target = release.unpack("moved", home).resolve("target");
     release.unpack("leveldb-native", home.resolve("down"));

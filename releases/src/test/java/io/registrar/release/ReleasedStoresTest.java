@@ -14,32 +14,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was stored with an earlier release opens whole, and is written on. */
 class ReleasedStoresTest {
   @TempDir private Path home;
 
+  static Stream<Arguments> releasesAndEngines() {
+    return Stream.of("native", "java")
+        .flatMap(
+            wroteIt ->
+                Stream.of("native", "java")
+                    .flatMap(opensIt -> Release.FIRST.onwardsWith(wroteIt, opensIt)));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "FIRST,native,native",
-    "FIRST,native,java",
-    "FIRST,java,java",
-    "FIRST,java,native",
-    "SIXTH,native,native",
-    "SIXTH,native,java",
-    "SIXTH,java,java",
-    "SIXTH,java,native",
-    "SEVENTH,native,native",
-    "SEVENTH,native,java",
-    "SEVENTH,java,java",
-    "SEVENTH,java,native"
-  })
+  @MethodSource("releasesAndEngines")
   void levelDb(Release release, String wroteIt, String opensIt) throws Exception {
     release.unpack("leveldb-" + wroteIt, home);
     new OpenedRegistry(release).check("leveldb", home, Map.of("leveldb_engine", opensIt));

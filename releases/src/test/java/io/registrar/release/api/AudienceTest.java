@@ -24,7 +24,7 @@ class AudienceTest {
   private static final String KEPT = "[Internal, kept for compatibility]";
   private static final String INTERNAL = "[Internal]";
 
-  /** {@code releases/promise-api} promises every public type of these. */
+  /** {@code releases/add-release} promises every public type of these. */
   private static final Set<String> WHOLLY_PROMISED = Set.of("registrar-api", "tck-fault");
 
   private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public ");

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * Adds the release on the class path to the listing: {@code PromiseRelease LISTING JAR...}. All
  * public types of the jars are promised, the types listed already, and whatever their signatures
- * name. {@code releases/promise-api} runs it.
+ * name. {@code releases/add-release} runs it.
  */
 final class PromiseRelease {
   private static final Pattern OWN_TYPE =
