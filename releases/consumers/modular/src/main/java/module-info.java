@@ -1,0 +1,6 @@
+module consumer {
+  requires io.registrar;
+  requires io.registrar.admin;
+
+  opens consumer; // for the JSON of its records
+}
