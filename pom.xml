@@ -6,7 +6,7 @@
 
   <groupId>io.registrar</groupId>
   <artifactId>registrar</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Registrar</name>
   <description>The keeper of a cluster master's official records, agnostic of the storage underneath.</description>
@@ -37,10 +37,17 @@
   </modules>
 
   <properties>
+    <!-- The version of every module. -->
+    <revision>1.0.0</revision>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-27T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- A module is published, and installed, unless it sets the first to true. -->
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.install.skip>${maven.deploy.skip}</maven.install.skip>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -48,48 +55,49 @@
     <checker-qual.version>3.55.1</checker-qual.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <curator.version>5.9.0</curator.version>
-    <dropwizard.metrics.version>4.2.37</dropwizard.metrics.version>
+    <dropwizard.metrics.version>4.2.40</dropwizard.metrics.version>
     <errorprone.version>2.42.0</errorprone.version>
     <h2.version>2.3.232</h2.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <guice.version>7.0.0</guice.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.22.4</jackson.version>
-    <javalin.version>7.2.3</javalin.version>
+    <javalin.version>7.2.4</javalin.version>
     <jdbi.version>3.54.0</jdbi.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <jetty.version>12.1.15</jetty.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>5.14.5</junit.version>
+    <kotlin.version>2.2.21</kotlin.version>
     <leveldb-java.version>0.12</leveldb-java.version>
     <leveldbjni.version>1.8</leveldbjni.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <mariadb.version>3.5.11</mariadb.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <!-- ZooKeeper is built for 4.1. -->
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.1.142.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <postgresql-binaries.version>18.6.0</postgresql-binaries.version>
     <slf4j.version>2.0.20</slf4j.version>
     <xz.version>1.12</xz.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring-boot-3.version>3.5.14</spring-boot-3.version>
-    <spring-security.version>7.2.0</spring-security.version>
-    <snappy.version>1.1.10.8</snappy.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-security.version>7.2.1</spring-security.version>
+    <snappy.version>1.1.10.12</snappy.version>
+    <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- What is stored, sent, named or parsed must not depend on the machine's language, charset or time zone: the compiler
          refuses whatever takes them from there without saying so. -->
     <compiler.surroundings>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:UnsafeLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</compiler.surroundings>
+    <!-- Nullness is declared once: everything in io.registrar is non-null unless it says @Nullable. -->
+    <compiler.checks>-XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.registrar ${compiler.surroundings}</compiler.checks>
 
     <!-- Tests that take more than a few seconds, or need Chromium or promtool, are tagged "slow" and run by -Pslow.
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
     <test.excluded>slow | full</test.excluded>
-
-    <!-- How often a test that has failed is run again before it counts as failed. -->
-    <test.reruns>1</test.reruns>
 
     <!-- The published version that -Prelease compares the API with, once there is one. The module "releases"
          compares it with the released commits in every build. -->
@@ -565,9 +573,8 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- Nullness is declared once: everything in io.registrar is non-null unless it says @Nullable. -->
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.registrar ${compiler.surroundings}</arg>
+                <arg>-Xplugin:ErrorProne ${compiler.checks}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -590,8 +597,6 @@
           <forkCount>${test.jvms}</forkCount>
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
-          <!-- What fails and then passes is printed as a flake, and is a defect to be looked at first: see CONTRIBUTING.md. -->
-          <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
           <systemPropertyVariables>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
             <registrar.tck.networkSeconds>${test.networkSeconds}</registrar.tck.networkSeconds>
@@ -610,6 +615,26 @@
             <id>sources</id>
             <phase>verify</phase>
             <goals><goal>jar-no-fork</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- A published POM stands alone: it spells out its version, and has no parent and none of the tests' dependencies. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.8.0</version>
+        <configuration>
+          <skip>${maven.deploy.skip}</skip>
+          <flattenMode>ossrh</flattenMode>
+          <pomElements><profiles>remove</profiles></pomElements>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>published.pom</flattenedPomFilename>
+        </configuration>
+        <executions>
+          <execution>
+            <id>published-pom</id>
+            <phase>verify</phase>
+            <goals><goal>flatten</goal></goals>
           </execution>
         </executions>
       </plugin>
@@ -644,11 +669,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- What bin/release needs beside the jars and their sources. A module is published unless it sets maven.deploy.skip. -->
-      <id>release</id>
+      <!-- Only compiles and packs, for a commit that has passed its checks. -->
+      <id>unchecked</id>
       <properties>
-        <maven.deploy.skip>false</maven.deploy.skip>
-        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+        <maven.test.skip>true</maven.test.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <compiler.checks>-XepDisableAllChecks</compiler.checks>
       </properties>
       <build>
         <plugins>
@@ -659,6 +685,17 @@
               <skip>false</skip>
             </configuration>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- What bin/release needs beside the jars, their sources and their POMs. -->
+      <id>release</id>
+      <properties>
+        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+      </properties>
+      <build>
+        <plugins>
           <plugin>
             <artifactId>maven-resources-plugin</artifactId>
             <executions>
@@ -694,27 +731,6 @@
               <execution>
                 <id>javadoc</id>
                 <goals><goal>jar</goal></goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- A published POM stands alone: it has no parent, and none of the tests' dependencies, which are not all published. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
-            <executions>
-              <execution>
-                <id>published-pom</id>
-                <phase>package</phase>
-                <goals><goal>flatten</goal></goals>
-                <configuration>
-                  <skip>${maven.deploy.skip}</skip>
-                  <flattenMode>ossrh</flattenMode>
-                  <pomElements><profiles>remove</profiles></pomElements>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <flattenedPomFilename>published.pom</flattenedPomFilename>
-                  <updatePomFile>false</updatePomFile>
-                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -761,7 +777,6 @@
       <id>full</id>
       <properties>
         <test.excluded>none</test.excluded>
-        <test.reruns>0</test.reruns>
         <test.jvms.unlessMeasuring>1</test.jvms.unlessMeasuring>
         <test.rulesBesideEachOther>false</test.rulesBesideEachOther>
         <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>

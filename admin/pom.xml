@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>registrar</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>registrar-admin</artifactId>
@@ -25,6 +25,30 @@
     <dependency>
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.eclipse.jetty</groupId><artifactId>jetty-jndi</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- What Javalin brings, in newer patch releases. -->
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty</groupId>
+      <artifactId>jetty-server</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10</groupId>
+      <artifactId>jetty-ee10-servlet</artifactId>
+      <version>${jetty.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10.websocket</groupId>
+      <artifactId>jetty-ee10-websocket-jetty-server</artifactId>
+      <version>${jetty.version}</version>
       <exclusions>
         <!-- Unused, and its jndi.properties would configure JNDI for the embedder's whole JVM. -->
         <exclusion>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>registrar</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -18,7 +18,6 @@
     <module.name>io.registrar.benchmark.peer</module.name>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

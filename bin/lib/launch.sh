@@ -49,7 +49,7 @@ launch() {
 # In a checkout -----------------------------------------------------------------------------------------------------
 
 checkout_version() {
-  sed -n '/^  <version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$root/pom.xml"
+  sed -n 's|.*<revision>\(.*\)</revision>.*|\1|p' "$root/pom.xml"
 }
 
 build_if_missing() {

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>registrar</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.registrar.kubernetes</module.name>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Whoever builds this module asks for the test of the image. -->
     <test.excluded>full</test.excluded>

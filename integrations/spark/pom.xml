@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>registrar</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -74,7 +74,7 @@
       <groupId>io.registrar</groupId>
       <artifactId>spark-home</artifactId>
       <scope>test</scope>
-      <version>${project.version}</version>
+      <version>0</version>
       <type>pom</type>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
@@ -84,7 +84,7 @@
       <groupId>io.registrar</groupId>
       <artifactId>spark-home-3.5_2.12</artifactId>
       <scope>test</scope>
-      <version>${project.version}</version>
+      <version>0</version>
       <type>pom</type>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
@@ -290,7 +290,7 @@
           <groupId>io.registrar</groupId>
           <artifactId>spark-home-3.5_2.13</artifactId>
           <scope>test</scope>
-          <version>${project.version}</version>
+          <version>0</version>
           <type>pom</type>
           <exclusions>
             <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
@@ -300,7 +300,7 @@
           <groupId>io.registrar</groupId>
           <artifactId>spark-home-4.0_2.13</artifactId>
           <scope>test</scope>
-          <version>${project.version}</version>
+          <version>0</version>
           <type>pom</type>
           <exclusions>
             <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>

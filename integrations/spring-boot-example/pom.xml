@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>registrar</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -16,15 +16,14 @@
 
   <properties>
     <module.name>io.registrar.example.jobs</module.name>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <boot.version>${spring-boot.version}</boot.version>
     <boot.web>spring-boot-starter-webmvc</boot.web>
     <!-- Boot's versions, in place of the parent's. A project with Boot's parent needs none of these. -->
-    <jackson.version>2.21.8</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <junit.version>6.1.3</junit.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
   </properties>
 
   <dependencyManagement>
@@ -147,11 +146,11 @@
         <boot.version>${spring-boot-3.version}</boot.version>
         <boot.web>spring-boot-starter-web</boot.web>
         <hikaricp.version>6.3.3</hikaricp.version>
-        <jackson.version>2.21.2</jackson.version>
+        <jackson.version>2.21.4</jackson.version>
         <junit.version>5.12.2</junit.version>
-        <logback.version>1.5.32</logback.version>
-        <micrometer.version>1.15.11</micrometer.version>
-        <spring-security.version>6.5.10</spring-security.version>
+        <logback.version>1.5.34</logback.version>
+        <micrometer.version>1.15.12</micrometer.version>
+        <spring-security.version>6.5.11</spring-security.version>
       </properties>
     </profile>
   </profiles>

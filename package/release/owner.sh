@@ -51,7 +51,7 @@ write_owner_into_poms() {
 
 say_what_central_lacks() {
   local lacks=()
-  [[ $version != *-SNAPSHOT ]] || lacks+=("a version without -SNAPSHOT: set it in the POMs")
+  [[ $version != *-SNAPSHOT ]] || lacks+=("a version without -SNAPSHOT: set the revision in pom.xml")
   [ -n "$namespace" ] || lacks+=("--namespace: your word that Central has verified $group, or another group, as yours")
   [ -n "$url" ] || lacks+=("--url: the project's home page")
   [ -n "$scm" ] || lacks+=("--scm: the public git repository")

@@ -6,12 +6,10 @@ coordinate() {
   sed -n "s|^  <$1>\(.*\)</$1>\$|\1|p" "$2"
 }
 
-# The profile "release" writes a published.pom for each module that is published. The parent is not among them, because
-# those POMs do not name it.
+# Maven writes a published.pom for each module that is published. The parent is left out, because those POMs do not
+# name it.
 collect_repository() {
   local pom artifact folder name jar
-  mkdir -p bom/target
-  cp bom/pom.xml bom/target/published.pom
   for pom in $(find . -mindepth 3 -path '*/target/published.pom'); do
     artifact=$(coordinate artifactId "$pom")
     name=$artifact-$version

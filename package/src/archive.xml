@@ -80,6 +80,7 @@
       <includes>
         <include>LICENSE</include>
         <include>CHANGELOG.md</include>
+        <include>SECURITY.md</include>
         <include>docs/*.md</include>
         <include>docs/*.svg</include>
       </includes>

@@ -3,10 +3,10 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent: its versions of Jackson and others would replace Spark's, and hide a clash. -->
+  <!-- No parent: its versions of Jackson and others would replace Spark's, and hide a clash. It is never released. -->
   <groupId>io.registrar</groupId>
   <artifactId>spark-home</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0</version>
   <packaging>pom</packaging>
   <name>Registrar: Spark's jars, for tests</name>
 
@@ -18,6 +18,7 @@
   <properties>
     <spark.version>4.3.0</spark.version>
     <scala.version>2.13</scala.version>
+    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

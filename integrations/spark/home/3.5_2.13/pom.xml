@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.registrar</groupId>
     <artifactId>spark-home</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0</version>
   </parent>
 
   <artifactId>spark-home-3.5_2.13</artifactId>

@@ -25,7 +25,7 @@ class StartScriptsTest {
         Files.copy(script, root.resolve("bin").resolve(BIN.relativize(script).toString()));
       }
     }
-    Files.writeString(root.resolve("pom.xml"), "<project>\n  <version>1</version>\n</project>\n");
+    Files.writeString(root.resolve("pom.xml"), "<project>\n  <revision>1</revision>\n</project>\n");
     Path java = Files.createDirectories(root.resolve("jdk/bin")).resolve("java");
     Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();

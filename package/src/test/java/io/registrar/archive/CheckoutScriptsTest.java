@@ -34,7 +34,8 @@ class CheckoutScriptsTest {
     for (String script : new String[] {"reference-master", "lib/launch.sh"}) {
       Files.copy(scripts.resolve(script), root.resolve("bin").resolve(script));
     }
-    Files.writeString(root.resolve("pom.xml"), "<project>\n  <version>0.2.0</version>\n</project>");
+    Files.writeString(
+        root.resolve("pom.xml"), "<project>\n  <revision>0.2.0</revision>\n</project>");
     make(root.resolve("examples/reference-master/src/main/Main.java"));
     for (String part : new String[] {"registrar-api", "admin", "tck", "backend-leveldb"}) {
       make(root.resolve(part).resolve("src/main/Part.java"));

@@ -50,8 +50,7 @@ class ReleaseScriptTest {
       write("package/" + file, Files.readString(Path.of(file)));
     }
     write("bin/release", Files.readString(Path.of("../bin/release")));
-    write("pom.xml", pom("registrar", ""));
-    write("bom/pom.xml", pom("registrar-bom", "<packaging>pom</packaging>"));
+    write("pom.xml", pom("registrar", "<revision>2.0.0</revision>"));
     commit("library/pom.xml", pom("library", dependencyOn("library", "jar")));
   }
 

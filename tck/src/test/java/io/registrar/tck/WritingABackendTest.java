@@ -66,7 +66,7 @@ class WritingABackendTest {
     String pom = blocks("xml").get(0);
     assertThat(parent).contains("<junit.version>" + version(pom, "junit-jupiter") + "<");
     for (String module : new String[] {"registrar-api", "tck"}) {
-      assertThat(parent).contains("<version>" + version(pom, module) + "</version>");
+      assertThat(parent).contains("<revision>" + version(pom, module) + "</revision>");
     }
   }
 
