@@ -7,8 +7,10 @@ import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 
 /** MariaDB keeps the storage contract. */
+@Tag("slow")
 class MariaDbTckTest extends StorageTck {
   MySqlServer server() {
     return MySqlServer.shared(MySqlServer.Flavour.MARIADB);
