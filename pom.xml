@@ -399,12 +399,16 @@
   </dependencyManagement>
 
   <build>
-    <!-- Every jar carries the licence. -->
     <resources>
       <resource>
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <!-- Every jar carries the licence. -->
         <directory>${maven.multiModuleProjectDirectory}</directory>
         <includes><include>LICENSE</include></includes>
         <targetPath>META-INF</targetPath>

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.registrar.Registrar;
 import io.registrar.UpgradeStatus;
+import io.registrar.internal.LibraryVersion;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.RegistryCopy;
@@ -17,7 +18,6 @@ import io.registrar.snapshot.LastBackup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,11 +53,10 @@ public final class ElectorMeters {
     registrar();
     backups();
     disk();
-    String version = ElectorMeters.class.getPackage().getImplementationVersion();
     MultiGauge program =
         MultiGauge.builder("registrar.program")
             .description("Always 1; the labels give Registrar's version and the storage.")
-            .tag("version", Objects.requireNonNullElse(version, ""))
+            .tag("version", LibraryVersion.TEXT)
             .register(meters);
     return view.follow(
         () -> {

@@ -16,6 +16,7 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.internal.LibraryVersion;
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
 import java.net.URI;
@@ -54,7 +55,7 @@ final class MasterResource implements Resource {
         json -> {
           json.writeBooleanField("leads", leads);
           json.writeStringField("hostname", hostname);
-          json.writeStringField("version", ProgramInfo.version());
+          json.writeStringField("version", LibraryVersion.TEXT);
           json.writeStringField("storage", storageInfo.name());
           json.writeStringField("registry", storageInfo.registry().text());
           if (!leads) {

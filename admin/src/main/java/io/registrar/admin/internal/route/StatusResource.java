@@ -10,8 +10,8 @@ import io.registrar.admin.internal.http.Query;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.admin.internal.state.StorageInfo;
+import io.registrar.internal.LibraryVersion;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.internal.BackupInterval;
@@ -78,8 +78,8 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     if (leader.address().isPresent()) {
       json.writeStringField("address", leader.address().get().toString());
     }
-    if (!ProgramInfo.version().isEmpty()) {
-      json.writeStringField("release", ProgramInfo.version());
+    if (!LibraryVersion.TEXT.isEmpty()) {
+      json.writeStringField("release", LibraryVersion.TEXT);
     }
     json.writeStringField(
         "state",

@@ -20,10 +20,4 @@ public final class ProgramInfo {
       return "";
     }
   }
-
-  /** Registrar's version; empty when not running from a jar. */
-  public static String version() {
-    String version = ProgramInfo.class.getPackage().getImplementationVersion();
-    return version == null ? "" : version;
-  }
 }

@@ -4,6 +4,7 @@ import io.registrar.Witness;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.MasterFlags;
+import io.registrar.internal.LibraryVersion;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
@@ -30,7 +31,7 @@ final class LeaderStartup {
         LeaderElector.on(name, directory, storage)
             .hostname(flags.admin().listen().hostname().orElseGet(ProgramInfo::hostname))
             .address(address.toString())
-            .version(ProgramInfo.version())
+            .version(LibraryVersion.TEXT)
             .afterLostLead(flags.election().afterLostLead())
             .copyAge(flags.election().copyAge())
             .options(

@@ -3,10 +3,10 @@ package io.registrar.example.master;
 import ch.qos.logback.classic.Level;
 import com.google.inject.Guice;
 import io.registrar.admin.internal.config.LogLevel;
-import io.registrar.admin.internal.state.ProgramInfo;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.flag.UsageException;
+import io.registrar.internal.LibraryVersion;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
 import io.registrar.spi.StorageCatalog;
@@ -29,7 +29,7 @@ public final class Main {
   /** Runs a master until it is signalled to stop or can no longer lead. */
   public static void main(String[] arguments) {
     if (List.of(arguments).contains("--version")) {
-      System.out.println(NAME + " " + ProgramInfo.version());
+      System.out.println(NAME + " " + LibraryVersion.TEXT);
       return;
     }
     ExitCode end;
