@@ -26,7 +26,7 @@
       <groupId>io.javalin</groupId>
       <artifactId>javalin</artifactId>
       <exclusions>
-        <exclusion><groupId>org.eclipse.jetty</groupId><artifactId>jetty-jndi</artifactId></exclusion>
+        <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-annotations</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- What Javalin brings, in newer patch releases. -->
@@ -50,12 +50,15 @@
       <artifactId>jetty-ee10-websocket-jetty-server</artifactId>
       <version>${jetty.version}</version>
       <exclusions>
-        <!-- Unused, and its jndi.properties would configure JNDI for the embedder's whole JVM. -->
-        <exclusion>
-          <groupId>org.eclipse.jetty</groupId>
-          <artifactId>jetty-jndi</artifactId>
-        </exclusion>
+        <!-- Unused. Among the dozen jars that it brings is one that would configure JNDI for the embedder's whole JVM. -->
+        <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-annotations</artifactId></exclusion>
       </exclusions>
+    </dependency>
+    <!-- The module above requires it. -->
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10</groupId>
+      <artifactId>jetty-ee10-webapp</artifactId>
+      <version>${jetty.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.security</groupId>

@@ -144,6 +144,7 @@
         <directory>../../package/src/files/licences</directory>
         <excludes>
           <exclude>EPL-1.0.txt</exclude>
+          <exclude>asm/</exclude>
           <exclude>leveldbjni/</exclude>
           <exclude>logback/</exclude>
           <exclude>mariadb-java-client/</exclude>
@@ -213,7 +214,6 @@
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <!-- Among them Jetty's jndi.properties, which would configure all of the JVM. -->
                     <exclude>*.*</exclude>
                     <exclude>META-INF/*.kotlin_module</exclude>
                     <exclude>META-INF/*.properties</exclude>
@@ -245,7 +245,6 @@
                   <excludes><exclude>org.iq80.leveldb.?*</exclude></excludes>
                 </relocation>
                 <relocation><pattern>org.jdbi.</pattern><shadedPattern>${shaded}.org.jdbi.</shadedPattern></relocation>
-                <relocation><pattern>org.objectweb.asm.</pattern><shadedPattern>${shaded}.org.objectweb.asm.</shadedPattern></relocation>
                 <relocation><pattern>org.pcollections.</pattern><shadedPattern>${shaded}.org.pcollections.</shadedPattern></relocation>
                 <relocation><pattern>org.postgresql.</pattern><shadedPattern>${shaded}.org.postgresql.</shadedPattern></relocation>
                 <relocation><pattern>org.springframework.</pattern><shadedPattern>${shaded}.org.springframework.</shadedPattern></relocation>
