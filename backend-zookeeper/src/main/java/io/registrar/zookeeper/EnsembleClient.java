@@ -201,10 +201,16 @@ final class EnsembleClient implements AutoCloseable {
   /** If a whole request is rejected, each of its operations gets that error. */
   private static List<OpResult> resultsOf(
       List<Op> request, int code, @Nullable List<OpResult> results) {
-    if (results == null && REFUSALS.contains(Code.get(code))) {
+    if (results == null && isRefusal(request, Code.get(code))) {
       return Collections.nCopies(request.size(), new OpResult.ErrorResult(code));
     }
     return results == null ? List.of() : results;
+  }
+
+  /** A read has bad arguments if it exceeds the server's limits. */
+  private static boolean isRefusal(List<Op> request, Code code) {
+    return REFUSALS.contains(code)
+        || (code == Code.BADARGUMENTS && request.get(0).getKind() == Op.OpKind.READ);
   }
 
   private static void end(

@@ -23,6 +23,9 @@ final class RecordFetch {
   /** How many bytes of records a request asks for at most, unless one alone is larger. */
   private static final int ANSWER_BYTES = 4 << 20;
 
+  /** How many records a request asks for at most; it reads the fence and the head too. */
+  private static final int MAX_RECORDS = ReadPipeline.MAX_READS - HeadReader.READS;
+
   /** The wire overhead per record in a response. */
   private static final int STAT_BYTES = 90;
 
@@ -46,7 +49,8 @@ final class RecordFetch {
 
   /** Whether all of these fit in one request. */
   static boolean fitsOneRequest(Collection<NodeName> names) {
-    return names.stream().mapToLong(RecordFetch::answerBytes).sum() <= ANSWER_BYTES;
+    return names.size() <= MAX_RECORDS
+        && names.stream().mapToLong(RecordFetch::answerBytes).sum() <= ANSWER_BYTES;
   }
 
   boolean hasNext() {
@@ -102,7 +106,7 @@ final class RecordFetch {
       List<NodeName> chunk = new ArrayList<>();
       List<Op> request = new ArrayList<>();
       int bytes = 0;
-      while (hasNext()) {
+      while (hasNext() && chunk.size() < MAX_RECORDS) {
         NodeName name = held == null ? names.next() : held;
         held = null;
         bytes += answerBytes(name);

@@ -35,6 +35,14 @@ final class ZooKeeperFailures {
       case UNIMPLEMENTED ->
           new IncompatibleException(
               what + ": the ZooKeeper servers do not support this request; use 3.6 or newer");
+      case BADARGUMENTS ->
+          new UnavailableException(
+              what
+                  + ": ZooKeeper answered BADARGUMENTS for "
+                  + path
+                  + ": check that zookeeper.multiRead.maxOps on the servers is at least "
+                  + ReadPipeline.MAX_READS
+                  + ", and zookeeper.multiRead.maxResponseBytes at least its default");
       case EPHEMERALONLOCALSESSION ->
           new IncompatibleException(
               what

@@ -94,6 +94,11 @@ final class EmbeddedServer implements AutoCloseable {
     server.unknown = type;
   }
 
+  /** Sets {@code zookeeper.multiRead.maxOps}. */
+  void limitReads(int nodes) {
+    server.setMultiReadMaxOps(nodes);
+  }
+
   private DataNode node(String path) {
     return server.getZKDatabase().getNode(path);
   }

@@ -54,7 +54,7 @@ public final class Quorum implements AutoCloseable {
   }
 
   /** Starts three servers whose JVMs have some options. */
-  static Quorum start(int syncLimitTicks, List<String> jvmOptions) throws Exception {
+  public static Quorum start(int syncLimitTicks, List<String> jvmOptions) throws Exception {
     Quorum quorum = new Quorum(Files.createTempDirectory("quorum"), syncLimitTicks, jvmOptions);
     List<Integer> free = Stream.generate(FreePorts::next).limit(3 * SERVERS).toList();
     for (int i = 0; i < SERVERS; i++) {

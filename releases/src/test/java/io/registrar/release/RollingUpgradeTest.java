@@ -113,7 +113,8 @@ class RollingUpgradeTest {
   @ParameterizedTest
   @MethodSource("releases")
   void zooKeeper(Release release) throws Exception {
-    try (Quorum ensemble = Quorum.start(40)) {
+    // The releases before 1.0.0 read more nodes at once than the servers allow by default.
+    try (Quorum ensemble = Quorum.start(40, List.of("-Dzookeeper.multiRead.maxOps=1003"))) {
       upgrade(
           release,
           place ->
