@@ -48,8 +48,10 @@ class RecoveryAfterGrowthTest {
       assertThat(TestReplicas.append(first, epoch, 1, Bytes.of(PAYLOAD.getBytes(US_ASCII))))
           .isInstanceOf(RequestResult.Taken.class);
       alter(root.resolve("log-" + FIRST));
-      lines.mend(THIRD); // it asks the first member for what it has missed
+      lines.cut(SECOND); // or the third might fetch from it, and nobody would read the damage
+      lines.mend(THIRD);
       assertThat(first.await(status -> !status.votes(), CALL).votes()).isFalse();
+      lines.mend(SECOND);
       TestReplicas.acquire(second);
       ReplicaStatus back = first.await(it -> it.votes() || it.hasEnded(), CALL);
       assertThat(back.stopped()).isEmpty();
