@@ -109,7 +109,7 @@
     <test.rulesBesideEachOther>true</test.rulesBesideEachOther>
     <test.rulesAtATime>4</test.rulesAtATime>
 
-    <!-- In how many JVMs a module's test classes run: two where the build has no other module to build meanwhile. -->
+    <!-- In how many JVMs a module's test classes run: several where the build has no other module to build meanwhile. -->
     <test.jvms>1</test.jvms>
     <!-- The same for a module whose tests measure under -Pfull, and must then run alone. -->
     <test.jvms.unlessMeasuring>2</test.jvms.unlessMeasuring>

@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>io.registrar.admin</module.name>
+    <test.jvms>${test.jvms.unlessMeasuring}</test.jvms>
   </properties>
 
   <dependencies>
