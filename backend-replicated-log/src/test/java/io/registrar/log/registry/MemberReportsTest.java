@@ -144,12 +144,12 @@ class MemberReportsTest {
   @Test
   void leadershipIsTransferredToTheNamedMember() throws Exception {
     try (TestEnsemble ensemble = TestEnsemble.ofThree(root, PACE)) {
-      Leadership lead = campaign(ensemble, 1).get(CALL.toSeconds(), TimeUnit.SECONDS);
+      Leadership lead = campaign(ensemble, 1).awaitLead();
       int leader = 1;
       for (int next : new int[] {3, 2, 1}) {
         LogStorage before = ensemble.member(leader);
-        FutureTask<Leadership> successor = campaign(ensemble, next);
-        List<FutureTask<Leadership>> others = new ArrayList<>();
+        Campaign successor = campaign(ensemble, next);
+        List<Campaign> others = new ArrayList<>();
         for (int other = 1; other <= 3; other++) {
           if (other != next && other != leader) {
             others.add(campaign(ensemble, other));
@@ -159,9 +159,11 @@ class MemberReportsTest {
         Deadline.after(CALL).await("it is known", () -> isKnown(before, next, address));
         assertThat(before.election().nameSuccessor(next == 3 ? "3" : address)).isEqualTo(address);
         lead.resign();
-        lead = successor.get(CALL.toSeconds(), TimeUnit.SECONDS);
-        others.forEach(other -> assertThat(other.isDone()).isFalse());
-        others.forEach(other -> other.cancel(true));
+        lead = successor.awaitLead();
+        for (Campaign other : others) {
+          assertThat(other.lead().isDone()).isFalse();
+          other.withdraw();
+        }
         leader = next;
       }
       LogStorage last = ensemble.member(leader);
@@ -177,7 +179,19 @@ class MemberReportsTest {
         .anyMatch(it -> it.health().filter(now -> now.state() == State.HEALTHY).isPresent());
   }
 
-  private static FutureTask<Leadership> campaign(TestEnsemble ensemble, int id) {
+  private record Campaign(FutureTask<Leadership> lead, Thread thread) {
+    Leadership awaitLead() throws Exception {
+      return lead.get(CALL.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Waits for its end, or it might win the next election in place of a later campaign. */
+    void withdraw() throws InterruptedException {
+      lead.cancel(true);
+      thread.join();
+    }
+  }
+
+  private static Campaign campaign(TestEnsemble ensemble, int id) {
     Candidate candidate = new Candidate("m" + id, "http://m" + id);
     FutureTask<Leadership> task =
         new FutureTask<>(
@@ -185,7 +199,7 @@ class MemberReportsTest {
     Thread thread = new Thread(task, "campaign-" + id);
     thread.setDaemon(true);
     thread.start();
-    return task;
+    return new Campaign(task, thread);
   }
 
   private static Optional<String> address(LogStorage member, int id) {
