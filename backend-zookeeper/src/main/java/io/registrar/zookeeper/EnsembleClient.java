@@ -42,10 +42,18 @@ final class EnsembleClient implements AutoCloseable {
 
   private final CuratorFramework curator;
   private final ConnectionSettings connection;
+  private final Connectivity connectivity = new Connectivity();
 
   private EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
     this.curator = curator;
     this.connection = connection;
+  }
+
+  private static EnsembleClient start(CuratorFramework curator, ConnectionSettings connection) {
+    EnsembleClient ensemble = new EnsembleClient(curator, connection);
+    curator.getConnectionStateListenable().addListener(ensemble.connectivity);
+    curator.start();
+    return ensemble;
   }
 
   /**
@@ -56,9 +64,7 @@ final class EnsembleClient implements AutoCloseable {
   static EnsembleClient connect(
       ConnectionSettings connection, int maxRequestBytes, Deadline deadline)
       throws UnavailableException {
-    CuratorFramework curator = CuratorClient.of(connection, maxRequestBytes);
-    EnsembleClient ensemble = new EnsembleClient(curator, connection);
-    curator.start();
+    EnsembleClient ensemble = start(CuratorClient.of(connection, maxRequestBytes), connection);
     if (!ensemble.awaitConnected(deadline)) {
       ensemble.close();
       throw new UnavailableException(
@@ -77,9 +83,7 @@ final class EnsembleClient implements AutoCloseable {
   /** Starts connecting to just one of the connection's servers, without waiting. */
   static EnsembleClient startConnecting(
       SingleServerClients server, ConnectionSettings connection, int maxRequestBytes) {
-    CuratorFramework curator = CuratorClient.of(connection, maxRequestBytes, server);
-    curator.start();
-    return new EnsembleClient(curator, connection);
+    return start(CuratorClient.of(connection, maxRequestBytes, server), connection);
   }
 
   /** For Curator's recipes. */
@@ -106,11 +110,7 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Waits until a server is connected; false if the time ran out. */
   boolean awaitConnected(Deadline deadline) {
-    return !deadline.hasPassed()
-        && Uninterruptibly.await(
-            deadline,
-            (time, unit) ->
-                curator.blockUntilConnected(deadline.timeoutMillis(), TimeUnit.MILLISECONDS));
+    return !deadline.hasPassed() && Uninterruptibly.await(deadline, connectivity::await);
   }
 
   /** Sends a request, once, and does not wait. */
