@@ -103,7 +103,7 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
                 ? backup.get("at").asText() + ", version " + backup.path("version").asLong()
                 : backup.has("intervalSeconds")
                     ? "none yet"
-                    : "none; set --backup_dir to enable backups"));
+                    : "none; set backup_dir to enable backups"));
   }
 
   private static String diskLeft(MasterReport master) {

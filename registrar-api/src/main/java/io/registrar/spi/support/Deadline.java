@@ -2,6 +2,7 @@ package io.registrar.spi.support;
 
 import io.registrar.spi.DurationText;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /**
  * [For backend authors] The moment by which a call must end (rule 5.4), on the monotonic clock.
@@ -100,6 +101,8 @@ public final class Deadline {
   /** The timeout for messages, such as {@code 20secs}; of a share, that of the whole call. */
   @Override
   public String toString() {
-    return DurationText.format(timeout);
+    // What is left of another deadline has nanoseconds, which tell a reader nothing.
+    Duration rounded = timeout.truncatedTo(ChronoUnit.MILLIS);
+    return DurationText.format(rounded.isZero() ? timeout : rounded);
   }
 }

@@ -38,6 +38,7 @@ class DeadlineTest {
     assertThat(call.share(25).length()).isBetween(Duration.ofHours(23), Duration.ofHours(24));
     assertThat(call.share(25)).hasToString("4days");
     assertThat(call.atMost(Duration.ofHours(1))).hasToString("1hrs");
+    assertThat(Deadline.after(Duration.ofNanos(4_999_907_169L))).hasToString("4999ms");
     assertThatIllegalArgumentException().isThrownBy(() -> call.share(101));
   }
 }
