@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class PromisedHttpTest {
   private static final String LEADS = "reference-master leads at ";
 
+  /** Its answer has more fields once a sample has been taken, so those cannot be required. */
+  private static final String SAMPLED = "GET /metrics/last-hour";
+
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void theMasterAnswersAsItDid(@TempDir Path work) throws Exception {
@@ -31,7 +34,8 @@ class PromisedHttpTest {
       for (Exchange promised : Conversation.read(PromisedLines.read("http"))) {
         List<String> answer = conversation.ask(promised.request());
         all.assertThat(answer).as(promised.request()).containsAll(promised.answer());
-        today.addAll(new Exchange(promised.request(), answer).lines());
+        boolean varies = promised.request().equals(SAMPLED);
+        today.addAll((varies ? promised : new Exchange(promised.request(), answer)).lines());
       }
       all.assertAll();
       assertThat(master.isAlive()).isTrue();
