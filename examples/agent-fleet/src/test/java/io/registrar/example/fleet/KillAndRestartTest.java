@@ -3,18 +3,16 @@ package io.registrar.example.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,30 +26,50 @@ class KillAndRestartTest {
   private static final long SEED = 3;
   private static final PrintStream QUIET = new PrintStream(OutputStream.nullOutputStream());
 
+  /** It holds on after its work, so that it sees both restarts however fast it is. */
+  private static final FleetPlan PLAN =
+      new FleetPlan(AGENTS, 16, AGENTS, Duration.ofHours(1), Duration.ofMinutes(1));
+
   @TempDir private Path directory;
+
+  @AutoClose("shutdownNow")
+  private final ExecutorService threads = Executors.newCachedThreadPool();
 
   @Test
   void acknowledgedRecordsSurviveAKillAndAStopAndTheFleetReregisters() throws Exception {
     Path work = directory.resolve("work");
     ChildMaster master = ChildMaster.start(work, 0);
     int port = master.address().getPort();
-    FleetCommands fleetCommands =
+    FleetCommands commands =
         new FleetCommands(List.of(master.address()), directory.resolve("fleet.log"));
-    CompletableFuture<FleetCounters> fleet =
-        CompletableFuture.supplyAsync(() -> work(fleetCommands));
-    try {
-      awaitAcknowledged(AGENTS / 4, fleet);
+    ExpectedStates expected = new ExpectedStates();
+    try (FleetJournal journal = FleetJournal.append(commands.file(), SEED, expected);
+        AgentClient client =
+            new AgentClient(commands.masters(), commands.access(), new Population(SEED), threads)) {
+      Fleet fleet = new Fleet(PLAN, client, journal, expected, new Churn(SEED, AGENTS, AGENTS));
+      FleetCounters counters = fleet.counters();
+      Future<?> watcher =
+          threads.submit(
+              () -> {
+                new RestartWatcher(fleet, client, PLAN, QUIET).untilDone();
+                return null;
+              });
+
+      awaitWhileRunning(watcher, () -> counters.acknowledged >= AGENTS / 4);
       master.kill();
       master = ChildMaster.start(work, port);
-      assertThat(fleetCommands.check().problems()).isEmpty();
+      long before = counters.acknowledged;
+      assertThat(commands.check().problems()).isEmpty();
 
-      awaitAcknowledged(AGENTS / 2, fleet);
+      // If the master stopped before the fleet had seen it, two restarts would count as one.
+      awaitWhileRunning(watcher, () -> counters.restarts == 1);
+      awaitWhileRunning(watcher, () -> counters.acknowledged > before || fleet.isIdle());
       assertThat(master.terminate()).isZero();
       master = ChildMaster.start(work, port);
-      FleetCounters fleetCounters = fleet.get(120, TimeUnit.SECONDS);
-      assertThat(fleetCounters.broken()).isEmpty();
-      assertThat(fleetCounters.restarts).isEqualTo(2);
-      Findings findings = fleetCommands.check();
+
+      awaitWhileRunning(watcher, () -> counters.restarts == 2 && fleet.isIdle());
+      assertThat(counters.broken()).isEmpty();
+      Findings findings = commands.check();
       assertThat(findings.problems()).isEmpty();
       assertThat(findings.toString()).startsWith(AGENTS + " match, 0 consistent");
       assertThat(master.terminate()).isZero();
@@ -60,30 +78,15 @@ class KillAndRestartTest {
     }
   }
 
-  private static FleetCounters work(FleetCommands fleetCommands) {
-    FleetPlan plan = new FleetPlan(AGENTS, 16, AGENTS, Duration.ZERO, Duration.ofMinutes(1));
-    try {
-      return fleetCommands.work(SEED, plan, QUIET);
-    } catch (IOException | InterruptedException | TimeoutException e) {
-      throw new CompletionException(e);
-    }
-  }
-
-  private void awaitAcknowledged(int many, CompletableFuture<FleetCounters> fleet) {
+  private static void awaitWhileRunning(Future<?> watcher, BooleanSupplier condition)
+      throws Exception {
     await()
         .atMost(Duration.ofSeconds(60))
         .pollInterval(Duration.ofMillis(10))
-        .until(() -> fleet.isDone() || acknowledged() >= many);
-    assertThat(fleet).as("the fleet still works").isNotDone();
-  }
-
-  private long acknowledged() throws IOException {
-    Path file = directory.resolve("fleet.log");
-    if (!Files.exists(file)) {
-      return 0;
+        .until(() -> watcher.isDone() || condition.getAsBoolean());
+    if (watcher.isDone()) {
+      watcher.get();
     }
-    try (Stream<String> lines = Files.lines(file)) {
-      return lines.filter(line -> line.contains("acknowledged")).count();
-    }
+    assertThat(watcher).as("the fleet still runs").isNotDone();
   }
 }
