@@ -37,12 +37,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /record}, where version 2 of an application cannot read a job without an owner. */
+@Tag("slow")
 class RepairTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final HttpClient HTTP = HttpClient.newHttpClient();

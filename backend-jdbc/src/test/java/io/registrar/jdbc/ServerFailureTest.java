@@ -26,9 +26,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server of the test's own that is killed, stopped, started again, copied and promoted. */
+@Tag("slow")
 class ServerFailureTest {
   @AutoClose private PostgresServer server;
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * right to mount; says so and is skipped without it.
  */
 @Timeout(180)
+@Tag("slow")
 class FullDiskTest {
   @TempDir Path directory;
   private boolean mounted;
@@ -66,7 +67,6 @@ class FullDiskTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void anOpeningAsksForRoomToMergeEverythingWhileASnapshotIsRead() throws Exception {
     mountDisk(200);
@@ -80,7 +80,6 @@ class FullDiskTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aSecondSnapshotNeedsRoomAndWhatTheFirstHasKeptIsRoomAgain() throws Exception {
     mountDisk(200);

@@ -3,8 +3,10 @@ package io.registrar.tck;
 import io.registrar.tck.plain.PlainStorageProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The plain storage, whose limits are the least, keeps the contract: the kit asks for no more. */
+@Tag("slow")
 class PlainTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

@@ -2,8 +2,10 @@ package io.registrar.tck;
 
 import io.registrar.tck.plain.SharedPlainStorageProvider;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
 /** The plain storage that several processes have open keeps the contract between them. */
+@Tag("slow")
 class SharedPlainTckTest extends StorageTck {
   @Override
   protected StorageTarget target(Path directory) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A log of one member, filled by a restore or left empty, is started with a list of three. */
 @Timeout(120)
+@Tag("slow")
 class FirstLeadTest {
   private static final Duration CALL = TestEnsemble.CALL;
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
@@ -130,7 +131,6 @@ class FirstLeadTest {
     EnsembleTest.put(EnsembleTest.lead(listed(1)), "master", "2");
   }
 
-  @Tag("slow")
   @Test
   void anEmptyLogOfOneMemberDoesNotKeepItsDirectoryFromJoining() throws Exception {
     restore(1);
@@ -147,7 +147,6 @@ class FirstLeadTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void learnersCopyOfAnEmptyLogDoesNotPreventJoining() throws Exception {
     try (LogStorage empty = open(settings(2, Map.of("log_listen", addresses.get(0))));

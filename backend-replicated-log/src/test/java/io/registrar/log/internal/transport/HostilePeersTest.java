@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever reaches the port, two members go on as if nothing were, and memory stays bounded. */
+@Tag("slow")
 class HostilePeersTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration NEVER = Duration.ofMinutes(10);
