@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * [For backend authors] A disk that is easy to fill: a tmpfs of a given size, mounted on a
@@ -18,6 +20,8 @@ public final class SmallDisk implements AutoCloseable {
   private static final int PAGE = 4096;
   private static final int MAX_FAILED_WRITES = 1_000;
   private static final String BALLAST = "ballast";
+  private static final Duration BUSY_FOR = Duration.ofSeconds(3);
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Path directory;
   private final Thread atExit;
@@ -91,7 +95,7 @@ public final class SmallDisk implements AutoCloseable {
     if (!mounted) {
       return;
     }
-    Outcome outcome = run("umount", directory.toString());
+    Outcome outcome = unmount();
     mounted = false;
     if (!outcome.succeeded()) {
       // Files that are still open must not leave the mount behind for the tests that follow.
@@ -100,6 +104,20 @@ public final class SmallDisk implements AutoCloseable {
           "the small disk on " + directory + " was still in use: " + outcome.output());
     }
     Runtime.getRuntime().removeShutdownHook(atExit);
+  }
+
+  /**
+   * A process that another thread is starting holds all files of this one for a moment, even those
+   * that have been closed since. So only a disk that stays busy has a file left open.
+   */
+  private Outcome unmount() throws IOException {
+    Deadline deadline = Deadline.after(BUSY_FOR);
+    Outcome outcome = run("umount", directory.toString());
+    while (!outcome.succeeded() && !deadline.hasPassed()) {
+      LockSupport.parkNanos(RETRY_NANOS);
+      outcome = run("umount", directory.toString());
+    }
+    return outcome;
   }
 
   private void unmountLazily() {

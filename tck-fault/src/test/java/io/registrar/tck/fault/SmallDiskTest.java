@@ -42,6 +42,15 @@ class SmallDiskTest {
   }
 
   @Test
+  void waitsForAProcessThatHoldsAFileForAMoment(@TempDir Path directory) throws Exception {
+    try (SmallDisk disk = SmallDisk.mount(directory, 1 << 20)) {
+      Path file = disk.directory().resolve("file");
+      new ProcessBuilder("sleep", "0.3").redirectOutput(file.toFile()).start();
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
   void saysThatItIsNotAvailableWhereItCannotBeMounted(@TempDir Path directory) {
     assertThatThrownBy(() -> SmallDisk.mount(directory.resolve("absent"), 1 << 20))
         .isInstanceOf(FaultNotAvailable.class)
