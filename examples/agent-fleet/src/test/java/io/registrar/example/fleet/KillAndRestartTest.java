@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,9 @@ class KillAndRestartTest {
   @AutoClose("shutdownNow")
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
+  /** The requests that the fleet may still send, so that it has work left at each restart. */
+  private final Semaphore allowed = new Semaphore(AGENTS * 3 / 4);
+
   @Test
   void acknowledgedRecordsSurviveAKillAndAStopAndTheFleetReregisters() throws Exception {
     Path work = directory.resolve("work");
@@ -45,7 +49,11 @@ class KillAndRestartTest {
     ExpectedStates expected = new ExpectedStates();
     try (FleetJournal journal = FleetJournal.append(commands.file(), SEED, expected);
         AgentClient client =
-            new AgentClient(commands.masters(), commands.access(), new Population(SEED), threads)) {
+            new AgentClient(
+                commands.masters(),
+                commands.access(),
+                new Population(SEED),
+                this::sendWhenAllowed)) {
       Fleet fleet = new Fleet(PLAN, client, journal, expected, new Churn(SEED, AGENTS, AGENTS));
       FleetCounters counters = fleet.counters();
       Future<?> watcher =
@@ -56,16 +64,20 @@ class KillAndRestartTest {
               });
 
       awaitWhileRunning(watcher, () -> counters.acknowledged >= AGENTS / 4);
+      assertThat(fleet.isIdle()).as("the fleet is done before the kill").isFalse();
       master.kill();
       master = ChildMaster.start(work, port);
       long before = counters.acknowledged;
+      allowed.release(AGENTS * 3 / 4);
       assertThat(commands.check().problems()).isEmpty();
 
       // If the master stopped before the fleet had seen it, two restarts would count as one.
       awaitWhileRunning(watcher, () -> counters.restarts == 1);
-      awaitWhileRunning(watcher, () -> counters.acknowledged > before || fleet.isIdle());
+      awaitWhileRunning(watcher, () -> counters.acknowledged >= before + AGENTS / 4);
+      assertThat(fleet.isIdle()).as("the fleet is done before the stop").isFalse();
       assertThat(master.terminate()).isZero();
       master = ChildMaster.start(work, port);
+      allowed.release(100 * AGENTS);
 
       awaitWhileRunning(watcher, () -> counters.restarts == 2 && fleet.isIdle());
       assertThat(counters.broken()).isEmpty();
@@ -76,6 +88,18 @@ class KillAndRestartTest {
     } finally {
       master.close();
     }
+  }
+
+  private void sendWhenAllowed(Runnable request) {
+    threads.execute(
+        () -> {
+          try {
+            allowed.acquire();
+            request.run();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the test is over
+          }
+        });
   }
 
   private static void awaitWhileRunning(Future<?> watcher, BooleanSupplier condition)
