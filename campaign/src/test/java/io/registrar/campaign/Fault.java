@@ -170,6 +170,10 @@ enum Fault {
     return Set.of(KILL, POWER_LOSS, TERMINATE, STALLED_DISK).contains(this);
   }
 
+  boolean isDiskError() {
+    return this == FAILING_SYNCS || this == FULL_DISK;
+  }
+
   /** Blocks until it is healed. */
   abstract void strike(Blow blow) throws Exception;
 }

@@ -72,6 +72,9 @@ final class Nemesis {
     if (fault.endsProcesses()) {
       elder.get().ifPresent(victims::remove);
     }
+    if (fault.isDiskError() && !cluster.site().serversBearDiskErrors()) {
+      victims.removeAll(cluster.site().servers());
+    }
     schedule.note(fault + " begins at " + victims);
     fault.strike(new Blow(cluster, victims, own, end, schedule::note));
     schedule.note(fault + " is healed at " + victims);

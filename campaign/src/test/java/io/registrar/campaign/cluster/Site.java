@@ -34,6 +34,11 @@ public abstract class Site implements AutoCloseable {
     return servers;
   }
 
+  /** Whether a server's data stays whole when a write or a sync of its disk fails. */
+  public boolean serversBearDiskErrors() {
+    return true;
+  }
+
   /** Those with an end at one of these machines. */
   public List<TcpProxy> links(List<Machine> machines) {
     return links.stream()

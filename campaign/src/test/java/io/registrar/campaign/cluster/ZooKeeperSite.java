@@ -1,11 +1,16 @@
 package io.registrar.campaign.cluster;
 
 import io.registrar.tck.fault.internal.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,9 +51,35 @@ public final class ZooKeeperSite extends Site {
 
   /** Runs a server with this configuration file, until the standard input ends. */
   public static void main(String[] arguments) throws IOException {
+    syncNewestLogs(Path.of(arguments[0]).resolveSibling("version-2"));
     new Thread(() -> QuorumPeerMain.main(arguments)).start();
     System.in.transferTo(OutputStream.nullOutputStream());
     Runtime.getRuntime().halt(0);
+  }
+
+  /**
+   * A server builds on what its killed predecessor had written, but never syncs that. A kernel
+   * writes it back within seconds, whereas {@link Hardware} would lose it at any later power loss.
+   * Two logs can be unsynced, because a server begins the next before it syncs the last.
+   */
+  private static void syncNewestLogs(Path directory) throws IOException {
+    File[] logs = Files.createDirectories(directory).toFile().listFiles(ZooKeeperSite::isLog);
+    Arrays.sort(logs, Comparator.comparingLong(File::lastModified).reversed());
+    for (File log : Arrays.stream(logs).limit(2).toList()) {
+      try (FileChannel channel = FileChannel.open(log.toPath(), StandardOpenOption.WRITE)) {
+        channel.force(false);
+      }
+    }
+  }
+
+  private static boolean isLog(File file) {
+    return file.getName().startsWith("log.");
+  }
+
+  /** A server goes on after such an error, with a gap in its log (ZOOKEEPER-4882). */
+  @Override
+  public boolean serversBearDiskErrors() {
+    return false;
   }
 
   @Override
