@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -29,7 +27,7 @@ final class LatchElection implements Election {
   private final EnsembleClient ensemble;
   private final Layout layout;
   private final ZooKeeperFailures failures;
-  private final Set<LatchLeadership> candidacies = ConcurrentHashMap.newKeySet();
+  private final Candidacies candidacies;
 
   private volatile boolean permissionChecked;
 
@@ -38,6 +36,7 @@ final class LatchElection implements Election {
     this.ensemble = ensemble;
     this.layout = layout;
     this.failures = new ZooKeeperFailures(ensemble);
+    this.candidacies = Candidacies.of(ensemble.curator(), layout.election());
   }
 
   @Override
@@ -50,8 +49,8 @@ final class LatchElection implements Election {
       candidacy =
           new LatchLeadership(
               ensemble.curator(), layout.election(), encode(candidate), candidacies::remove);
-      candidacy.start();
       candidacies.add(candidacy);
+      candidacy.start();
     }
     // The wait is not registered as an open call: close() cancels it instead of waiting.
     boolean won = candidacy.awaitElection(deadline);
@@ -145,7 +144,7 @@ final class LatchElection implements Election {
 
   /** Ends all candidacies and leaderships. */
   void close() {
-    candidacies.forEach(LatchLeadership::resign);
+    candidacies.running().forEach(LatchLeadership::resign);
   }
 
   /** ZooKeeper ends the name of a sequential node with ten digits. */

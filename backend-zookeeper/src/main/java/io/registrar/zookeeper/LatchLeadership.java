@@ -50,6 +50,7 @@ final class LatchLeadership implements Leadership {
       latch.start();
     } catch (Exception e) {
       // Curator declares plain Exception.
+      resign();
       throw new UnavailableException("joining the election failed: " + e.getMessage(), e);
     }
   }

@@ -161,6 +161,10 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     }
   }
 
+  EnsembleClient ensemble() {
+    return ensemble;
+  }
+
   EnsembleClock clock() {
     return clock;
   }

@@ -10,14 +10,18 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +127,50 @@ class ElectionTest {
 
       assertThat(patient.election().campaign(ANN, LONG)).isPresent();
     }
+  }
+
+  @Test
+  void aStrayNodeIsDeletedWhenItsAuthorsCandidacyEnds() throws Exception {
+    leaveStrayNodeOfAnn(anns);
+
+    assertThat(anns.election().campaign(ANN, Duration.ofMillis(300))).isEmpty();
+
+    assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+  }
+
+  @Test
+  void aStrayNodeIsDeletedWhenItsAuthorReconnects() throws Exception {
+    String url = "zk://127.0.0.1:" + proxy.address().getPort() + "/election";
+    try (Storage patient = Registries.open(url, Map.of("zk_session_timeout", "60secs"))) {
+      leaveStrayNodeOfAnn(patient);
+
+      proxy.cut();
+
+      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+    }
+  }
+
+  @Test
+  void theEndOfACandidacyLeavesTheNodeOfAnotherOnTheSameStorage() throws Exception {
+    bobs.election().campaign(ANN, LONG).orElseThrow();
+
+    assertThat(bobs.election().campaign(BOB, Duration.ofMillis(300))).isEmpty();
+
+    assertThat(bobs.election().campaign(BOB, Duration.ofMillis(300))).isEmpty();
+    assertThat(bobs.election().leader(LONG)).contains(ANN);
+  }
+
+  /** As Curator does when it repeats a creation whose reply was lost. */
+  private void leaveStrayNodeOfAnn(Storage author) throws Exception {
+    EnsembleClient ensemble = ((ZooKeeperStorage) author).ensemble();
+    Op create =
+        Op.create(
+            "/election/registry/election/_c_stray-latch-",
+            ("3:ann" + ANN.address()).getBytes(StandardCharsets.UTF_8),
+            ensemble.connection().access().list(),
+            CreateMode.EPHEMERAL_SEQUENTIAL);
+    assertThat(ensemble.call(List.of(create), Deadline.after(LONG)).failure()).isEmpty();
+    awaitLeader(bobs, Optional.of(ANN));
   }
 
   private static void awaitLeader(Storage storage, Optional<Candidate> leader) throws Exception {
