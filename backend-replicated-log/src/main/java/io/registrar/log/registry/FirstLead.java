@@ -53,12 +53,12 @@ final class FirstLead {
   }
 
   /** Whether this member is the only voter of a log that was filled and never led. */
-  boolean isPending(Deadline deadline) throws UnavailableException {
+  boolean isPending(Deadline deadline) throws StorageException {
     return isAloneAndUnled(deadline) && stateMachine.version() > 0;
   }
 
   /** As {@link #isPending}, but the log may be empty. If true, all of it has been applied. */
-  boolean isAloneAndUnled(Deadline deadline) throws UnavailableException {
+  boolean isAloneAndUnled(Deadline deadline) throws StorageException {
     boolean alone =
         log.status().base().filter(base -> base.membership().voters().size() == 1).isPresent();
     if (!alone || stateMachine.wasLed()) {
@@ -67,7 +67,7 @@ final class FirstLead {
     try {
       // After a start, the last stored entries may not be applied yet.
       CallResult read = log.readBarrier().await(Math.max(deadline.leftNanos(), PAUSE_NANOS));
-      if (!read.isDone()) {
+      if (!ReplicaReadiness.unlessStopped(read, log, spelling, deadline).isDone()) {
         throw new UnavailableException(
             "the log was not read within " + deadline + " (" + read.code() + "); try again");
       }

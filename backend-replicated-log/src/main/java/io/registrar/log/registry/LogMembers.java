@@ -145,9 +145,10 @@ final class LogMembers {
   }
 
   private CallResult propose(Supplier<PendingCall> change, Deadline deadline)
-      throws UnavailableException {
+      throws StorageException {
     try {
-      return change.get().await(deadline.leftNanos());
+      CallResult result = change.get().await(deadline.leftNanos());
+      return ReplicaReadiness.unlessStopped(result, log, spelling, deadline);
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(String.valueOf(e.getMessage()), e);
     }

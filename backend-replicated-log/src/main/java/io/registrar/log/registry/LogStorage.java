@@ -141,7 +141,7 @@ final class LogStorage implements Storage, MembershipAdmin {
   }
 
   /** A resumed import skips an epoch too, as {@link RegistryStateMachine#wasLed} expects. */
-  private long epochFloor(Floor floor, Deadline deadline) throws UnavailableException {
+  private long epochFloor(Floor floor, Deadline deadline) throws StorageException {
     boolean fills = floor.epoch() > 0 && firstLead.isAloneAndUnled(deadline);
     return fills ? Math.max(floor.epoch(), stateMachine.epoch() + 1) : floor.epoch();
   }
@@ -208,13 +208,14 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   /** Either this sees that the storage is closed, or {@link #close} sees the pending call. */
   private CallResult await(String what, PendingCall pending, Deadline deadline)
-      throws UnavailableException {
+      throws StorageException {
     awaited.add(pending);
     try {
       if (gate.isClosed()) {
         pending.cancel();
       }
-      return pending.await(deadline.leftNanos());
+      CallResult result = pending.await(deadline.leftNanos());
+      return ReplicaReadiness.unlessStopped(result, log, spelling, deadline);
     } catch (ReplicaEndedException e) {
       throw new UnavailableException(what + ": " + e.getMessage(), e);
     } finally {

@@ -1,5 +1,6 @@
 package io.registrar.log.registry;
 
+import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
@@ -71,6 +72,25 @@ final class ReplicaReadiness {
     if (status.failure() != null) {
       throw new UnavailableException(describe(status, spelling), status.failure());
     }
+  }
+
+  /**
+   * Returns the result, unless the replica refused the call because it has stopped. Then it throws
+   * as {@link #requireActive} does before a call. The refusal arrives ahead of the status that has
+   * the reason, so this waits for that.
+   */
+  static CallResult unlessStopped(
+      CallResult result, LogMember log, OptionSpelling spelling, Deadline deadline)
+      throws StorageException {
+    if (result.code() == CallResult.Code.STOPPED) {
+      try {
+        requireActive(log.awaitStatus(ReplicaStatus::hasEnded, deadline.leftNanos()), spelling);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new UnavailableException("interrupted while the log was stopping", e);
+      }
+    }
+    return result;
   }
 
   /** A one-sentence, human-readable status. */

@@ -3,6 +3,12 @@ package io.registrar.log.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.log.internal.port.CallResult;
+import io.registrar.log.internal.port.LogMember;
+import io.registrar.log.internal.port.PendingCall;
+import io.registrar.log.node.LogOptions;
+import io.registrar.log.paxos.Phase;
+import io.registrar.log.paxos.StopReason;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Candidate;
@@ -15,13 +21,16 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.internal.FreePorts;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +118,18 @@ class FirstLeadTest {
   }
 
   @Test
+  void aStopDuringTheCheckIsReportedWithItsReason() throws Exception {
+    restore(1);
+    LogStorage storage = listed(1);
+    LogMember log = stoppingDuringARead(storage.log().status());
+    FirstLead firstLead =
+        new FirstLead(LogOptions.alone(work(1)), storage.spelling(), log, storage.stateMachine());
+    assertThatThrownBy(() -> firstLead.isPending(Deadline.after(CALL)))
+        .isInstanceOf(IncompatibleException.class)
+        .hasMessageContaining("registrar log recover");
+  }
+
+  @Test
   void neitherAResumedImportNorAChangeOfTheHeaderIsALead() throws Exception {
     for (int run = 0; run < 100; run++) { // each races with the replay of the log
       restore(1);
@@ -177,6 +198,32 @@ class FirstLeadTest {
     provider.checkTarget(settings(1, Map.of("log_members", "1@" + addresses.get(0))));
     provider.checkTarget(settings(1, Map.of("log_listen", addresses.get(0))));
     assertThat(root).isEmptyDirectory();
+  }
+
+  /** Refuses a read as stopped, and shows the reason only to a caller that waits for it. */
+  private static LogMember stoppingDuringARead(ReplicaStatus voting) {
+    ReplicaStatus stopped =
+        new ReplicaStatus(
+            voting.member(),
+            Phase.STOPPED,
+            voting.chosen(),
+            voting.footing(),
+            voting.base(),
+            voting.role(),
+            Optional.of(StopReason.FOUNDED_ALONE),
+            null);
+    CallResult refusal = new CallResult(CallResult.Code.STOPPED, 0);
+    PendingCall read = answering(PendingCall.class, Map.of("await", refusal));
+    return answering(
+        LogMember.class, Map.of("status", voting, "readBarrier", read, "awaitStatus", stopped));
+  }
+
+  private static <T> T answering(Class<T> port, Map<String, Object> answers) {
+    return port.cast(
+        Proxy.newProxyInstance(
+            port.getClassLoader(),
+            new Class<?>[] {port},
+            (proxy, method, arguments) -> answers.get(method.getName())));
   }
 
   private static void assertWaits(LogStorage storage, String... words) {
