@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,17 +15,22 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * A way to the server on which one connection's bytes can be kept back and delivered later, while
  * its client is cut off and connects anew: a request that is overtaken by its own settlement.
+ *
+ * <p>A request is recognised by a text in it, and must be small enough to arrive in one piece. Its
+ * turn and its length vary: the search for blockers sends on another connection, and after a
+ * garbage collection the driver first closes the statements that were collected.
  */
 final class DelayingProxy implements AutoCloseable {
   private static final int ALL = Integer.MAX_VALUE;
+  private static final int SYNC_BYTES = 5;
 
   private final InetSocketAddress server;
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
   private volatile Connection held;
-  private boolean armed;
-  private int passFirst = ALL;
+  private String awaited;
+  private int keepLast;
 
   DelayingProxy(InetSocketAddress server) throws IOException {
     this.server = server;
@@ -35,15 +41,21 @@ final class DelayingProxy implements AutoCloseable {
     return (InetSocketAddress) listener.getLocalSocketAddress();
   }
 
-  /** Of the connection that sends next, passes on so many bytes of requests; keeps the rest. */
-  synchronized void hold(int first) {
-    armed = true;
-    passFirst = first;
+  /** Keeps the next request that contains the text, and all that follows on its connection. */
+  synchronized void holdRequestWith(String text) {
+    awaited = text;
+    keepLast = ALL;
   }
 
-  /** How many bytes are kept back by now. */
-  synchronized int kept() {
-    return kept.size();
+  /** As {@link #holdRequestWith}, but passes on the request up to the Sync message that ends it. */
+  synchronized void holdEndOfRequestWith(String text) {
+    awaited = text;
+    keepLast = SYNC_BYTES;
+  }
+
+  /** Whether that request has come. */
+  synchronized boolean isHolding() {
+    return held != null;
   }
 
   /** Cuts off the client whose bytes are kept; its server does not notice. */
@@ -59,7 +71,6 @@ final class DelayingProxy implements AutoCloseable {
     synchronized (this) {
       kept.writeTo(connection.server.getOutputStream());
       kept.reset();
-      passFirst = ALL;
       held = null;
     }
     Deadline.after(Duration.ofSeconds(20))
@@ -90,16 +101,7 @@ final class DelayingProxy implements AutoCloseable {
     try {
       int count = connection.client.getInputStream().read(buffer);
       while (count >= 0) {
-        synchronized (this) {
-          if (armed) {
-            armed = false;
-            held = connection;
-          }
-          int pass = connection == held ? Math.min(count, passFirst) : count;
-          connection.server.getOutputStream().write(buffer, 0, pass);
-          kept.write(buffer, pass, count - pass);
-          passFirst -= connection == held ? pass : 0;
-        }
+        passOn(connection, buffer, count);
         count = connection.client.getInputStream().read(buffer);
       }
     } catch (IOException cut) {
@@ -108,6 +110,19 @@ final class DelayingProxy implements AutoCloseable {
     if (connection != held) {
       close(connection.server);
     }
+  }
+
+  private synchronized void passOn(Connection connection, byte[] request, int count)
+      throws IOException {
+    int pass = connection == held ? 0 : count;
+    if (awaited != null
+        && new String(request, 0, count, StandardCharsets.ISO_8859_1).contains(awaited)) {
+      awaited = null;
+      held = connection;
+      pass = Math.max(0, count - keepLast);
+    }
+    connection.server.getOutputStream().write(request, 0, pass);
+    kept.write(request, pass, count - pass);
   }
 
   private void answers(Connection connection) {

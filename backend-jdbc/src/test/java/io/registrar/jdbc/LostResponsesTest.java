@@ -86,15 +86,15 @@ class LostResponsesTest {
         session.commit(TestDatabase.put("kept", "before " + n), TestDatabase.TIMEOUT);
         session.commit(TestDatabase.put("kept", "after " + n), TestDatabase.TIMEOUT);
         expected.put("kept", "after " + n);
-        relay.hold(0);
+        relay.holdRequestWith("straggler");
         Thread cutter = cutWhenAllIsKept(relay);
         String told = outcome(session, "late " + n);
         cutter.join();
         assertThat(told).as("it was sent again, round %s", n).isEqualTo("version " + (4 * n + 3));
-        expected.put("late", "late " + n);
+        expected.put("straggler", "late " + n);
         assertThat(TestDatabase.records(near)).isEqualTo(expected);
-        session.commit(TestDatabase.put("late", "later " + n), TestDatabase.TIMEOUT);
-        expected.put("late", "later " + n);
+        session.commit(TestDatabase.put("straggler", "later " + n), TestDatabase.TIMEOUT);
+        expected.put("straggler", "later " + n);
         relay.deliver();
         assertThat(TestDatabase.records(near)).as("after the straggler %s", n).isEqualTo(expected);
       }
@@ -108,7 +108,7 @@ class LostResponsesTest {
             () -> {
               try {
                 io.registrar.tck.fault.Deadline.after(TestDatabase.TIMEOUT)
-                    .await("the commit was sent", () -> relay.kept() > 100);
+                    .await("the commit was sent", relay::isHolding);
                 relay.cutClient();
               } catch (java.io.IOException e) {
                 throw new java.io.UncheckedIOException(e);
@@ -120,7 +120,8 @@ class LostResponsesTest {
 
   private static String outcome(StorageSession session, String value) {
     try {
-      return "version " + session.commit(TestDatabase.put("late", value), TestDatabase.TIMEOUT);
+      return "version "
+          + session.commit(TestDatabase.put("straggler", value), TestDatabase.TIMEOUT);
     } catch (StorageException e) {
       return e.getClass().getSimpleName();
     }

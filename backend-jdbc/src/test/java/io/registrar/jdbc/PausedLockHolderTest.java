@@ -28,18 +28,17 @@ class PausedLockHolderTest {
         Storage near = database.open()) {
       StorageSession stopped = TestDatabase.lead(far);
       stopped.commit(TestDatabase.put("a", "1"), TestDatabase.TIMEOUT);
-      int request = requestBytes(relay, stopped);
       // All but the message with which a request ends: the server has done it, and waits.
-      relay.hold(request - 5);
+      relay.holdEndOfRequestWith("unfinished");
       CompletableFuture<String> call = CompletableFuture.supplyAsync(() -> commit(stopped));
       Deadline.after(TestDatabase.TIMEOUT)
-          .await("the server holds the row", () -> relay.kept() == 5 && holdsTheRow(database));
+          .await("the server holds the row", () -> relay.isHolding() && holdsTheRow(database));
 
       long before = System.nanoTime();
       StorageSession later = TestDatabase.lead(near);
       assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - before)).isLessThan(10);
       later.commit(TestDatabase.put("b", "1"), TestDatabase.TIMEOUT);
-      assertThat(TestDatabase.records(near)).isEqualTo(Map.of("a", "22", "b", "1"));
+      assertThat(TestDatabase.records(near)).isEqualTo(Map.of("a", "1", "b", "1"));
       assertThat(call.get(30, TimeUnit.SECONDS)).isEqualTo("FencedException");
       assertThatThrownBy(() -> stopped.confirm(TestDatabase.TIMEOUT))
           .isInstanceOf(FencedException.class);
@@ -62,22 +61,9 @@ class PausedLockHolderTest {
     }
   }
 
-  /** How long a request is: all of one is kept, and then delivered. */
-  private static int requestBytes(DelayingProxy relay, StorageSession session) throws Exception {
-    relay.hold(0);
-    CompletableFuture<String> call = CompletableFuture.supplyAsync(() -> commit(session));
-    Deadline deadline = Deadline.after(TestDatabase.TIMEOUT);
-    // A request is written at once, so that it is all there as soon as some of it is.
-    deadline.await("a commit was sent", () -> relay.kept() > 100);
-    int bytes = relay.kept();
-    relay.deliver();
-    assertThat(call.get(30, TimeUnit.SECONDS)).startsWith("version");
-    return bytes;
-  }
-
   private static String commit(StorageSession session) {
     try {
-      return "version " + session.commit(TestDatabase.put("a", "22"), TestDatabase.TIMEOUT);
+      return "version " + session.commit(TestDatabase.put("unfinished", "1"), TestDatabase.TIMEOUT);
     } catch (StorageException e) {
       return e.getClass().getSimpleName();
     }
