@@ -77,6 +77,27 @@ class MariaDbTest {
   }
 
   @Test
+  void aLargeDeleteSparesTheSameIdsInOtherKinds() throws Exception {
+    Batch.Builder puts = Batch.of(Header.of(new byte[] {1}));
+    Batch.Builder deletes = Batch.of(Header.of(new byte[] {2}));
+    Set<String> spared = new HashSet<>();
+    for (int n = 0; n < 1201; n++) {
+      RecordKey gone = new RecordKey(n % 2 == 0 ? "a" : "b", "id" + n);
+      RecordKey kept = new RecordKey(n % 2 == 0 ? "b" : "a", gone.id());
+      puts.put(gone, new byte[1]).put(kept, new byte[1]);
+      deletes.delete(gone);
+      spared.add(kept.kind() + "|" + kept.id());
+    }
+    try (Storage storage = open()) {
+      StorageSession session = lead(storage);
+      session.commit(puts.build(), TIMEOUT);
+      session.commit(deletes.build(), TIMEOUT);
+    }
+    assertThat(sql("select kind, id from registrar_record"))
+        .containsExactlyInAnyOrderElementsOf(spared);
+  }
+
+  @Test
   void aHolderThatIsSuspendedAfterAFailedStatementBlocksNoTakeover() throws Exception {
     try (TcpProxy network = TcpProxy.to(server.address());
         Storage far = server.open(server.url(database, network.address()));

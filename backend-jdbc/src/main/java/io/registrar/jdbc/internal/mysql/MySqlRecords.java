@@ -19,12 +19,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
@@ -65,15 +68,25 @@ record MySqlRecords(String name) implements SqlRecords {
   }
 
   /** {@code where} clauses that together match these records. */
-  List<String> conditions(List<RecordKey> keys) {
+  List<String> conditions(Collection<RecordKey> keys) {
+    List<RecordKey> sorted = keys.stream().sorted().toList();
     List<String> conditions = new ArrayList<>();
-    for (int from = 0; from < keys.size(); from += KEYS_PER_CONDITION) {
-      conditions.add(
-          keys.subList(from, Math.min(keys.size(), from + KEYS_PER_CONDITION)).stream()
-              .map(key -> "kind=" + literal(key.kind()) + " and id=" + literal(key.id()))
-              .collect(Collectors.joining(" or ", ours() + " and (", ")")));
+    for (int from = 0; from < sorted.size(); from += KEYS_PER_CONDITION) {
+      int to = Math.min(sorted.size(), from + KEYS_PER_CONDITION);
+      conditions.add(condition(sorted.subList(from, to)));
     }
     return conditions;
+  }
+
+  /** One list of ids for each kind: with an {@code or} for each key, servers take far longer. */
+  private String condition(List<RecordKey> keys) {
+    Map<String, StringJoiner> ids = new LinkedHashMap<>();
+    for (RecordKey key : keys) {
+      ids.computeIfAbsent(key.kind(), kind -> new StringJoiner(",")).add(literal(key.id()));
+    }
+    return ids.entrySet().stream()
+        .map(kind -> "kind=" + literal(kind.getKey()) + " and id in (" + kind.getValue() + ")")
+        .collect(Collectors.joining(" or ", ours() + " and (", ")"));
   }
 
   private String ours() {
@@ -147,7 +160,7 @@ record MySqlRecords(String name) implements SqlRecords {
             .collect(Collectors.toCollection(HashSet::new));
     Batch.Builder batch = Batch.of(head.header());
     long left = STEP_BYTES;
-    for (String where : conditions(List.copyOf(keys))) {
+    for (String where : conditions(keys)) {
       String fitting = where + " order by kind, id";
       fitting += " limit " + count(handle.getConnection(), fitting, left);
       for (StoredRecord found : select(handle.getConnection(), fitting)) {
