@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,11 +118,11 @@ final class CommitStatement implements SqlRecords.Commits {
     statement.setLong(6, known.version());
     statement.setLong(7, known.commitGuard());
     List<RecordKey> deletes = batch.deletes();
-    statement.setArray(8, texts(deletes.stream().map(RecordKey::kind).toArray()));
-    statement.setArray(9, texts(deletes.stream().map(RecordKey::id).toArray()));
+    statement.setArray(8, texts(deletes.stream().map(RecordKey::kind)));
+    statement.setArray(9, texts(deletes.stream().map(RecordKey::id)));
     List<StoredRecord> puts = batch.puts();
-    statement.setArray(10, texts(puts.stream().map(put -> put.key().kind()).toArray()));
-    statement.setArray(11, texts(puts.stream().map(put -> put.key().id()).toArray()));
+    statement.setArray(10, texts(puts.stream().map(put -> put.key().kind())));
+    statement.setArray(11, texts(puts.stream().map(put -> put.key().id())));
     byte[][] values = puts.stream().map(StoredRecord::value).toArray(byte[][]::new);
     statement.setArray(12, connection.createArrayOf("bytea", values));
     try (ResultSet row = statement.executeQuery()) {
@@ -130,8 +131,9 @@ final class CommitStatement implements SqlRecords.Commits {
     }
   }
 
-  private Array texts(Object[] texts) throws SQLException {
-    return connection.createArrayOf("text", texts);
+  /** The driver sends a String[] in binary; it would escape an Object[] for the server to parse. */
+  private Array texts(Stream<String> texts) throws SQLException {
+    return connection.createArrayOf("text", texts.toArray(String[]::new));
   }
 
   @Override
