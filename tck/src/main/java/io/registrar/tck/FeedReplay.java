@@ -47,7 +47,7 @@ final class FeedReplay {
 
   void commit(StorageSession session, Batch... batches) throws StorageException {
     for (Batch batch : batches) {
-      commit(session, batch, RegistryUnderTest.timeout(batch));
+      commit(session, batch, RegistryUnderTest.timeout());
     }
   }
 

@@ -3,7 +3,6 @@ package io.registrar.tck;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
-import io.registrar.spi.Limits;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -214,14 +213,6 @@ final class RegistryUnderTest {
     return Deadline.scaled(CALL);
   }
 
-  /**
-   * The timeout of a commit. The contract sets no speed, and a batch of many megabytes needs
-   * seconds of a processor that it shares with other rules.
-   */
-  static Duration timeout(Batch batch) {
-    return timeout().multipliedBy(batch.countedBytes() > Limits.LEAST_BATCH_BYTES ? 3 : 1);
-  }
-
   /** A session, ready for its first commit. */
   static StorageSession lead(Storage storage) throws StorageException {
     StorageSession session = storage.acquire("tck", Floor.NONE, timeout());
@@ -235,7 +226,7 @@ final class RegistryUnderTest {
   }
 
   static long commit(StorageSession session, Batch batch) throws StorageException {
-    return session.commit(batch, timeout(batch));
+    return session.commit(batch, timeout());
   }
 
   /** All records as of now, and the head with them. */

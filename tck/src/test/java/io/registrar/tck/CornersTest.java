@@ -60,15 +60,6 @@ class CornersTest {
         .allMatch(put -> put.key().idBytes() == RecordKey.MAX_ID_BYTES);
   }
 
-  @Test
-  void onlyABatchBeyondTheLeastLimitsGetsMoreTime() {
-    Batch least = FullBatch.LARGEST_VALUES.within(Limits.LEAST);
-    Batch larger = FullBatch.LARGEST_VALUES.within(new Limits(1 << 20, 2 << 20, 4_000));
-
-    assertThat(RegistryUnderTest.timeout(least)).isEqualTo(RegistryUnderTest.timeout());
-    assertThat(RegistryUnderTest.timeout(larger)).isGreaterThan(RegistryUnderTest.timeout());
-  }
-
   private static List<Throwable> run(String storage, String test) throws Exception {
     return BrokenStoragesTest.run(
         BrokenStoragesTest.KitOfTheBroken.class, Class.forName(storage), "rule_" + test);
