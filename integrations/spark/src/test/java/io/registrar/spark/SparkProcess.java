@@ -59,5 +59,10 @@ record SparkProcess(Process process, Path log) {
     List<ProcessHandle> children = process.descendants().toList();
     process.destroyForcibly().onExit().join();
     children.forEach(ProcessHandle::destroyForcibly);
+    // An orphan counts as alive until it is reaped, but it has no command once it has ended.
+    Deadline.after(PATIENCE)
+        .await(
+            "the child processes end",
+            () -> children.stream().noneMatch(child -> child.info().command().isPresent()));
   }
 }

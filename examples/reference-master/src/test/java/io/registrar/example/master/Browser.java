@@ -44,14 +44,14 @@ final class Browser implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Process process;
+  private final ProcessTree processes;
   private final WebSocket page;
   private final AtomicInteger said = new AtomicInteger();
   private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
   private final ConcurrentLinkedQueue<String> complaints = new ConcurrentLinkedQueue<>();
 
-  private Browser(Process process, URI page) {
-    this.process = process;
+  private Browser(ProcessTree processes, URI page) {
+    this.processes = processes;
     this.page = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(page, new Ear()).join();
   }
 
@@ -86,25 +86,33 @@ final class Browser implements AutoCloseable {
   }
 
   static Browser start(Path profile) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(command(profile, "--remote-debugging-port=0", "about:blank"))
-            .redirectErrorStream(true)
-            .redirectOutput(Files.createTempFile(profile, "browser", ".log").toFile())
-            .start();
+    ProcessTree processes =
+        new ProcessTree(command(profile, "--remote-debugging-port=0", "about:blank"), profile);
     try {
       Path port = profile.resolve("DevToolsActivePort");
       await().atMost(PATIENCE).until(() -> Files.exists(port) && Files.size(port) > 0);
       URI list = URI.create("http://127.0.0.1:" + Files.readAllLines(port).get(0) + "/json/list");
       HttpClient http = HttpClient.newHttpClient();
-      String pages =
-          http.send(HttpRequest.newBuilder(list).build(), BodyHandlers.ofString()).body();
-      return new Browser(
-              process, URI.create(JSON.readTree(pages).at("/0/webSocketDebuggerUrl").asText()))
-          .attentive();
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      process.destroyForcibly();
+      Optional<URI> page =
+          await("a page").atMost(PATIENCE).until(() -> firstPage(http, list), Optional::isPresent);
+      return new Browser(processes, page.orElseThrow()).attentive();
+    } catch (IOException | RuntimeException e) {
+      processes.close();
       throw e;
     }
+  }
+
+  /** The list may be empty at first, and may name targets that are not pages. */
+  private static Optional<URI> firstPage(HttpClient http, URI list)
+      throws IOException, InterruptedException {
+    String targets =
+        http.send(HttpRequest.newBuilder(list).build(), BodyHandlers.ofString()).body();
+    for (JsonNode target : JSON.readTree(targets)) {
+      if (target.path("type").asText().equals("page")) {
+        return Optional.of(URI.create(target.path("webSocketDebuggerUrl").asText()));
+      }
+    }
+    return Optional.empty();
   }
 
   private Browser attentive() {
@@ -182,10 +190,7 @@ final class Browser implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     page.abort();
-    process.destroy();
-    if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-      process.destroyForcibly().waitFor();
-    }
+    processes.close();
   }
 
   /** Hears answers, and what else the browser says. */

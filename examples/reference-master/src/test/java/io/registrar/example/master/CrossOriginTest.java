@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -119,12 +117,8 @@ class CrossOriginTest {
             "--virtual-time-budget=20000",
             "--dump-dom",
             address);
-    Process browser =
-        new ProcessBuilder(command)
-            .redirectError(Files.createTempFile(profile, "browser", ".log").toFile())
-            .start();
-    String shown = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(browser.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    return shown;
+    try (ProcessTree browser = new ProcessTree(command, profile)) {
+      return browser.awaitOutput();
+    }
   }
 }
