@@ -30,7 +30,7 @@ public final class LogReader {
 
   /** The first position that is kept; 0 while this member has no log. */
   public long begin() {
-    return loop.status().footing().map(footing -> footing.base().begin().value()).orElse(0L);
+    return loop.latest().footing().map(footing -> footing.base().begin().value()).orElse(0L);
   }
 
   /**

@@ -31,6 +31,7 @@ public final class LogWriter {
   private final ReplicaLoop loop;
   private final long epoch;
   private long version;
+  private @Nullable LogBase lastCut;
   private @Nullable LogException terminalFailure;
 
   LogWriter(ReplicaLoop loop, EntryWatch watch, long epoch) {
@@ -62,27 +63,36 @@ public final class LogWriter {
 
   /**
    * Discards all entries before a position. The caller must preserve any state it needs from them,
-   * for example in a later summary entry. Disk space is reclaimed in whole files.
+   * for example in a later summary entry. Each member discards them in the background, so readers
+   * may still see them after this returns. Disk space is reclaimed in whole files.
    *
    * @param position the first one to keep, at most one beyond the last
    * @throws LogException as {@link #append}
    */
   public synchronized void truncate(long position, Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
-    Footing footing =
-        loop.status()
-            .footing()
-            .orElseThrow(() -> new LogUnavailableException("this member has no log yet", null));
-    if (position <= footing.base().begin().value()) {
+    LogBase kept = keptBase();
+    if (position <= kept.begin().value()) {
       return;
     }
-    if (position > loop.status().chosen().value() + 1) {
-      throw new IllegalArgumentException(
-          "the log ends at " + loop.status().chosen().value() + ", before " + position);
+    long last = loop.latest().chosen().value();
+    if (position > last + 1) {
+      throw new IllegalArgumentException("the log ends at " + last + ", before " + position);
     }
-    LogBase base = baseAt(footing.base(), new Position(position));
+    LogBase base = baseAt(kept, new Position(position));
     propose(new Content.Chunk(epoch, base.begin(), 0, Bytes.EMPTY), "a truncation", deadline);
     propose(new Content.Cut(epoch, base, 1), "a truncation", deadline);
+    lastCut = base;
+  }
+
+  /** Entries before this writer's last cut may still be stored, but can vanish at any moment. */
+  private LogBase keptBase() throws LogUnavailableException {
+    LogBase stored =
+        loop.latest()
+            .footing()
+            .map(Footing::base)
+            .orElseThrow(() -> new LogUnavailableException("this member has no log yet", null));
+    return lastCut != null && lastCut.begin().isAfter(stored.begin()) ? lastCut : stored;
   }
 
   private LogBase baseAt(LogBase from, Position begin) throws LogUnavailableException {

@@ -43,6 +43,25 @@ class ReplicatedLogTest {
     }
   }
 
+  /** Repeated, because the caller races with the replica's thread. */
+  @Test
+  void truncatesRightAfterAnAppendOrATruncation() throws Exception {
+    try (ReplicatedLog log = open()) {
+      LogWriter writer = log.writer("test", CALL);
+      for (int round = 0; round < 200; round++) {
+        long last = writer.append(bytes("one"), CALL);
+        if (round % 2 == 0) {
+          writer.truncate(last, CALL);
+        }
+        writer.truncate(last + 1, CALL);
+        writer.truncate(last, CALL);
+        long kept = writer.append(bytes("kept"), CALL);
+        assertThat(log.reader().begin()).isEqualTo(last + 1);
+        assertThat(texts(log.reader().read(0, kept, CALL))).containsExactly("kept");
+      }
+    }
+  }
+
   @Test
   void aWriterThatWasReplacedSaysSo() throws Exception {
     try (ReplicatedLog log = open()) {

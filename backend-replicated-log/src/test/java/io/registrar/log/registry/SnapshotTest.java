@@ -13,6 +13,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -83,7 +84,8 @@ class SnapshotTest {
       long begin = begin(first);
       LogStorage back = ensemble.open(3, 1, 2, 3);
       assertThat(fingerprints(back.read(CALL))).isEqualTo(fingerprints(first.read(CALL)));
-      assertThat(begin(back)).isGreaterThanOrEqualTo(begin); // it may be cut once more meanwhile
+      // Gauges follow the member's next sync, for which a read does not wait.
+      Deadline.after(CALL).await("its log begins at the snapshot", () -> begin(back) >= begin);
       ensemble.close(2);
       EnsembleTest.put(session, "after", "by its vote");
     }

@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Connects a replica to its store: steps it with an input, and carries out the output in the order
- * that {@link Output} specifies. Used by one thread at a time, except for {@link #read}.
+ * that {@link Output} specifies. Used by one thread at a time, except for {@link #read} and {@link
+ * #latest}.
  */
 final class ReplicaDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
@@ -47,6 +48,7 @@ final class ReplicaDriver {
   private final Deque<Delivery> waiting = new ArrayDeque<>();
   private Replica replica;
   private Optional<StopReason> stopped = Optional.empty();
+  private volatile ReplicaStatus latest;
   private long sequence;
   private long synced;
   private boolean readsFail;
@@ -64,6 +66,7 @@ final class ReplicaDriver {
     this.metrics = metrics;
     this.store = setup.store();
     this.replica = replica;
+    this.latest = status();
   }
 
   /**
@@ -146,6 +149,11 @@ final class ReplicaDriver {
         null);
   }
 
+  /** See {@link ReplicaLoop#latest}. */
+  ReplicaStatus latest() {
+    return latest;
+  }
+
   /** The ensemble id, once the replica has a log. */
   Optional<EnsembleId> ensemble() {
     return replica.base().map(LogBase::ensemble);
@@ -174,6 +182,7 @@ final class ReplicaDriver {
       store.append(output.persist(), replica::checkpoint);
       sequence = output.sequence();
     }
+    latest = status();
     waiting.addAll(output.deliver());
     if (!canDeferDelivery(output)) {
       deliverWaiting();

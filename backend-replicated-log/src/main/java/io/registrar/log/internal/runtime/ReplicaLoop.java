@@ -222,7 +222,15 @@ public final class ReplicaLoop implements AutoCloseable {
         .ifPresent(message -> setup.network().send(to, message.frame()));
   }
 
-  /** The last published status. */
+  /**
+   * The status after the last step. Its positions cover all that callers and the listener have been
+   * told. It may not be synced yet, so use {@link #status} for the phase and the reason of a stop.
+   */
+  public ReplicaStatus latest() {
+    return driver.latest();
+  }
+
+  /** The last published status. It follows the sync, so a request's result may come before it. */
   public ReplicaStatus status() {
     return published.now();
   }

@@ -60,7 +60,7 @@ class FailedReadTest {
       assertThat(TestReplicas.append(loop, epoch, version, Bytes.EMPTY))
           .isInstanceOf(RequestResult.Taken.class);
     }
-    return loop.status().chosen().value();
+    return loop.latest().chosen().value();
   }
 
   private ReplicaLoop start(MemberId self, FewFiles disk) throws Exception {

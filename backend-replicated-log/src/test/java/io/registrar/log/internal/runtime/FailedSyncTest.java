@@ -109,7 +109,7 @@ class FailedSyncTest {
     try (RecordStore store = open();
         ReplicaLoop loop = start(store)) {
       long epoch = TestReplicas.acquire(loop);
-      long version = loop.status().base().orElseThrow().version();
+      long version = loop.latest().base().orElseThrow().version();
       assertThat(acknowledged).containsExactly("1");
       assertThat(version).as("acknowledged, and at most the one in doubt").isBetween(1L, 2L);
       append(loop, epoch, version + 1);

@@ -38,7 +38,7 @@ class VoteBeforeApplyTest {
         assertThat(TestReplicas.append(leader, epoch, version, Bytes.EMPTY))
             .isInstanceOf(RequestResult.Taken.class);
       }
-      long last = leader.status().chosen().value();
+      long last = leader.latest().chosen().value();
       listener.await(status -> status.chosen().value() >= last, TestReplicas.CALL);
     }
     assertThat(done).contains("vote", "sync", "take up");
