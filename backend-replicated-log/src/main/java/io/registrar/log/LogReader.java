@@ -67,7 +67,7 @@ public final class LogReader {
    * that far.
    *
    * @param from 0 for the first that is kept
-   * @throws EntriesGoneException some of them have been truncated
+   * @throws EntriesGoneException {@code from} is not 0, and some of them have been truncated
    * @throws LogUnavailableException this member did not learn that far in time
    */
   public List<LogEntry> read(long from, long through, Duration timeout) throws LogException {
@@ -80,7 +80,7 @@ public final class LogReader {
     long at = from == 0 ? begin() : from;
     List<LogEntry> found = new ArrayList<>();
     while (at <= through) {
-      at = readBatch(at, through, found);
+      at = from == 0 ? readKept(at, through, found) : readBatch(at, through, found);
     }
     return found;
   }
@@ -89,7 +89,8 @@ public final class LogReader {
    * Waits for the next entry after a position. Pass 0 at first, then the last position read.
    *
    * @return the entries after it that are known, in order; empty if none came in time
-   * @throws EntriesGoneException the position after it has been truncated
+   * @throws EntriesGoneException {@code after} is not 0, and the position after it has been
+   *     truncated
    * @throws LogUnavailableException this member has stopped and all its entries were read; retrying
    *     will not help
    */
@@ -105,7 +106,8 @@ public final class LogReader {
       before = at;
       long next = at == 0 ? begin() : at + 1;
       if (next > 0 && watch.last() >= next) {
-        at = readBatch(next, watch.last(), found) - 1;
+        long last = watch.last();
+        at = (after == 0 ? readKept(next, last, found) : readBatch(next, last, found)) - 1;
       }
     } while (found.isEmpty() && (at > before || !over && !deadline.hasPassed()));
     if (found.isEmpty() && over) {
@@ -121,6 +123,16 @@ public final class LogReader {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LogUnavailableException("interrupted while waiting for the log to grow", e);
+    }
+  }
+
+  /** As {@link #readBatch}, but starts over at the first kept position after a truncation. */
+  private long readKept(long from, long through, List<LogEntry> found) throws LogException {
+    try {
+      return readBatch(from, through, found);
+    } catch (EntriesGoneException e) {
+      found.clear();
+      return e.begin();
     }
   }
 

@@ -71,6 +71,7 @@ public final class LogWriter {
    */
   public synchronized void truncate(long position, Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
+    requireUsable();
     LogBase kept = keptBase();
     if (position <= kept.begin().value()) {
       return;
@@ -113,12 +114,7 @@ public final class LogWriter {
 
   private long propose(Content.OfApplication content, String what, Deadline deadline)
       throws LogException {
-    LogException before = terminalFailure;
-    if (before instanceof WriterLostException) {
-      throw new WriterLostException(String.valueOf(before.getMessage()));
-    } else if (before != null) {
-      throw new LogUnavailableException("this writer has failed; start a new one", before);
-    }
+    requireUsable();
     try {
       Delivery end =
           loop.ask(request -> new Input.Propose(request, content))
@@ -130,6 +126,15 @@ public final class LogWriter {
       throw end(ReplicatedLog.refused(((Delivery.Settled) end).result(), what));
     } catch (ReplicaEndedException e) {
       throw end(new AppendUnknownException(what + " was in flight: " + e.getMessage(), e));
+    }
+  }
+
+  private void requireUsable() throws LogException {
+    LogException before = terminalFailure;
+    if (before instanceof WriterLostException) {
+      throw new WriterLostException(String.valueOf(before.getMessage()));
+    } else if (before != null) {
+      throw new LogUnavailableException("this writer has failed; start a new one", before);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,29 @@ class ReplicatedLogTest {
   }
 
   @Test
+  void readsFromTheFirstKeptEntryDuringTruncations() throws Exception {
+    try (ReplicatedLog log = open()) {
+      LogWriter writer = log.writer("test", CALL);
+      AtomicLong last = new AtomicLong(writer.append(bytes("kept"), CALL));
+      FutureTask<Void> truncations =
+          new FutureTask<>(
+              () -> {
+                for (int round = 0; round < 300; round++) {
+                  last.set(writer.append(bytes("kept"), CALL));
+                  writer.truncate(last.get(), CALL);
+                }
+                return null;
+              });
+      new Thread(truncations, "truncates").start();
+      do {
+        assertThat(texts(log.reader().tail(0, CALL))).containsOnly("kept");
+        assertThat(texts(log.reader().read(0, last.get(), CALL))).isSubsetOf("kept");
+      } while (!truncations.isDone());
+      truncations.get();
+    }
+  }
+
+  @Test
   void aWriterThatWasReplacedSaysSo() throws Exception {
     try (ReplicatedLog log = open()) {
       LogWriter first = log.writer("first", CALL);
@@ -72,6 +96,7 @@ class ReplicatedLogTest {
           .isInstanceOf(WriterLostException.class);
       assertThatThrownBy(() -> first.append(bytes("lost"), CALL))
           .isInstanceOf(WriterLostException.class);
+      assertThatThrownBy(() -> first.truncate(1, CALL)).isInstanceOf(WriterLostException.class);
       long last = second.append(bytes("two"), CALL);
       assertThat(texts(log.reader().read(0, last, CALL))).containsExactly("one", "two");
     }

@@ -178,11 +178,11 @@ final class ReplicaDriver {
 
   private void take(Output output) throws IOException {
     output.send().forEach(outgoing -> setup.network().send(outgoing.to(), outgoing.frame()));
+    latest = status(); // before the store drops entries, so that a reader can tell why they went
     if (!output.persist().isEmpty()) {
       store.append(output.persist(), replica::checkpoint);
       sequence = output.sequence();
     }
-    latest = status();
     waiting.addAll(output.deliver());
     if (!canDeferDelivery(output)) {
       deliverWaiting();
