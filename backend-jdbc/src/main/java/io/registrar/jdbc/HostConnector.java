@@ -85,6 +85,17 @@ final class HostConnector {
     }
   }
 
+  /** Has the primary sync what it recovered from a crash. A failure closes the connection. */
+  void syncRecovered(Login login, Deadline deadline) throws SQLException {
+    Connection connection = login.connection();
+    try (Watchdog.Guard guard = watchdog.guard(connection, deadline)) {
+      login.host().dialect().syncRecovered(connection, login.server());
+    } catch (SQLException | Error e) {
+      Watchdog.abort(connection);
+      throw e;
+    }
+  }
+
   private Login noted(Login login) {
     warnings.found(login.host(), login.server().warnings());
     return login;

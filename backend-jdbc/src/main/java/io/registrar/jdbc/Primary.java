@@ -41,6 +41,7 @@ final class Primary {
     List<DatabaseAddress> hosts = settings.address().hosts();
     HostConnector.Login found =
         hosts.size() == 1 ? only(hosts.get(0), deadline) : oneOf(hosts, deadline);
+    hostConnector.syncRecovered(found, deadline);
     servers.put(found.connection(), found.server());
     return found;
   }

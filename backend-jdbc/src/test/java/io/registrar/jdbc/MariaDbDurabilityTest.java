@@ -6,6 +6,7 @@ import static io.registrar.jdbc.TestDatabase.put;
 import static io.registrar.jdbc.TestDatabase.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
@@ -60,7 +61,13 @@ class MariaDbDurabilityTest {
             .start();
     assertThat(gcc.waitFor()).isZero();
     Map<String, String> environment =
-        Map.of("LD_PRELOAD", library.toString(), "STALL", stall().toString());
+        Map.of(
+            "LD_PRELOAD",
+            library.toString(),
+            "STALL",
+            stall().toString(),
+            "STALL_SYNCS",
+            stallSyncs().toString());
     // A table whose statistics are being saved cannot be opened, which would hide the faults.
     String all = options + " --innodb-stats-persistent=0";
     server = MySqlServer.startNew(flavour(), environment, all.split(" "));
@@ -136,17 +143,62 @@ class MariaDbDurabilityTest {
     }
   }
 
+  /** The crash may have come before the sync, so a power loss could still undo the commit. */
   @Test
-  void readingWritesNothing() throws Exception {
-    start("--skip-log-bin");
-    try (Storage leader = open()) {
-      lead(leader).commit(put("a", "1"), TIMEOUT);
+  void noReaderSeesARecoveredCommitBeforeItIsSynced() throws Exception {
+    startWithACommit();
+    try (Storage standby = open();
+        ChangeFeed feed = ((MergedChanges) standby).mergedChanges(0)) {
+      restartWithStalledSyncs();
+      assertThatThrownBy(() -> standby.read(BRIEFLY)).isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> ((HeadLookup) standby).readHead(BRIEFLY))
+          .isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> feed.next(BRIEFLY)).isInstanceOf(UnavailableException.class);
+      Files.delete(stallSyncs());
+      assertThat(records(standby)).isEqualTo(Map.of("a", "1"));
+    }
+    assertThat(server.sql(database, "select epoch from registrar_epoch")).containsExactly("1");
+  }
+
+  @Test
+  void readingWaitsForNoSyncOnceThereHasBeenOne() throws Exception {
+    startWithACommit();
+    Files.createFile(stallSyncs());
+    try (Storage reader = open()) {
+      assertThat(records(reader)).isEqualTo(Map.of("a", "1"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readingNeedsNoRightToWrite(boolean afterACrash) throws Exception {
+    startWithACommit();
+    if (afterACrash) {
+      restartWithStalledSyncs();
     }
     server.sql(
         "", "revoke all privileges, grant option from registrar; grant select on *.* to registrar");
     try (Storage reader = open()) {
       assertThat(records(reader)).isEqualTo(Map.of("a", "1"));
     }
+  }
+
+  private void startWithACommit() throws Exception {
+    start("--skip-log-bin");
+    try (Storage leader = open()) {
+      lead(leader).commit(put("a", "1"), TIMEOUT);
+    }
+  }
+
+  private void restartWithStalledSyncs() throws Exception {
+    assumeTrue(flavour() == MySqlServer.Flavour.MARIADB, "MySQL does not start without a sync");
+    server.kill();
+    Files.createFile(stallSyncs());
+    server.resume();
+  }
+
+  private Path stallSyncs() {
+    return directory.resolve("stall-syncs");
   }
 
   private Path stall() {

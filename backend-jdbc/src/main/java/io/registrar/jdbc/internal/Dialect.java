@@ -50,6 +50,12 @@ public interface Dialect {
     return setUp(connection, host);
   }
 
+  /**
+   * Makes durable what the chosen primary recovered when it started. Called on each new connection
+   * before its first use. Most servers do that themselves, before they let anybody in.
+   */
+  default void syncRecovered(Connection connection, ServerState server) throws SQLException {}
+
   /** Whether {@link #setUp} may give warnings, so that it is worth repeating at every host. */
   default boolean hasWarnings() {
     return false;

@@ -77,6 +77,13 @@ public final class MySqlDialect implements Dialect {
   }
 
   @Override
+  public void syncRecovered(Connection connection, ServerState server) throws SQLException {
+    if (server.systemId() != ServerState.NO_TABLES) {
+      RecoveredLog.sync(connection);
+    }
+  }
+
+  @Override
   public boolean hasWarnings() {
     return true;
   }

@@ -11,7 +11,7 @@ final class MySqlStatements {
   static final String COMMIT = "commit; set wait_timeout = 600, " + CommitLock.RELEASE;
 
   /** A demoted server keeps its connections, but may be behind. */
-  private static final String ON_PRIMARY = require(WRITABLE, "THE_SERVER_BECAME_READ_ONLY");
+  static final String ON_PRIMARY = require(WRITABLE, "THE_SERVER_BECAME_READ_ONLY");
 
   private MySqlStatements() {}
 
