@@ -17,6 +17,9 @@ enum FullBatch {
   /** Nearly all bytes are in kinds and ids, which engines index, escape and repeat. */
   LONGEST_KEYS;
 
+  /** A lock for rules with such batches: side by side, they would use up each other's timeouts. */
+  static final String ONE_AT_A_TIME = "io.registrar.tck.FullBatch";
+
   private static final String LONGEST_KIND = "k".repeat(RecordKey.MAX_KIND_LENGTH);
 
   /** Characters of one to four bytes, and those that SQL, JSON and paths escape. */

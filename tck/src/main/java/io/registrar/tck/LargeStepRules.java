@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Rules 9.1 and 9.3 for steps as large as a batch may be, while commits go on. */
 interface LargeStepRules extends RuleGroup {
@@ -21,6 +22,7 @@ interface LargeStepRules extends RuleGroup {
       value = "9.1",
       expects = "the largest batches are delivered whole, while their records are changed again",
       lookAt = "message sizes of the feed; a step that begins anew whenever next runs out of time")
+  @ResourceLock(FullBatch.ONE_AT_A_TIME)
   default void rule_9_1_theLargestCommitsAreToldBesideOthers() throws Exception {
     followsFullBatches(FeedKind.EACH_COMMIT);
   }
@@ -29,6 +31,7 @@ interface LargeStepRules extends RuleGroup {
       value = "9.3",
       expects = "the largest steps are of one version, while their records are changed again",
       lookAt = "pages of a step that are read at different versions, or anew after each timeout")
+  @ResourceLock(FullBatch.ONE_AT_A_TIME)
   default void rule_9_3_theLargestStepsAreOfOneVersion() throws Exception {
     followsFullBatches(FeedKind.MERGED);
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Rules 1.3 and 2.4: what is at a limit is one commit, and what is over it is refused. */
 interface LimitRules extends RuleGroup {
@@ -73,6 +74,7 @@ interface LimitRules extends RuleGroup {
       value = "2.4",
       expects = "a batch of exactly limits().maxBatchBytes() is one commit",
       lookAt = "packet and transaction sizes of the engine, below the limit that is declared")
+  @ResourceLock(FullBatch.ONE_AT_A_TIME)
   default void rule_2_4_aBatchAtTheByteLimitIsOneCommit() throws Exception {
     takesOneCommit(underTest().open(), FullBatch.LARGEST_VALUES);
   }
@@ -81,6 +83,7 @@ interface LimitRules extends RuleGroup {
       value = "2.4",
       expects = "as many keys as the limits allow are one commit, as puts and as deletes",
       lookAt = "limits of the engine on operations in one transaction, parameters in one statement")
+  @ResourceLock(FullBatch.ONE_AT_A_TIME)
   default void rule_2_4_aBatchAtTheKeyLimitIsOneCommit() throws Exception {
     takesOneCommit(underTest().open(), FullBatch.MOST_KEYS);
   }
@@ -89,6 +92,7 @@ interface LimitRules extends RuleGroup {
       value = "2.4",
       expects = "a batch that is full of the longest keys is one commit, as puts and as deletes",
       lookAt = "keys that are escaped, or sent twice, in a request whose size the engine limits")
+  @ResourceLock(FullBatch.ONE_AT_A_TIME)
   default void rule_2_4_aBatchOfTheLongestKeysIsOneCommit() throws Exception {
     takesOneCommit(underTest().open(), FullBatch.LONGEST_KEYS);
   }
