@@ -21,6 +21,12 @@ final class SessionHead {
   /** The request's share of a commit's timeout; the rest is for resolving a lost reply. */
   private static final int REQUEST_PERCENT = 50;
 
+  /** The share for a batch that takes the server seconds: resolving is no slower for its size. */
+  private static final int LARGE_REQUEST_PERCENT = 80;
+
+  private static final int LARGE_BYTES = 8 << 20;
+  private static final int LARGE_KEYS = 20_000;
+
   /** The share of the timeout that must remain to start a request and resolve it. */
   private static final int ATTEMPT_PERCENT = 25;
 
@@ -81,7 +87,8 @@ final class SessionHead {
     WriteConnection to =
         writer("a commit, nothing of which was sent,", deadline.share(REQUEST_PERCENT));
     to.server().limits().check(batch); // may be lower than at opening
-    Deadline request = deadline.share(REQUEST_PERCENT);
+    boolean large = batch.countedBytes() >= LARGE_BYTES || batch.keys() >= LARGE_KEYS;
+    Deadline request = deadline.share(large ? LARGE_REQUEST_PERCENT : REQUEST_PERCENT);
     boolean moved;
     try {
       moved = to.commit(batch, known, next, request);
