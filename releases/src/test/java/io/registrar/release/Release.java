@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.Arguments;
 enum Release {
   FIRST("8f58f07"),
   SIXTH("044760f"),
-  SEVENTH("36e527b");
+  SEVENTH("36e527b"),
+  V1_0_0("3c81d95");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
