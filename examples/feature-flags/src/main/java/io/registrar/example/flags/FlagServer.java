@@ -55,8 +55,10 @@ public final class FlagServer {
     Thread.setDefaultUncaughtExceptionHandler(FlagServer::haltIfOutOfMemory);
     // Clients must leave file descriptors for the storage.
     System.getProperties().putIfAbsent("jdk.httpserver.maxConnections", "200");
-    InetSocketAddress here =
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(given[0]));
+    int port = Integer.parseInt(given[0]);
+    String storage = given[1];
+    Path workDir = Path.of(given[2]);
+    InetSocketAddress here = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer http = HttpServer.create(here, 0);
     Map<String, String> settings = new HashMap<>();
     Map<String, String> admin = new HashMap<>(Map.of("port", "0"));
@@ -67,7 +69,7 @@ public final class FlagServer {
 
     String address = "http://127.0.0.1:" + here.getPort();
     LeaderElector elector =
-        LeaderElector.on(given[1], Path.of(given[2]), settings)
+        LeaderElector.on(storage, workDir, settings)
             .types(Flag.TYPE)
             .address(address)
             .listener(registrar -> System.out.println("leads at " + address))

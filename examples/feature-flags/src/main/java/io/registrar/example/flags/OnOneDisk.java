@@ -11,10 +11,13 @@ final class OnOneDisk {
   private OnOneDisk() {}
 
   public static void main(String[] given) throws Exception {
+    Path workDir = Path.of(given[0]);
+    String name = given[1];
+    String value = given[2];
     try (LeaderElector elector =
-        LeaderElector.on("leveldb", Path.of(given[0]), Map.of()).types(Flag.TYPE).start()) {
+        LeaderElector.on("leveldb", workDir, Map.of()).types(Flag.TYPE).start()) {
       Registrar registrar = elector.awaitLead(Duration.ofSeconds(30));
-      registrar.applyAndWait(new SetFlag(new Flag(given[1], given[2]))).result();
+      registrar.applyAndWait(new SetFlag(new Flag(name, value))).result();
       registrar.registry().all(Flag.TYPE).forEach(System.out::println);
     }
   }

@@ -27,11 +27,13 @@ final class Main implements LeaderListener, FailoverListener {
       System.err.println("usage: scheduler STORAGE WORK_DIR [OPTION=VALUE...]");
       System.exit(2);
     }
+    String storage = given[0];
+    Path workDir = Path.of(given[1]);
     Map<String, String> settings =
         Stream.of(given).skip(2).map(s -> s.split("=", 2)).collect(toMap(s -> s[0], s -> s[1]));
     Main main = new Main();
     try (LeaderElector elector =
-        LeaderElector.on(given[0], Path.of(given[1]), settings)
+        LeaderElector.on(storage, workDir, settings)
             .types(Job.TYPE, JobCount.TYPE)
             .listener(main)
             .start()) {
