@@ -104,7 +104,7 @@ class MarkdownLinksTest {
   }
 
   /** Never enters build output, which other modules change while this test runs. */
-  private static List<Path> pages(Path directory) throws IOException {
+  static List<Path> pages(Path directory) throws IOException {
     List<Path> pages = new ArrayList<>();
     try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
       for (Path child : children) {
