@@ -93,7 +93,9 @@
          refuses whatever takes them from there without saying so. -->
     <compiler.surroundings>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:UnsafeLocaleUsage:ERROR -Xep:DefaultCharset:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</compiler.surroundings>
     <!-- Nullness is declared once: everything in io.registrar is non-null unless it says @Nullable. -->
-    <compiler.checks>-XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.registrar ${compiler.surroundings}</compiler.checks>
+    <linter.ofSources>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.registrar ${compiler.surroundings}</linter.ofSources>
+    <linter.ofTests>-Xplugin:ErrorProne -XepDisableAllChecks ${compiler.surroundings}</linter.ofTests>
+    <formatter.phase>process-sources</formatter.phase>
 
     <!-- Tests that take more than a few seconds, or need Chromium or promtool, are tagged "slow" and run by -Pslow.
          Those that take minutes, or measure, are tagged "full". -Pfull runs both. -->
@@ -526,6 +528,13 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <java>
+              <googleJavaFormat>
+                <version>1.28.0</version>
+              </googleJavaFormat>
+            </java>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -544,6 +553,34 @@
               </rules>
             </configuration>
           </execution>
+          <execution>
+            <id>linter-runs</id>
+            <inherited>false</inherited>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>(,26)</version>
+                  <level>WARN</level>
+                  <message>Error Prone and NullAway are left out, because they do not run on JDK ${java.specification.version}; before you submit a change, check it on JDK 17.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>formatter-runs</id>
+            <inherited>false</inherited>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>(,25)</version>
+                  <level>WARN</level>
+                  <message>The formatter is left out, because it does not run on JDK ${java.specification.version}; before you submit a change, check it on JDK 17.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -551,44 +588,21 @@
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <failOnWarning>true</failOnWarning>
+          <!-- No library's annotation processor is to run only because it is on the class path. -->
+          <proc>none</proc>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-try,-options</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
             <!-- Linking a dynamic concatenation takes milliseconds, and a start or a failover meets dozens. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
-          <!-- The compiler runs in Maven's JVM, so it warms up once. .mvn/jvm.config opens it to Error Prone. -->
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne ${compiler.checks}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
                 <!-- Tests keep what is deprecated working. -->
                 <arg>-Xlint:-deprecation</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableAllChecks ${compiler.surroundings}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -602,6 +616,8 @@
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
+            <!-- For tests that run Maven: that of the wrapper is not on the PATH. -->
+            <maven.home>${maven.home}</maven.home>
             <registrar.tck.historyCalls>${test.historyCalls}</registrar.tck.historyCalls>
             <registrar.tck.networkSeconds>${test.networkSeconds}</registrar.tck.networkSeconds>
             <junit.jupiter.execution.parallel.enabled>${test.rulesBesideEachOther}</junit.jupiter.execution.parallel.enabled>
@@ -642,46 +658,100 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <googleJavaFormat>
-              <version>1.28.0</version>
-            </googleJavaFormat>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- The checkers use the compiler's internals, and their last versions that run on 17 know no later JDK than these
+         profiles name. .ci/run demands both by name. -->
     <profile>
-      <!-- The formatter that runs on 17 does not run here, and the one that does is not for 17. -->
-      <id>formatted-by-an-older-jdk</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
+      <id>linter</id>
+      <activation><jdk>[17,26)</jdk></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Only here, because each JDK brings new warnings. -->
+              <failOnWarning>true</failOnWarning>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <!-- The compiler runs in Maven's JVM, so it warms up once. .mvn/jvm.config opens it to Error Prone. -->
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${linter.ofSources}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${linter.ofTests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- Only compiles and packs, for a commit that has passed its checks. -->
+      <id>formatter</id>
+      <activation><jdk>[17,25)</jdk></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>${formatter.phase}</phase>
+                <goals><goal>check</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Only compiles and packs, for a commit that has passed its checks. It loads no checker, so it works on any JDK. -->
       <id>unchecked</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <compiler.checks>-XepDisableAllChecks</compiler.checks>
+        <formatter.phase>none</formatter.phase>
+        <!-- An argument cannot be empty. -->
+        <linter.ofSources>-Xlint:none</linter.ofSources>
+        <linter.ofTests>-Xlint:none</linter.ofTests>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <failOnWarning>false</failOnWarning>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-jar-plugin</artifactId>
             <configuration>

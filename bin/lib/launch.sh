@@ -56,10 +56,11 @@ build_if_missing() {
   target=$root/$folder/target
   version=$(checkout_version)
   jar=$target/$module-$version.jar
+  command -v mvn >/dev/null && maven=mvn || maven=./mvnw
   if [ ! -f "$jar" ] || [ ! -d "$target/lib" ]; then
     build
   elif changed; then
-    echo "$module: the sources have changed since this was built; to build it again: mvn -q -DskipTests package" >&2
+    echo "$module: the sources have changed since this was built; to build it again: $maven -q -DskipTests package" >&2
   fi
 }
 
@@ -70,10 +71,8 @@ changed() {
 }
 
 build() {
-  command -v mvn >/dev/null 2>&1 ||
-    fail "$module $version was never built here, and mvn is missing; install Maven 3.8 or newer, or build elsewhere"
   echo "$module: first use of version $version, building it with Maven..." >&2
-  (cd "$root" && mvn -q -B -DskipTests package -pl "$folder" -am >&2) ||
+  (cd "$root" && "$maven" -q -B -Punchecked package -pl "$folder" -am >&2) ||
     fail "the build failed; its messages are above"
 }
 

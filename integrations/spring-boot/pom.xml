@@ -112,6 +112,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <!-- Writes the properties' descriptions for editors. -->
+          <proc combine.self="override"/>
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.springframework.boot</groupId>

@@ -72,6 +72,28 @@ class CheckoutScriptsTest {
   }
 
   @Test
+  void theFirstBuildLoadsNoChecker() throws Exception {
+    ProcessResult.script(directory.resolve("tools/mvn"), "echo installed Maven \"$@\"");
+    assertThat(start().err()).contains("installed Maven", "-Punchecked");
+  }
+
+  @Test
+  void withoutMavenTheWrapperBuilds() throws Exception {
+    Path tools = directory.resolve("tools");
+    Files.delete(tools.resolve("mvn"));
+    for (String program : new String[] {"dirname", "readlink", "sed"}) {
+      Path usual = Path.of("/usr/bin", program);
+      Files.createSymbolicLink(
+          tools.resolve(program), Files.exists(usual) ? usual : Path.of("/bin", program));
+    }
+    environment = Map.of("PATH", tools.toString());
+    ProcessResult.script(root.resolve("mvnw"), "echo wrapper \"$@\"");
+    ProcessResult ran = start();
+    assertThat(ran.err()).contains("wrapper", "-Punchecked");
+    assertThat(ran.out()).contains(jar("0.2.0").toString());
+  }
+
+  @Test
   void sourcesThatHaveChangedAreNamed() throws Exception {
     make(jar("0.2.0"));
     Path lib = Files.createDirectory(target.resolve("lib"));

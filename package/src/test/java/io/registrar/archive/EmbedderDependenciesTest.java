@@ -58,7 +58,7 @@ class EmbedderDependenciesTest {
     ProcessResult maven =
         ProcessResult.of(
             System.getenv(),
-            "mvn",
+            Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
             "-B",
             "-q",
             "-f",

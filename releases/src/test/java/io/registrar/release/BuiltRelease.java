@@ -41,7 +41,7 @@ record BuiltRelease(Path checkout) {
     run(copy, "git", "checkout", "--quiet", release.commit());
     run(
         copy,
-        "mvn",
+        Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
         "-q",
         "-B",
         "-Dmaven.test.skip",
