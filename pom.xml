@@ -66,6 +66,7 @@
     <javalin.version>7.2.4</javalin.version>
     <jdbi.version>3.54.0</jdbi.version>
     <jetty.version>12.1.15</jetty.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <kotlin.version>2.2.21</kotlin.version>
@@ -381,6 +382,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -104,7 +104,9 @@ final class ScenarioRunner {
     List<String> command = Subprocess.javaCommand(classPath(scenario));
     Path directory = Files.createTempDirectory(options.directory.toAbsolutePath(), "benchmark-");
     // PostgreSQL may run as another user, who must reach its data.
-    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    }
     Path figuresFile = Files.createFile(directory.resolve(Trial.FIGURES));
     Collections.addAll(
         command,

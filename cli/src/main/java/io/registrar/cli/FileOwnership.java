@@ -35,7 +35,10 @@ public final class FileOwnership implements AutoCloseable {
     List<OwnedTree> trees = new ArrayList<>();
     for (Path directory : directories) {
       try {
-        if (isRoot() && Files.isDirectory(directory) && !belongsToRoot(directory.toRealPath())) {
+        if (isRoot()
+            && hasUnixOwners(directory)
+            && Files.isDirectory(directory)
+            && !belongsToRoot(directory.toRealPath())) {
           if (OwnedTree.isSupported(directory)) {
             trees.add(new OwnedTree(directory.toRealPath()));
           } else {
@@ -76,6 +79,11 @@ public final class FileOwnership implements AutoCloseable {
 
   private static boolean isRoot() {
     return "root".equals(System.getProperty("user.name"));
+  }
+
+  /** Elsewhere "root" is a name like any other, and new files inherit their directory's ACL. */
+  private static boolean hasUnixOwners(Path directory) {
+    return directory.getFileSystem().supportedFileAttributeViews().contains("unix");
   }
 
   private static boolean belongsToRoot(Path file) throws IOException {

@@ -1,6 +1,7 @@
 package io.registrar.disk;
 
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.disk.internal.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class PendingFile implements AutoCloseable {
   /**
    * Starts a file of this name, in a directory that exists.
    *
-   * @throws IOException if it cannot be created there
+   * @throws IOException if it cannot be created there, or not for its owner only
    */
   public static PendingFile of(Path name) throws IOException {
     if (NamedFiles.isStream(name)) {
@@ -57,7 +58,7 @@ public final class PendingFile implements AutoCloseable {
     if (directory == null || Files.isDirectory(target)) {
       throw new IOException(name + " is a directory");
     }
-    Path written = Files.createTempFile(directory, target.getFileName() + ".", SUFFIX);
+    Path written = OwnerOnly.createTempFile(directory, target.getFileName() + ".", SUFFIX);
     FileChannel channel = FileChannel.open(written, StandardOpenOption.WRITE);
     return new PendingFile(target, written, Channels.newOutputStream(channel), channel);
   }

@@ -7,26 +7,22 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.registrar.disk.SavedText;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.disk.internal.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** The masters' credentials file, with one credential per line. It is replaced atomically. */
 record MastersFile(Path path) {
-  private static final Set<PosixFilePermission> OWNER_ONLY =
-      PosixFilePermissions.fromString("rw-------");
-
   /** Edits, one caller at a time. Takes effect only if the secrets could be {@code printed}. */
   void change(UnaryOperator<List<String>> edit, BooleanSupplier printed) throws IOException {
     if (NamedFiles.isStream(path)) {
@@ -65,16 +61,28 @@ record MastersFile(Path path) {
     }
   }
 
-  private static void write(Path real, Path next, UnaryOperator<List<String>> edit)
-      throws IOException {
+  /** Writes the edited lines to {@code next}, for those who can read {@code real}. */
+  static void write(Path real, Path next, UnaryOperator<List<String>> edit) throws IOException {
     boolean exists = Files.exists(real);
     List<String> lines = edit.apply(exists ? SavedText.lines(real) : List.of());
     Files.deleteIfExists(next);
-    Files.createFile(next, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+    OwnerOnly.createFile(next);
     Files.writeString(next, String.join("\n", lines) + "\n", WRITE, SYNC);
-    if (exists) {
+    if (exists && OwnerOnly.hasModes(real)) {
       copyOwnership(real, next);
+    } else if (exists) {
+      copyAcl(real, next);
     }
+  }
+
+  /** As {@link #copyOwnership}. There are ACLs here, or {@code next} would have been refused. */
+  private static void copyAcl(Path file, Path next) throws IOException {
+    AclFileAttributeView original = Files.getFileAttributeView(file, AclFileAttributeView.class);
+    AclFileAttributeView view = Files.getFileAttributeView(next, AclFileAttributeView.class);
+    if (!view.getOwner().equals(original.getOwner())) {
+      view.setOwner(original.getOwner());
+    }
+    view.setAcl(original.getAcl());
   }
 
   /** Copies owner, group and permissions, because masters may run as a different user. */

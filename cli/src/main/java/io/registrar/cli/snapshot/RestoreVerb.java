@@ -11,6 +11,7 @@ import io.registrar.cli.FileOwnership;
 import io.registrar.cli.ProgressReporter;
 import io.registrar.cli.RegistryLocation;
 import io.registrar.disk.internal.NamedFiles;
+import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;
@@ -113,7 +114,9 @@ final class RestoreVerb implements Callable<Integer> {
         SnapshotFile.verify(file, progress);
         return file;
       }
-      Path copy = Files.createTempFile("registrar", ".snapshot"); // a stream is read only once
+      // A stream is read only once.
+      Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+      Path copy = OwnerOnly.createTempFile(temporary, "registrar", ".snapshot");
       copy.toFile().deleteOnExit();
       try (Snapshot sent = SnapshotFile.open(file);
           OutputStream out = Files.newOutputStream(copy)) {

@@ -1,14 +1,13 @@
 package io.registrar.spark;
 
+import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,10 +57,7 @@ record SparkSettings(
     }
     // A stream's filter would replace jdk.serialFilter.
     filter = ObjectInputFilter.merge(filter, ObjectInputFilter.Config.getSerialFilter());
-    var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-    if (!Files.isDirectory(work)) {
-      Files.createDirectories(work, owner);
-    }
+    OwnerOnly.createDirectories(work);
     Function<StorageSource, ElectorBuilder> elector =
         from -> LeaderElector.on(storage, work, from).name(name.text());
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60

@@ -56,7 +56,8 @@ public final class NamedFiles {
       };
     }
     // Linux would reopen it for writing, though it may be one of the JVM's own files.
-    if (!Files.getPosixFilePermissions(followed(stream), NOFOLLOW_LINKS).contains(OWNER_WRITE)) {
+    if (OwnerOnly.hasModes(stream)
+        && !Files.getPosixFilePermissions(followed(stream), NOFOLLOW_LINKS).contains(OWNER_WRITE)) {
       throw new IOException(stream + " is not open for writing");
     }
     return new FileOutputStream(stream.toFile(), true);

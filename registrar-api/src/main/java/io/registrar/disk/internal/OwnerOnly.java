@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.registrar.disk.DurableNames;
+import io.registrar.disk.internal.OwnerAcl.Creation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -16,16 +17,32 @@ import java.util.Set;
 
 /**
  * Creates files and directories for records, which only their owner can read. One that exists keeps
- * its mode, which an operator may have chosen. A file system without modes decides for itself.
+ * its mode, which an operator may have chosen. Without POSIX modes they get an ACL of the owner
+ * alone. Where that cannot be had either, an {@link IOException} names the file, and it is not
+ * created.
  */
 public final class OwnerOnly {
   private static final String FILE = "rw-------";
+  private static final String TRIAL = ".registrar-acl-";
 
   private OwnerOnly() {}
 
   /** Opens a file for writing, and creates it if it is missing. */
   public static FileChannel open(Path file, StandardOpenOption how) throws IOException {
-    return FileChannel.open(file, Set.of(CREATE, WRITE, how), mode(file, FILE));
+    if (hasModes(file)) {
+      return FileChannel.open(file, Set.of(CREATE, WRITE, how), mode(FILE));
+    }
+    if (!Files.exists(file)) {
+      try {
+        createFile(NamedFiles.followed(file));
+      } catch (FileAlreadyExistsException e) {
+        if (!Files.isRegularFile(file)) {
+          throw e;
+        }
+      }
+    }
+    // Without CREATE: if the file was rotated just now, the next must not get the default ACL.
+    return FileChannel.open(file, WRITE, how);
   }
 
   /** As {@link DurableNames#make}; missing parents get the default mode. */
@@ -36,32 +53,79 @@ public final class OwnerOnly {
       return;
     }
     DurableNames.make(parent);
+    createDirectory(directory);
+    DurableNames.sync(parent);
+  }
+
+  /** Creates a directory and its missing parents, all private. Syncs nothing. */
+  public static void createDirectories(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      return;
+    }
+    Path parent = directory.toAbsolutePath().getParent();
+    if (parent != null) {
+      createDirectories(parent);
+    }
+    createDirectory(directory);
+  }
+
+  /** Creates an empty file, which must not exist. */
+  public static void createFile(Path file) throws IOException {
+    create(file, FILE, trialFile(parent(file)), with -> Files.createFile(file, with));
+  }
+
+  /** Creates an empty file under an unused name. */
+  public static Path createTempFile(Path directory, String prefix, String suffix)
+      throws IOException {
+    return create(
+        directory.resolve(prefix + "N" + suffix),
+        FILE,
+        trialFile(directory),
+        with -> Files.createTempFile(directory, prefix, suffix, with));
+  }
+
+  /** Makes private a file that is not an operator's. */
+  public static void restrict(Path file) throws IOException {
+    if (hasModes(file)) {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(FILE));
+    } else {
+      OwnerAcl.restrict(file, file);
+    }
+  }
+
+  /** Whether its file system has POSIX modes, owners and groups. */
+  public static boolean hasModes(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
+  private static void createDirectory(Path directory) throws IOException {
     try {
-      Files.createDirectory(directory, mode(directory, "rwx------"));
+      create(
+          directory,
+          "rwx------",
+          with -> Files.createTempDirectory(parent(directory), TRIAL, with),
+          with -> Files.createDirectory(directory, with));
     } catch (FileAlreadyExistsException e) {
       if (!Files.isDirectory(directory)) {
         throw e;
       }
     }
-    DurableNames.sync(parent);
   }
 
-  /** Changes the mode of a file that is not an operator's. */
-  public static void restrict(Path file) throws IOException {
-    if (hasModes(file)) {
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(FILE));
-    }
+  private static Path create(Path name, String mode, Creation trial, Creation real)
+      throws IOException {
+    return hasModes(name) ? real.with(mode(mode)) : OwnerAcl.create(name, trial, real);
   }
 
-  private static FileAttribute<?>[] mode(Path path, String mode) {
-    return hasModes(path)
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
-        }
-        : new FileAttribute<?>[0];
+  private static Creation trialFile(Path directory) {
+    return with -> Files.createTempFile(directory, TRIAL, null, with);
   }
 
-  private static boolean hasModes(Path path) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  private static Path parent(Path path) {
+    return path.toAbsolutePath().resolveSibling(".");
+  }
+
+  private static FileAttribute<?> mode(String mode) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
   }
 }
