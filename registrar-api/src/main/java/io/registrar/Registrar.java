@@ -1,11 +1,10 @@
 package io.registrar;
 
-import io.registrar.internal.commit.Failures;
 import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Recovery;
-import io.registrar.internal.recovery.RegistrarHost;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
@@ -52,24 +51,28 @@ import org.slf4j.MDC;
  * answered ahead of their turn, on a second thread.
  */
 public final class Registrar implements AutoCloseable {
-  private static final Failures FAILURES = new PromisedFailures();
+  static {
+    TopPackage.install(new TopPackageAccess());
+  }
 
   final LeadingRegistrar inner;
 
-  private Registrar(Storage storage, RegistrarHost host) throws RecoveryException {
-    Setup setup = host.setup();
+  Registrar(Storage storage, Setup setup, KnownRecords known) throws UnfitRegistryException {
     boolean trusted = setup.options().isClockTrusted();
+    inner =
+        Recovery.run(
+            storage,
+            setup,
+            known,
+            led -> new LeadingRegistrar(led, storage, setup, trusted),
+            LeadingRegistrar::close);
+  }
+
+  private static Registrar recoverWith(
+      Storage storage, RegistrarOptions options, KnownRecords known) throws RecoveryException {
     try {
-      inner =
-          Recovery.run(
-              storage,
-              setup,
-              host.known(),
-              led -> new LeadingRegistrar(led, storage, setup, trusted, FAILURES),
-              LeadingRegistrar::close);
-      host.callbacks().complete(inner.callbacks());
+      return new Registrar(storage, options.setup(), known);
     } catch (UnfitRegistryException e) {
-      host.refusals().accept(e);
       throw new RecoveryException(e);
     }
   }
@@ -88,11 +91,7 @@ public final class Registrar implements AutoCloseable {
    */
   public static Registrar recover(Storage storage, RegistrarOptions options)
       throws RecoveryException {
-    return new Registrar(
-        storage,
-        options.observer() instanceof RegistrarHost host
-            ? host
-            : RegistrarHost.none(options.setup(), KnownRecords.NONE));
+    return recoverWith(storage, options, KnownRecords.NONE);
   }
 
   /**
@@ -105,7 +104,7 @@ public final class Registrar implements AutoCloseable {
   public static Registrar recover(Storage storage, RegistrarOptions options, WarmRegistry warm)
       throws RecoveryException {
     try (warm) {
-      return new Registrar(storage, RegistrarHost.none(options.setup(), warm.follower));
+      return recoverWith(storage, options, warm.follower);
     }
   }
 
@@ -118,8 +117,7 @@ public final class Registrar implements AutoCloseable {
   @Deprecated
   public static Registrar recoverAfterMove(Storage storage, RegistrarOptions options, Records known)
       throws RecoveryException {
-    return new Registrar(
-        storage, RegistrarHost.none(options.setup(), version -> Optional.of(known)));
+    return recoverWith(storage, options, version -> Optional.of(known));
   }
 
   /**

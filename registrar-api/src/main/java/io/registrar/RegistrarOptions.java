@@ -2,7 +2,6 @@ package io.registrar;
 
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.outcome.LoggedObserver;
-import io.registrar.internal.recovery.RegistrarHost;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.record.Agent;
 import io.registrar.record.AuditEntry;
@@ -271,7 +270,7 @@ public final class RegistrarOptions {
 
     /** Sets the receiver of the registrar's events. */
     public Builder observer(RegistrarObserver told) {
-      observer = told instanceof RegistrarHost ? told : LoggedObserver.of(told);
+      observer = LoggedObserver.of(told);
       return this;
     }
 

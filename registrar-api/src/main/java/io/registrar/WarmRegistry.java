@@ -1,10 +1,14 @@
 package io.registrar;
 
 import io.registrar.internal.follow.Follower;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.Registry;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.watch.internal.Lineage;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,9 +28,12 @@ import java.util.Optional;
 @Deprecated
 public final class WarmRegistry implements AutoCloseable {
   final Follower follower;
+  private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
 
   private WarmRegistry(Storage storage, RegistrarOptions options, Optional<Registry> known) {
-    follower = Follower.start(storage, options.setup(), known);
+    Setup setup = options.setup();
+    known.ifPresent(state -> setup.latest().read(setup.latest().mark(), state, Lineage.NONE));
+    follower = new Follower(storage, setup, standing);
   }
 
   /**
@@ -66,7 +73,7 @@ public final class WarmRegistry implements AutoCloseable {
 
   /** The latest copy, which may be stale. */
   public Optional<Registry> latest() {
-    return follower.latest();
+    return follower.followed();
   }
 
   /**
@@ -85,10 +92,9 @@ public final class WarmRegistry implements AutoCloseable {
    * @throws RecoveryException naming the new location
    */
   public void requireStillHere() throws RecoveryException {
-    try {
-      follower.requireStillHere();
-    } catch (UnfitRegistryException e) {
-      throw new RecoveryException(e);
+    Optional<UnfitRegistryException> move = standing.get().move();
+    if (move.isPresent()) {
+      throw new RecoveryException(move.get());
     }
   }
 

@@ -1,49 +1,71 @@
 package io.registrar.leader;
 
 import io.registrar.Registrar;
+import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.Standing.Phase;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.spi.DurationText;
+import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One call of {@link LeaderElector#awaitLead}. */
 final class AwaitedLead {
+  private static final Logger LOG = LoggerFactory.getLogger(AwaitedLead.class);
+  private static final Duration HEAD_WITHIN = Duration.ofSeconds(5);
+
   private AwaitedLead() {}
 
   static Registrar within(Duration timeout, ElectorLoop loop, ElectorState state)
       throws UnavailableException, InterruptedException {
-    CompletableFuture<Optional<Registrar>> leads = loop.ended().thenApply(end -> Optional.empty());
-    Runnable unfollow =
-        state.follow(
-            () -> {
-              Optional<Registrar> now = loop.registrar();
-              if (now.isPresent() || state.copy().unreadable().isPresent()) {
-                leads.complete(now);
-              }
-            });
-    try {
-      return leads
-          .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
-          .orElseThrow(() -> cannotLead(loop));
-    } catch (ExecutionException | TimeoutException e) {
-      LeaderHealth now = loop.health();
-      String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
-      throw new UnavailableException(
-          "this master does not lead after " + DurationText.format(timeout) + ": " + why, e);
-    } finally {
-      unfollow.run();
-      leads.cancel(false);
-    }
+    Deadline deadline = Deadline.after(timeout);
+    // An elector that ends on an unreadable record has a cause to give then.
+    boolean givesUp =
+        state.standing.get().rules().awaitsRepair() || state.standing().unreadable().isPresent();
+    long repairedBy = -1;
+    do {
+      long since = repairedBy;
+      Predicate<Standing> unreadable =
+          it -> givesUp && it.unreadable().filter(found -> found.version() >= since).isPresent();
+      Standing now =
+          state.standing.await(
+              unreadable.or(it -> it.phase() == Phase.LEADING || it.phase() == Phase.ENDED),
+              deadline);
+      Optional<Registrar> leads = loop.registrar();
+      if (leads.isPresent()) {
+        return leads.get();
+      } else if (now.phase() == Phase.ENDED || (unreadable.test(now) && since >= 0)) {
+        Trouble why = now.trouble().orElseThrow();
+        throw new UnavailableException(
+            "this master cannot lead: " + why.words(),
+            now.phase() == Phase.ENDED ? why.cause() : null);
+      } else if (unreadable.test(now)) {
+        repairedBy = storedVersion(state, deadline);
+      }
+    } while (!deadline.hasPassed());
+    LeaderHealth now = loop.health();
+    String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
+    throw new UnavailableException(
+        "this master does not lead after " + DurationText.format(timeout) + ": " + why,
+        new TimeoutException());
   }
 
-  private static UnavailableException cannotLead(ElectorLoop loop) {
-    Optional<LeaderEnd> end = Optional.ofNullable(loop.ended().getNow(null));
-    return new UnavailableException(
-        "this master cannot lead: " + loop.health().explanation(),
-        end.flatMap(LeaderEnd::cause).orElse(null));
+  /** A record that was found unreadable before this version may have been repaired since. */
+  private static long storedVersion(ElectorState state, Deadline deadline) {
+    Optional<OpenStorage> open = state.storage();
+    try {
+      Duration limit = deadline.atMost(HEAD_WITHIN).left().plusMillis(1);
+      return open.isEmpty() ? 0 : StoredRegistry.head(open.get().storage(), limit).version();
+    } catch (StorageException e) {
+      LOG.debug("cannot tell whether the record has been repaired", e);
+      return 0;
+    }
   }
 }

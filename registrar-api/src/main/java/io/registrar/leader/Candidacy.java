@@ -1,11 +1,15 @@
 package io.registrar.leader;
 
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,13 +31,14 @@ final class Candidacy {
 
   private static final long YIELDS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long POLL_MILLIS = 100;
+  private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
 
   private final ElectorState state;
   private final StepDownSignal stepDownSignal;
   private final PauseDetector pauseDetector;
   private final Duration maxGracePeriod;
-  private final boolean awaitsRepair;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+  private Deadline restartAllowed = Deadline.after(Duration.ZERO);
 
   Candidacy(
       ElectorState state,
@@ -44,7 +49,6 @@ final class Candidacy {
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
     this.maxGracePeriod = settings.patience();
-    this.awaitsRepair = settings.awaitsRepair();
   }
 
   /** After a handover, gives other masters time to take over. */
@@ -56,7 +60,7 @@ final class Candidacy {
   }
 
   private boolean wouldRefuse() {
-    return !state.copy().refusal().isEmpty();
+    return state.standing.get().yields();
   }
 
   private boolean anotherLeads() {
@@ -91,6 +95,7 @@ final class Candidacy {
       try {
         Optional<Leadership> won = campaignFor(round, election);
         warning.reset();
+        state.standing.report(StandingEvent.Step.ELECTION_ANSWERED);
         if (won.isPresent()) {
           LOG.info("{} was elected", name());
           return won.get();
@@ -103,8 +108,9 @@ final class Candidacy {
         }
       } catch (UnavailableException e) {
         if (!stepDownSignal.isSet()) { // otherwise the step-down interrupt caused this
-          warning.warn(
-              "the election cannot be reached; trying again", String.valueOf(e.getMessage()));
+          String why = String.valueOf(e.getMessage());
+          warning.warn("the election cannot be reached; trying again", why);
+          state.standing.report(new StandingEvent.ElectionNotReached(why));
         }
         round = ROUND;
         stepDownSignal.pause(PAUSE_MILLIS);
@@ -113,24 +119,39 @@ final class Candidacy {
   }
 
   /** Waits while this master could only fence the others and fail, unless it is to repair that. */
-  void awaitReadable() throws UnfitRegistryException, InterruptedException {
-    while (awaitsRepair && state.copy().unreadable().isPresent() && !state.repair().isAsked()) {
-      state.copy().requireStillHere();
+  void awaitChance() throws UnfitRegistryException, InterruptedException {
+    while (!look().mayCampaign() && !state.repair().isAsked()) {
       state.copy().refresh(Duration.ZERO);
       stepDownSignal.pause(POLL_MILLIS);
     }
   }
 
   private void awaitTurn(HoldBack holdBack) throws UnfitRegistryException, InterruptedException {
-    awaitReadable();
-    state.copy().requireStillHere();
+    awaitChance();
     while (holdBack.applies(System.nanoTime())) {
       if (anotherLeads()) {
         holdBack.anotherLeads(System.nanoTime());
       }
       stepDownSignal.pause(POLL_MILLIS);
-      state.copy().requireStillHere();
+      awaitChance();
     }
+  }
+
+  /**
+   * The standing, after replacing any thread that has ended.
+   *
+   * @throws UnfitRegistryException if the registry is known to have moved; it names the target
+   */
+  private Standing look() throws UnfitRegistryException {
+    Standing now = state.standing();
+    if (now.move().isPresent()) {
+      throw now.move().get();
+    }
+    if (now.has(Trouble.Kind.THREAD_ENDED) && restartAllowed.hasPassed()) {
+      restartAllowed = Deadline.after(RESTART_PAUSE);
+      state.keepWarm();
+    }
+    return now;
   }
 
   /**
@@ -156,11 +177,6 @@ final class Candidacy {
       LOG.warn("the election on the move's target is unreachable: {}", e.getMessage());
       return Optional.empty();
     }
-  }
-
-  /** Why the election cannot be reached; empty if it can. */
-  String trouble() {
-    return warning.latest();
   }
 
   /** This master's address, or its id if it has none. */

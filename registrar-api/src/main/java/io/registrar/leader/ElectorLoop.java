@@ -8,12 +8,16 @@ import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.Succession;
-import io.registrar.internal.follow.Follower;
-import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.UnwritableWitnessException;
 import io.registrar.leader.LeaderHealth.State;
 import io.registrar.record.Records;
+import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
@@ -21,11 +25,10 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,19 +39,21 @@ import org.slf4j.LoggerFactory;
 final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+  private static final Set<TermEnd.Remedy> STILL_READABLE =
+      Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
 
   private final ElectorSettings options;
   private final LeaderListener listener;
   private final ElectorState state;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
-  private final StandbyHealth standbyHealth;
   private final Thread thread = Daemons.unstarted("leader-elector", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final PauseDetector pauseDetector = new PauseDetector(System.nanoTime());
   private volatile Optional<Term> term = Optional.empty();
+  private volatile boolean closing;
 
   // Confined to the elector's thread.
   private final Backoff backoff = new Backoff();
@@ -64,9 +69,6 @@ final class ElectorLoop {
     this.listener = listener;
     this.state = state;
     this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
-    this.standbyHealth =
-        new StandbyHealth(
-            state, List.of(this::missingAddress, warning::latest, candidacy::trouble));
   }
 
   void begin() {
@@ -75,33 +77,35 @@ final class ElectorLoop {
   }
 
   LeaderHealth health() {
-    LeaderEnd end = ended.getNow(null);
-    if (end != null) {
-      return new LeaderHealth(State.ENDED, end.explanation());
-    }
-    return term.map(
-            now ->
-                now.isOver()
-                    ? new LeaderHealth(State.STANDING_BY, "its term is ending")
-                    : new LeaderHealth(State.LEADING, now.callbacks.trouble()))
-        .orElseGet(() -> new LeaderHealth(State.STANDING_BY, standbyHealth.trouble()));
+    Standing now = askedStanding();
+    State shown =
+        switch (now.phase()) {
+          case LEADING -> State.LEADING;
+          case ENDED -> State.ENDED;
+          case STANDING_BY, TAKING_OVER, STEPPING_DOWN -> State.STANDING_BY;
+        };
+    return new LeaderHealth(shown, now.trouble().map(Trouble::words).orElse(""));
   }
 
   /** Why listeners get no changes; empty if they do. */
   String whyStale() {
-    if (ended.isDone()) {
-      return health().explanation();
-    }
-    return registrar().isPresent() ? "" : standbyHealth.staleness();
+    return askedStanding().againstFollowing().map(Trouble::words).orElse("");
   }
 
-  private String missingAddress() {
-    return options.address().isDone() ? "" : "it waits for its address before it opens the storage";
+  /** A storage without a feed is read only because somebody asks. */
+  private Standing askedStanding() {
+    Standing now = state.standing();
+    if (now.againstServing().isEmpty()) {
+      state.copy().refresh(Duration.ZERO);
+    }
+    return now;
   }
 
   /** The registrar, until the current term is told to end. */
   Optional<Registrar> registrar() {
-    return term.filter(now -> !now.isOver()).map(Term::registrar);
+    return state.standing.get().phase() == Standing.Phase.LEADING
+        ? term.filter(now -> !now.isOver()).map(Term::registrar)
+        : Optional.empty();
   }
 
   CompletableFuture<LeaderEnd> ended() {
@@ -116,7 +120,7 @@ final class ElectorLoop {
     Term now =
         term.filter(current -> !current.isOver())
             .orElseThrow(() -> new UnavailableException("this master does not lead"));
-    now.callbacks.requireOutside("a move");
+    TopPackage.access().behind(now.registrar()).requireMayMove();
     OpenStorage opened =
         OpenStorage.openTarget(target, state.placement().options().movedTo(place.backend()));
     return new PendingMove(target, opened).run(now, state.self(), opened.moveHere(place, progress));
@@ -139,6 +143,12 @@ final class ElectorLoop {
     }
   }
 
+  /** As {@link #standDown}, for a master that will read nothing more. */
+  void close() {
+    closing = true;
+    standDown();
+  }
+
   /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
   boolean isCalledFromWithin() {
     return Thread.currentThread() == thread || term.filter(Term::isCalledByMaster).isPresent();
@@ -148,6 +158,9 @@ final class ElectorLoop {
     TermEnd end = TermEnd.CLOSED;
     try {
       end = loop();
+      if (!closing && STILL_READABLE.contains(end.remedy())) { // it still answers reads
+        state.keepWarm();
+      }
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
     } catch (RuntimeException | Error e) {
@@ -155,8 +168,12 @@ final class ElectorLoop {
       end = TermEnd.fault("in the elector", e);
       LOG.error("unexpected failure in the elector", e);
     } finally {
-      stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
-      ended.complete(end.end(AfterLostLead.EXIT));
+      try {
+        state.standing.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
+      } finally {
+        stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
+        ended.complete(end.end(AfterLostLead.EXIT));
+      }
     }
   }
 
@@ -170,6 +187,7 @@ final class ElectorLoop {
       if (!why.standsByAgain(options.afterLostLead())) {
         return why;
       }
+      state.standing.report(new StandingEvent.AttemptEnded(why.explanation()));
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
         standBy();
         continue;
@@ -179,7 +197,7 @@ final class ElectorLoop {
         state.closeStorage();
       }
       // Before the pause, so that listeners see the next leader's changes at once.
-      state.storage().filter(open -> open.election().isPresent()).ifPresent(open -> keepWarm());
+      state.keepWarm();
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
       if (why.reason() == LeaderEnd.Reason.RESIGNED) {
@@ -201,23 +219,9 @@ final class ElectorLoop {
     Optional<ElectionLease> lease = Optional.empty();
     try {
       lease = awaitLease(storage);
-      state
-          .repair()
-          .perform(
-              () ->
-                  Takeover.of(storage.storage(), setup().forRepair(), KnownRecords.NONE, why -> {})
-                      .registrar());
-      Takeover taken = recover(storage);
-      try {
-        return lead(taken, lease);
-      } catch (RuntimeException | Error e) {
-        taken.registrar().close();
-        throw e;
-      }
+      return takeOver(storage, lease);
     } catch (UnfitRegistryException e) {
       return refused(e);
-    } catch (RecoveryException e) {
-      return notRecovered(e);
     } catch (StorageException e) {
       return TermEnd.notElected(e);
     } finally {
@@ -234,6 +238,12 @@ final class ElectorLoop {
     OpenStorage opened =
         stepDownSignal.interruptibly(() -> OpenStorage.open(source, state.placement().options()));
     state.use(source, opened).ifPresent(OpenStorage::close);
+    if (opened.election().isEmpty()
+        && opened.storage().capabilities().contains(Capability.SHARED)) {
+      LOG.warn(
+          "this storage can be shared, but has no election: this master leads at once, and fences"
+              + " any other that leads; run only one master on it");
+    }
     return opened;
   }
 
@@ -241,7 +251,7 @@ final class ElectorLoop {
   private Optional<ElectionLease> awaitLease(OpenStorage storage)
       throws StorageException, UnfitRegistryException, InterruptedException {
     if (storage.election().isEmpty()) {
-      candidacy.awaitReadable();
+      candidacy.awaitChance();
       return Optional.empty();
     }
     Election election = storage.election().get();
@@ -249,7 +259,6 @@ final class ElectorLoop {
     if (election instanceof Succession succession) {
       succession.refuseWhile(() -> !health().isInOrder());
     }
-    warning.retrying();
     Leadership won = win(election);
     ElectionLease lease =
         new ElectionLease(
@@ -270,17 +279,35 @@ final class ElectorLoop {
       }
       justMoved = Optional.empty();
     }
-    keepWarm();
+    state.keepWarm();
+    state.standing.report(StandingEvent.Step.CANDIDACY_BEGUN);
     standBy();
     warmUp();
     return candidacy.campaign(election);
   }
 
-  private TermEnd lead(Takeover taken, Optional<ElectionLease> lease) {
-    Term now = new Term(taken, lease, listener, options.afterLostLead());
+  private TermEnd takeOver(OpenStorage storage, Optional<ElectionLease> lease)
+      throws UnfitRegistryException {
+    Optional<Records> moved = justMoved;
+    justMoved = Optional.empty();
+    try (StandingCell.Reporter reporter = state.standing.reporter()) {
+      Registrar registrar = Takeover.run(state, storage, moved, reporter);
+      try {
+        return lead(new Term(registrar, reporter, lease, listener, options.afterLostLead()));
+      } catch (RuntimeException | Error e) {
+        registrar.close();
+        throw e;
+      }
+    }
+  }
+
+  private TermEnd lead(Term now) {
     term = Optional.of(now);
+    state.standing.report(StandingEvent.Step.TERM_BEGUN);
     if (stepDownSignal.isSet()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
+    } else if (now.isOver()) { // it was told to end before the standing knew of it
+      state.standing.report(StandingEvent.Step.TERM_ENDING);
     }
     LOG.info("{} leads", candidacy.name());
     warning.reset();
@@ -291,6 +318,7 @@ final class ElectorLoop {
       state.changed();
       TermEnd why = now.serve();
       state.terms().end(why.reason());
+      state.standing.report(new StandingEvent.AttemptEnded(why.explanation()));
       backoff.led(System.nanoTime() - begun);
       if (why.remedy() == TermEnd.Remedy.FOLLOW_MOVE) {
         follow(now.move().orElseThrow(), now.registrar().registry().records());
@@ -307,48 +335,22 @@ final class ElectorLoop {
     justMoved = Optional.of(records);
   }
 
-  private Takeover recover(OpenStorage storage) throws RecoveryException {
-    long begun = System.nanoTime();
-    Optional<Records> moved = justMoved;
-    justMoved = Optional.empty();
-    try (Follower warm = state.copy().takeOver().orElse(null)) {
-      if (warm == null && moved.isEmpty() && storage.election().isPresent()) {
-        LOG.info("the takeover reads all records: this storage cannot be followed");
-      }
-      Takeover taken =
-          Takeover.of(
-              storage.storage(),
-              setup(),
-              warm != null ? warm : version -> moved,
-              state.copy()::refused);
-      LOG.info(
-          "recovered {} records in {} ms",
-          taken.registrar().registry().size(),
-          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
-      return taken;
-    }
-  }
-
-  private TermEnd notRecovered(RecoveryException e) {
-    if (options.awaitsRepair()
-        && state.copy().unreadable().isPresent()
-        && !e.unreadable().isEmpty()) {
-      state.changed();
+  /** The end of an attempt that the registry or the witness has stopped. */
+  private TermEnd refused(UnfitRegistryException why) {
+    RecoveryException e = TopPackage.access().notRecovered(why);
+    Standing now = state.standing();
+    if (options.awaitsRepair() && now.unreadable().isPresent() && why.unreadable().isPresent()) {
       return TermEnd.awaitingRepair(e);
     }
+    boolean elects = state.storage().flatMap(OpenStorage::election).isPresent();
+    if (why.getCause() instanceof UnwritableWitnessException && elects && now.witnessWorked()) {
+      return new TermEnd(
+          LeaderEnd.Reason.CANNOT_LEAD,
+          String.valueOf(e.getMessage()),
+          TermEnd.Remedy.TRY_AGAIN,
+          Optional.of(e));
+    }
     return TermEnd.notRecovered(e);
-  }
-
-  private TermEnd refused(UnfitRegistryException why) {
-    return TermEnd.notRecovered(Takeover.refused(setup(), why));
-  }
-
-  private Setup setup() {
-    return state.copy().setup(state.placement().options(), state.observers);
-  }
-
-  private void keepWarm() {
-    state.copy().standBy(standbyHealth::checkVote);
   }
 
   private void standBy() {

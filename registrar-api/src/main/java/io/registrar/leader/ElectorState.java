@@ -1,8 +1,12 @@
 package io.registrar.leader;
 
 import io.registrar.internal.StorageLocation;
+import io.registrar.internal.Succession;
 import io.registrar.internal.follow.CachedValue;
 import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
@@ -10,6 +14,8 @@ import io.registrar.leader.internal.Terms;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
+import io.registrar.spi.MembershipAdmin;
+import io.registrar.spi.MembershipAdmin.MemberReport;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
@@ -20,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +38,7 @@ final class ElectorState implements ElectorView {
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
 
   final Observers observers = new Observers();
+  final StandingCell standing;
   private final LocalCopy copy;
   private final Terms terms = new Terms();
   private final PendingRepair repair = new PendingRepair();
@@ -47,13 +55,15 @@ final class ElectorState implements ElectorView {
 
   ElectorState(StorageSource source, ElectorSettings settings) {
     placement = new Placement(StorageLocation.of(source), settings.registrar());
-    copy = new LocalCopy(settings.copyAge());
+    standing = new StandingCell(new Standing.Rules(settings.copyAge(), settings.awaitsRepair()));
+    copy = new LocalCopy(standing);
     observers.add(settings.registrar().observer());
   }
 
   /** Sets this master's address, before the storage is first opened. */
   void listensAt(String address) {
     placement = new Placement(placement.location(), placement.options().listeningAt(address));
+    standing.report(StandingEvent.Step.ADDRESS_KNOWN);
   }
 
   /** This master, as it stands for election. */
@@ -93,6 +103,7 @@ final class ElectorState implements ElectorView {
       copy.attach(next.storage(), copy.setup(next.options(), observers));
       lastStorage = Optional.of(next.storage());
       storage = next;
+      standing.report(new StandingEvent.StorageOpened(next.members().isPresent()));
     }
     changed();
     return unused;
@@ -142,6 +153,36 @@ final class ElectorState implements ElectorView {
     Optional<Election> election =
         storage().orElseThrow(() -> new UnavailableException("the storage is not open")).election();
     return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
+  }
+
+  /** Whether this master's member votes; empty if the storage has none. May block briefly. */
+  Optional<Boolean> votes() {
+    return storage().flatMap(open -> open.members().map(all -> votes(open, all)));
+  }
+
+  private boolean votes(OpenStorage open, MembershipAdmin all) {
+    Optional<String> address = Optional.of(shown().address());
+    Predicate<MemberReport> isOwn =
+        open.election().orElse(null) instanceof Succession told
+            ? member -> member.id() == told.member()
+            : member -> member.master().equals(address);
+    return all.members().stream().filter(isOwn).allMatch(Succession::votesAndKeepsUp);
+  }
+
+  /** Keeps the copy current, if there is an election whose winner could change it. */
+  void keepWarm() {
+    if (storage().flatMap(OpenStorage::election).isPresent()) {
+      copy.standBy(this::votes);
+    }
+  }
+
+  /** The copy changes with each commit and its age all the time, so they are looked at only now. */
+  @Override
+  public Standing standing() {
+    Standing reported = standing.get();
+    return reported.phase() == Standing.Phase.LEADING
+        ? reported
+        : copy.look(placement.options().master()).map(reported::after).orElse(reported);
   }
 
   void changed() {

@@ -111,8 +111,8 @@ public class LeaderElector implements AutoCloseable {
   /**
    * Waits until this master leads, as the only instance on a disk soon does.
    *
-   * @throws UnavailableException if the elector has ended or cannot read a record, or the time is
-   *     up; the message says why
+   * @throws UnavailableException if the time is up or the elector has ended, and at once if it
+   *     cannot read a record that has not been repaired; the message says why
    */
   public Registrar awaitLead(Duration timeout) throws UnavailableException, InterruptedException {
     return AwaitedLead.within(timeout, loop, state);
@@ -252,9 +252,9 @@ public class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * Hands over and leaves the election, but keeps reporting the leader and its copy so that late
-   * requests can be redirected. Blocks until done; if called from the {@link LeaderListener},
-   * completes after the callback returns. Idempotent.
+   * Hands over and leaves the election, but goes on following the records and reporting the leader,
+   * so that late requests can be answered or redirected. Blocks until done; if called from the
+   * {@link LeaderListener}, completes after the callback returns. Idempotent.
    */
   public void standDown() {
     loop.standDown();
@@ -271,7 +271,7 @@ public class LeaderElector implements AutoCloseable {
   /** As {@link #standDown}, and closes the storage. Required even after the elector has ended. */
   @Override
   public void close() {
-    loop.standDown();
+    loop.close();
     if (loop.isCalledFromWithin()) {
       loop.ended().thenRun(state::close);
     } else {

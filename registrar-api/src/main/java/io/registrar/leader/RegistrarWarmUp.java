@@ -6,14 +6,18 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.follow.Follower;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Storage;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,12 +61,15 @@ final class RegistrarWarmUp {
 
   /** Recovers as a standby does: from a warm copy that has followed another leader. */
   private static Registrar takeOver(Storage storage, RegistrarOptions options)
-      throws RecoveryException, InterruptedException {
-    Setup setup = new LocalCopy(Duration.ZERO).setup(options, RegistrarObserver.NONE);
-    try (Follower warm = Follower.start(storage, setup, Optional.empty())) {
+      throws RecoveryException, UnfitRegistryException, InterruptedException {
+    StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
+    Setup setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE);
+    try (Follower warm = new Follower(storage, setup, standing)) {
       warm.awaitCopy(options.fetchTimeout());
       Registrar.recover(storage, options).close();
-      return Takeover.of(storage, setup, warm, why -> {}).registrar();
+      standing.report(StandingEvent.Step.TAKEOVER_BEGUN);
+      standing.report(StandingEvent.Step.TERM_BEGUN);
+      return TopPackage.access().recover(storage, setup, warm);
     }
   }
 }

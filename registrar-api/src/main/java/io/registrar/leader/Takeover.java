@@ -1,53 +1,67 @@
 package io.registrar.leader;
 
-import io.registrar.RecoveryException;
 import io.registrar.Registrar;
-import io.registrar.internal.outcome.Callbacks;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.follow.Follower;
 import io.registrar.internal.recovery.KnownRecords;
-import io.registrar.internal.recovery.RegistrarHost;
 import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
-import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.Records;
-import io.registrar.spi.Storage;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/**
- * A registrar whose commits feed the elector's copy.
- *
- * @param callbacks the thread that answers its callers
- */
-record Takeover(Registrar registrar, Callbacks callbacks) {
-  static Takeover of(
-      Storage storage, Setup setup, KnownRecords known, Consumer<UnfitRegistryException> refusals)
-      throws RecoveryException {
-    RegistrarHost host = new RegistrarHost(setup, known, new CompletableFuture<>(), refusals);
-    Registrar registrar =
-        Registrar.recover(storage, setup.options().toBuilder().observer(host).build());
-    return new Takeover(registrar, host.callbacks().join());
-  }
+/** The way from a won election to a registrar. */
+final class Takeover {
 
-  /** The promised form of a refusal that a standby has found. Touches no storage. */
-  static RecoveryException refused(Setup setup, UnfitRegistryException why) {
-    KnownRecords refusing =
-        new KnownRecords() {
-          @Override
-          public Optional<Records> at(long version) {
-            return Optional.empty();
-          }
+  private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
-          @Override
-          public void prepare() throws UnfitRegistryException {
-            throw why;
-          }
-        };
-    try (Storage none = new InMemoryStorage()) {
-      of(none, setup, refusing, same -> {}).registrar().close();
-      throw new IllegalStateException("a recovery has ignored its refusal", why);
-    } catch (RecoveryException promised) {
-      return promised;
+  private Takeover() {}
+
+  /**
+   * Makes any repair that waits, and recovers the registry.
+   *
+   * @param moved the records, if this master has just moved them here
+   * @param reports learns what takes the new leader out of order
+   */
+  static Registrar run(
+      ElectorState state,
+      OpenStorage open,
+      Optional<Records> moved,
+      Consumer<StandingEvent> reports)
+      throws UnfitRegistryException {
+    TopPackage top = TopPackage.access();
+    Setup setup = state.copy().setup(state.placement().options(), state.observers);
+    state
+        .repair()
+        .perform(
+            () -> {
+              try {
+                return top.recover(open.storage(), setup.forRepair(), KnownRecords.NONE);
+              } catch (UnfitRegistryException e) {
+                throw top.notRecovered(e);
+              }
+            });
+    long begun = System.nanoTime();
+    try (Follower warm = state.copy().takeOver().orElse(null)) {
+      reports.accept(StandingEvent.Step.TAKEOVER_BEGUN);
+      if (warm == null && moved.isEmpty() && open.election().isPresent()) {
+        LOG.info("the takeover reads all records: this storage cannot be followed");
+      }
+      Registrar registrar =
+          top.recover(
+              open.storage(), setup.reportingTo(reports), warm != null ? warm : version -> moved);
+      LOG.info(
+          "recovered {} records in {} ms",
+          registrar.registry().size(),
+          TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+      return registrar;
+    } catch (UnfitRegistryException e) {
+      state.copy().refused(e);
+      throw e;
     }
   }
 }

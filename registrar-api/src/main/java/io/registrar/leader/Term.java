@@ -5,7 +5,8 @@ import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
-import io.registrar.internal.outcome.Callbacks;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -27,7 +28,7 @@ final class Term {
   private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
   private static final long STOP_TIMEOUT_SECONDS = 10;
 
-  final Callbacks callbacks;
+  private final StandingCell.Reporter reporter;
   private final Registrar registrar;
   private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
@@ -40,12 +41,13 @@ final class Term {
   private volatile Optional<PendingMove> move = Optional.empty();
 
   Term(
-      Takeover takeover,
+      Registrar registrar,
+      StandingCell.Reporter reporter,
       Optional<ElectionLease> lease,
       LeaderListener listener,
       AfterLostLead choice) {
-    this.registrar = takeover.registrar();
-    this.callbacks = takeover.callbacks();
+    this.registrar = registrar;
+    this.reporter = reporter;
     this.lease = lease;
     this.listener = listener;
     this.choice = choice;
@@ -78,7 +80,18 @@ final class Term {
 
   /** Ends the term; the first reason wins. Does not block. */
   void end(TermEnd why) {
-    over.complete(lease.isPresent() ? why : why.withoutElection());
+    endFor(lease.isPresent() ? why : why.withoutElection());
+  }
+
+  /** Returns whether this was the first reason. */
+  private boolean endFor(TermEnd why) {
+    boolean first;
+    try {
+      reporter.accept(StandingEvent.Step.TERM_ENDING);
+    } finally { // even if the heap is full
+      first = over.complete(why);
+    }
+    return first;
   }
 
   /** Registers a move, of which only one may run at a time. */
@@ -144,11 +157,15 @@ final class Term {
     CountDownLatch ended = new CountDownLatch(1);
     over.thenRun(ended::countDown);
     long version = registrar.registry().version();
-    while (!Uninterruptibly.await(Deadline.after(IDLE_CHECK), ended::await)) {
-      if (registrar.registry().version() == version) {
-        confirm();
+    try {
+      while (!Uninterruptibly.await(Deadline.after(IDLE_CHECK), ended::await)) {
+        if (registrar.registry().version() == version) {
+          confirm();
+        }
+        version = registrar.registry().version();
       }
-      version = registrar.registry().version();
+    } catch (RuntimeException | Error e) {
+      end(TermEnd.fault("as an idle leader was confirmed", e));
     }
   }
 
@@ -169,7 +186,7 @@ final class Term {
       listener.startLeading(registrar);
     } catch (Throwable e) {
       try {
-        if (!over.complete(TermEnd.fault("in the master, as it began to lead", e))) {
+        if (!endFor(TermEnd.fault("in the master, as it began to lead", e))) {
           LOG.debug("the master was interrupted", e); // expected of a listener that blocks
         }
       } catch (OutOfMemoryError again) {

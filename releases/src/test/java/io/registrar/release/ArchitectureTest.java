@@ -166,6 +166,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAPackage("io.registrar.internal..")
+          .and()
+          .doNotHaveSimpleName("TopPackage")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(

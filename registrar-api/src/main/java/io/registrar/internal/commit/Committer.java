@@ -49,7 +49,6 @@ final class Committer {
   private final BatchFiller filler;
   private final OutcomeNotifier notifier;
   private final Owner owner;
-  private final Failures failures;
 
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
@@ -64,9 +63,7 @@ final class Committer {
       WatchedSession session,
       PendingOperations pending,
       OutcomeNotifier notifier,
-      Owner owner,
-      Failures failures) {
-    this.failures = failures;
+      Owner owner) {
     this.state = state;
     this.session = session;
     this.pending = pending;
@@ -168,11 +165,11 @@ final class Committer {
       move.activation().at(version);
       owner.moved(move.successor());
       LOG.info("{}; its registrar is terminating", moved);
-      return SessionFailure.moved(moved, failures);
+      return SessionFailure.moved(moved);
     } catch (StorageException e) {
       String broken = moved + ", but could not be activated there: run the move again";
       LOG.error("{}", broken, e);
-      return SessionFailure.moved(broken + " (" + e.getMessage() + ")", failures);
+      return SessionFailure.moved(broken + " (" + e.getMessage() + ")");
     }
   }
 
@@ -201,7 +198,8 @@ final class Committer {
   private void failed(List<? extends Submission> inFlight, StorageException e) {
     if (e instanceof UnavailableException) {
       String why = "the registry's storage could not be reached, and nothing was changed: ";
-      notifier.failed(inFlight, failures.unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
+      notifier.failed(
+          inFlight, TopPackage.access().unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
     } else {
       SessionFailure failure = SessionFailure.of(e);
       String why = failure.termination().explanation();
@@ -233,7 +231,7 @@ final class Committer {
 
   private void end(List<? extends Submission> inFlight, SessionFailure failure) {
     if (!hasEnded()) {
-      notifier.failed(inFlight, failure.exception().apply(failures), failure.failure());
+      notifier.failed(inFlight, failure.exception().get(), failure.failure());
     }
     end(failure.termination());
   }
@@ -244,7 +242,7 @@ final class Committer {
     if (!callersFailed) {
       termination = why;
       owner.ending(why); // from here on nothing new is accepted
-      notifier.failed(pending.end(), failures.ended(why), Failure.ENDED);
+      notifier.failed(pending.end(), TopPackage.access().ended(why), Failure.ENDED);
       callersFailed = true;
     }
     owner.ended(why);

@@ -11,7 +11,6 @@ import io.registrar.UpgradeStatus;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.Expirer;
-import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.FormatUpgrader;
 import io.registrar.internal.recovery.Recovered;
@@ -43,7 +42,6 @@ public final class LeadingRegistrar {
   private final Setup setup;
   private final RegistrarOptions options;
   private final Storage storage;
-  private final Failures failures;
   private final FormatUpgrader formats;
   private final SubmissionQueue queue;
   private final Waiting waiting;
@@ -60,15 +58,13 @@ public final class LeadingRegistrar {
   /**
    * @param clockTrusted whether the options' clock alone decides expiry
    */
-  public LeadingRegistrar(
-      Recovered recovered, Storage storage, Setup setup, boolean clockTrusted, Failures failures) {
+  public LeadingRegistrar(Recovered recovered, Storage storage, Setup setup, boolean clockTrusted) {
     this.setup = setup;
     this.options = setup.options();
     this.storage = storage;
-    this.failures = failures;
     formats = recovered.formats();
     witness = recovered.witness();
-    status = new RegistrarStatus(recovered.registry(), witness, setup.latest());
+    status = new RegistrarStatus(recovered.registry(), witness, setup);
     waiting = status.waiting;
     queue = new SubmissionQueue(options.queueCapacity());
     ClockLags lags = ClockLags.of(registry().records(), save -> apply(save, Principal.MASTER));
@@ -79,7 +75,7 @@ public final class LeadingRegistrar {
     var session =
         new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
     var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer());
-    var committer = new Committer(state, session, pending, notifier, status, failures);
+    var committer = new Committer(state, session, pending, notifier, status);
     loop = new CommitLoop(committer, session, pending, options.clock(), waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
@@ -163,7 +159,8 @@ public final class LeadingRegistrar {
     try {
       confirmation.promise().getWithoutSpinning(timeout.toNanos());
     } catch (TimeoutException e) {
-      throw failures.unreachable("leadership could not be confirmed within " + timeout, e);
+      throw TopPackage.access()
+          .unreachable("leadership could not be confirmed within " + timeout, e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RegistrarException cause) {
         throw cause;
@@ -219,10 +216,6 @@ public final class LeadingRegistrar {
     }
   }
 
-  public Callbacks callbacks() {
-    return waiting.callbacks();
-  }
-
   public void requireMayMove() {
     waiting.requirePossible();
     waiting.callbacks().requireOutside("a move");
@@ -241,8 +234,11 @@ public final class LeadingRegistrar {
       submission
           .promise()
           .completeExceptionally(
-              failures.busy(
-                  "the registrar's queue is full with " + options.queueCapacity() + " operations"));
+              TopPackage.access()
+                  .busy(
+                      "the registrar's queue is full with "
+                          + options.queueCapacity()
+                          + " operations"));
     } else {
       reason = status.termination();
       if (reason != null) { // terminated concurrently, possibly after its final drain
@@ -255,6 +251,6 @@ public final class LeadingRegistrar {
 
   private void refuse(Submission submission, Termination reason) {
     setup.observer().failed(Failure.ENDED, submission.operations());
-    submission.promise().completeExceptionally(failures.ended(reason));
+    submission.promise().completeExceptionally(TopPackage.access().ended(reason));
   }
 }

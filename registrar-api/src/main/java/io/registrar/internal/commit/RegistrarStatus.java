@@ -4,8 +4,11 @@ import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.header.RegistrySuccessor;
+import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
 import io.registrar.internal.outcome.Waiting;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
@@ -14,6 +17,7 @@ import io.registrar.spi.support.Uninterruptibly;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.Lineage;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -38,13 +42,22 @@ final class RegistrarStatus implements Committer.Owner {
   private volatile Registry registry;
   private volatile @Nullable Termination termination;
 
-  RegistrarStatus(Registry recovered, WitnessUpdater witness, LatestRegistry electorsCopy) {
+  RegistrarStatus(Registry recovered, WitnessUpdater witness, Setup setup) {
     this.registry = recovered;
     this.witness = witness;
-    this.electorsCopy = electorsCopy;
+    this.electorsCopy = setup.latest();
     latest.read(latest.mark(), recovered, Lineage.NONE);
     waiting.callbacks().start();
-    Runnable check = OutOfMemory.retrying(waiting.callbacks()::check);
+    Runnable check =
+        OutOfMemory.retrying(
+            () ->
+                setup
+                    .reports()
+                    .accept(
+                        new StandingEvent.CallbackChecked(
+                            waiting.callbacks().check()
+                                ? Optional.of(Callbacks.LIMIT)
+                                : Optional.empty())));
     timer.scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);
   }
 

@@ -10,7 +10,7 @@ import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Maps a fatal storage failure to the registrar's termination and to the exception for in-flight
@@ -21,7 +21,7 @@ import java.util.function.Function;
  * @param failure their category in metrics
  */
 record SessionFailure(
-    Termination termination, Function<Failures, RegistrarException> exception, Failure failure) {
+    Termination termination, Supplier<RegistrarException> exception, Failure failure) {
   static final Termination CLOSED =
       new Termination(Termination.Reason.CLOSED, "it was closed", Optional.empty());
 
@@ -38,16 +38,16 @@ record SessionFailure(
             Optional.of(e));
     return new SessionFailure(
         termination,
-        make -> make.ended(termination),
+        () -> TopPackage.access().ended(termination),
         fenced ? Failure.FENCED : Failure.STORAGE_FAILED);
   }
 
   /** The termination after a move's final commit. */
-  static Termination moved(String where, Failures make) {
+  static Termination moved(String where) {
     return new Termination(
         Termination.Reason.STORAGE_FAILED,
         where,
-        Optional.of(new IncompatibleException(where, make.moved(where))));
+        Optional.of(new IncompatibleException(where, TopPackage.access().moved(where))));
   }
 
   /** A commit overran its timeout, in violation of the storage contract. */
@@ -62,14 +62,15 @@ record SessionFailure(
             Termination.Reason.STORAGE_FAILED,
             overdue("a confirmation", waited, given),
             Optional.empty());
-    return new SessionFailure(termination, make -> make.ended(termination), Failure.STORAGE_FAILED);
+    return new SessionFailure(
+        termination, () -> TopPackage.access().ended(termination), Failure.STORAGE_FAILED);
   }
 
   /** An unexpected exception while a commit was in flight. */
   static SessionFailure faultDuringCommit(Throwable fault) {
     return new SessionFailure(
         fault(fault),
-        make -> make.unknown("unexpected error during the commit", fault),
+        () -> TopPackage.access().unknown("unexpected error during the commit", fault),
         Failure.FAULT);
   }
 
@@ -84,8 +85,9 @@ record SessionFailure(
   private static SessionFailure unknown(String why, Optional<StorageException> cause) {
     return new SessionFailure(
         new Termination(Termination.Reason.OUTCOME_UNKNOWN, why, cause),
-        make ->
-            make.unknown("it is not known whether this took effect: " + why, cause.orElse(null)),
+        () ->
+            TopPackage.access()
+                .unknown("it is not known whether this took effect: " + why, cause.orElse(null)),
         Failure.OUTCOME_UNKNOWN);
   }
 

@@ -38,20 +38,21 @@ import org.slf4j.LoggerFactory;
 
 /** Applies a storage's change feed to a warm copy, and verifies each step by the digest. */
 final class ChangeFollower {
-  static final long PAUSE_MILLIS = 200;
+  static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
 
   private final Storage storage;
   private final Setup setup;
-  private final WarmCopy copy;
+  private final StandbyThread thread;
   private final LatestRegistry latest;
   private final RecordsFollower records;
   private volatile @Nullable ChangeFeed open;
 
   // Confined to the thread that follows.
   private ChangeEvent.@Nullable Committed unrecorded;
+  private boolean advanced;
   private long recordedAt = System.nanoTime() - PERIOD.toNanos();
 
   /** Why a copy cannot be continued. */
@@ -66,10 +67,10 @@ final class ChangeFollower {
     }
   }
 
-  ChangeFollower(Storage storage, Setup setup, WarmCopy copy) {
+  ChangeFollower(Storage storage, Setup setup, StandbyThread thread) {
     this.storage = storage;
     this.setup = setup;
-    this.copy = copy;
+    this.thread = thread;
     this.latest = setup.latest();
     this.records = new RecordsFollower(setup.options().types());
   }
@@ -80,13 +81,12 @@ final class ChangeFollower {
   }
 
   /** Follows until the copy cannot be continued, or is closed. */
-  Break follow(Registry from)
-      throws StorageException, UnfitRegistryException, InterruptedException {
+  Break follow(Registry from) throws StorageException, UnfitRegistryException {
     Registry now = from;
-    copy.keep(now);
+    advanced = false;
     try (ChangeFeed feed = feedAfter(now.version())) {
       open = feed; // either a concurrent close sees the feed, or this thread sees the close
-      while (!copy.isClosed()) {
+      while (!thread.isStopped()) {
         ChangeEvent event = next(feed).orElse(null);
         if (event instanceof ChangeEvent.StartFromSnapshot) {
           break;
@@ -100,13 +100,18 @@ final class ChangeFollower {
           LatestRegistry.Step step = new LatestRegistry.Step(now.version(), commit.batch());
           now = new Registry(commit.version(), commit.epoch(), after);
           latest.advance(now, new HeaderLineage(header), step);
-          copy.keep(now);
+          advanced = true;
           unrecorded = commit;
         }
         recordIfDue();
       }
     }
     return Break.TOO_OLD;
+  }
+
+  /** Whether the last call of {@link #follow} got any commit. */
+  boolean hasAdvanced() {
+    return advanced;
   }
 
   private Records after(Records before, ChangeEvent.Committed commit)
@@ -122,25 +127,24 @@ final class ChangeFollower {
    * Waits until each of these records has been removed or made readable, since no read of the
    * registry can succeed before. Returns early if the feed cannot tell, or the copy is closed.
    *
-   * @param left is told whenever fewer remain
+   * @param left is told, after each commit, which remain
    */
   void awaitRepair(Unreadable found, Consumer<Unreadable> left)
-      throws StorageException, UnfitRegistryException, InterruptedException {
+      throws StorageException, UnfitRegistryException {
     Set<RecordKey> keys = new TreeSet<>(found.keys());
     try (ChangeFeed feed = feedAfter(found.version())) {
       open = feed;
-      while (!copy.isClosed() && !keys.isEmpty()) {
+      while (!thread.isStopped() && !keys.isEmpty()) {
         ChangeEvent event = next(feed).orElse(null);
         if (event instanceof ChangeEvent.StartFromSnapshot) {
           return;
         } else if (event instanceof ChangeEvent.Committed commit) {
           activeHeader(commit);
-          int before = keys.size();
           commit.batch().deletes().forEach(keys::remove);
           commit.batch().puts().stream()
               .filter(put -> keys.contains(put.key()) && isReadable(put))
               .forEach(put -> keys.remove(put.key()));
-          if (keys.size() < before && !keys.isEmpty()) {
+          if (!keys.isEmpty()) {
             left.accept(new Unreadable(List.copyOf(keys), found.cause(), commit.version()));
           }
         }
@@ -159,7 +163,7 @@ final class ChangeFollower {
   }
 
   /** Whether the feed has the latest commit. It has not while an older release leads. */
-  boolean isFeedKept() throws StorageException, InterruptedException {
+  boolean isFeedKept() throws StorageException {
     long version = StoredRegistry.head(storage, setup.options().fetchTimeout()).version();
     if (version == 0) {
       return true;
@@ -172,7 +176,7 @@ final class ChangeFollower {
   /** Records the latest commit in the witness, once a period at most. */
   private synchronized void recordIfDue() throws UnfitRegistryException {
     ChangeEvent.Committed last = unrecorded;
-    if (last != null && !copy.isClosed() && System.nanoTime() - recordedAt >= PERIOD.toNanos()) {
+    if (last != null && !thread.isStopped() && System.nanoTime() - recordedAt >= PERIOD.toNanos()) {
       unrecorded = null;
       RegistryValidation.of(storage, setup)
           .saw(new HeadLookup.Head(last.version(), last.epoch(), last.batch().header()));
@@ -181,7 +185,8 @@ final class ChangeFollower {
   }
 
   /**
-   * Call it after closing the copy. It waits for the witness, so the work directory is then free.
+   * Call it after stopping the thread. It waits for the witness, so the work directory is then
+   * free.
    */
   synchronized void close() {
     ChangeFeed feed = open;
@@ -208,13 +213,12 @@ final class ChangeFollower {
   }
 
   /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
-  private Optional<ChangeEvent> next(ChangeFeed feed)
-      throws StorageException, InterruptedException {
+  private Optional<ChangeEvent> next(ChangeFeed feed) throws StorageException {
     try {
       return Optional.of(SharedArrays.next(feed, PERIOD));
     } catch (UnavailableException e) {
       LOG.debug("the change feed is temporarily unavailable", e);
-      copy.pause(PAUSE_MILLIS);
+      thread.pause(PAUSE);
       return Optional.empty();
     }
   }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads that include every commit acknowledged before they began, on a master that does not lead.
@@ -31,7 +32,7 @@ final class CurrentReads {
 
   private final Storage storage;
   private final LatestRegistry latest;
-  private final Duration catchUp;
+  private final BooleanSupplier catchesUp;
   private final Callable<Registry> verifiedRead;
   private final SharedQuestion<Seen> head = new SharedQuestion<>(this::askForHead);
   private final SharedQuestion<Registry> reading = new SharedQuestion<>(this::readInBackground);
@@ -43,20 +44,24 @@ final class CurrentReads {
   private record Seen(long version, boolean continuesCopy) {}
 
   /**
-   * @param feeds whether the copy catches up by itself
+   * @param catchesUp whether the copy catches up by itself
    * @param verifiedRead checks the registry as recovery does, and may read it whole
    */
   CurrentReads(
-      Storage storage, LatestRegistry latest, boolean feeds, Callable<Registry> verifiedRead) {
+      Storage storage,
+      LatestRegistry latest,
+      BooleanSupplier catchesUp,
+      Callable<Registry> verifiedRead) {
     this.storage = storage;
     this.latest = latest;
-    this.catchUp = feeds ? CATCHES_UP_WITHIN : Duration.ZERO;
+    this.catchesUp = catchesUp;
     this.verifiedRead = verifiedRead;
   }
 
   Registry read(Deadline deadline) throws StorageException, InterruptedException {
     Seen seen = head.answer(deadline);
     if (seen.continuesCopy()) {
+      Duration catchUp = catchesUp.getAsBoolean() ? CATCHES_UP_WITHIN : Duration.ZERO;
       Duration wait = Duration.ofNanos(Math.min(catchUp.toNanos(), deadline.leftNanos() / 2));
       Optional<Registry> copy = latest.awaitVersion(seen.version(), wait);
       if (copy.isPresent()) {

@@ -1,9 +1,11 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.Records;
@@ -15,6 +17,8 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,40 +32,53 @@ public final class Follower implements KnownRecords, AutoCloseable {
   /** Spares a storage whose feed breaks again and again. */
   private static final Duration REREAD_PERIOD = Duration.ofSeconds(5);
 
-  private static final long PROBE_MILLIS = 1_000;
+  private static final Duration PROBE = Duration.ofSeconds(1);
 
   /** Longer than applying a backlog takes, and shorter than rereading all records. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final String NO_COPY = "cannot maintain a warm copy of the registry";
+  private static final Set<Stage> EXPECTING = Set.of(Stage.LOADING, Stage.BETWEEN_ATTEMPTS);
+  private static final Work CLOSED = new Work(Stage.GIVEN_UP, "the copy was closed");
+
   private final Setup setup;
+  private final LatestRegistry latest;
+  private final StandingCell standing;
   private final VerifyingReader reader;
-  private final WarmCopy copy = new WarmCopy();
+  private final StandbyThread thread;
   private final ChangeFollower follower;
-  private volatile Optional<UnfitRegistryException> moved = Optional.empty();
-  private volatile Optional<Unreadable> unreadable = Optional.empty();
-  private volatile boolean awaitsRepair;
+  private volatile Work work =
+      new Work(Stage.LOADING, "this master has not finished reading its copy");
 
   // Confined to the thread that follows.
-  private Optional<Registry> given;
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private long brokenAt = -1;
   private long readAt = System.nanoTime() - REREAD_PERIOD.toNanos();
   private boolean sparing;
   private boolean feedWorked;
 
-  private Follower(Storage storage, Setup setup, Optional<Registry> known) {
-    this.setup = setup;
-    this.reader = new VerifyingReader(storage, setup);
-    this.follower = new ChangeFollower(storage, setup, copy);
-    this.given = known;
+  private enum Stage {
+    LOADING,
+    FOLLOWING,
+    /** The storage is unavailable, or the feed has just broken. */
+    BETWEEN_ATTEMPTS,
+    /** No copy is to be expected soon. */
+    GIVEN_UP,
+    AWAITING_REPAIR
   }
 
-  /**
-   * @param known a state to go on from, so that nothing is read again
-   */
-  public static Follower start(Storage storage, Setup setup, Optional<Registry> known) {
-    Follower warm = new Follower(storage, setup, known);
-    Daemons.start("registrar-warm-copy", warm::run);
-    return warm;
+  /** What the thread is doing, and why it last had no current copy. */
+  private record Work(Stage stage, String whyNone) {}
+
+  /** Starts following, from the latest state of the setup if it has one. */
+  public Follower(Storage storage, Setup setup, StandingCell standing) {
+    this.setup = setup;
+    this.latest = setup.latest();
+    this.standing = standing;
+    this.reader = new VerifyingReader(storage, setup);
+    this.thread = new StandbyThread("registrar-warm-copy", standing, this::run);
+    this.follower = new ChangeFollower(storage, setup, thread);
+    thread.start();
   }
 
   /**
@@ -69,8 +86,8 @@ public final class Follower implements KnownRecords, AutoCloseable {
    */
   public Registry read() throws StorageException, UnfitRegistryException {
     prepare();
-    Optional<Unreadable> known = unreadable;
-    if (awaitsRepair && known.isPresent()) {
+    Optional<Unreadable> known = standing.get().unreadable();
+    if (work.stage == Stage.AWAITING_REPAIR && known.isPresent()) {
       throw new UnfitRegistryException(known.get(), null);
     }
     return reader.read(setup.options().fetchTimeout(), this::since);
@@ -79,34 +96,32 @@ public final class Follower implements KnownRecords, AutoCloseable {
   /** A second read of all records beside the first would end later, and take twice the heap. */
   @Override
   public void prepare() {
-    try {
-      copy.awaitLoad(setup.options().fetchTimeout());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    awaitQuietly(() -> work.stage != Stage.LOADING, setup.options().fetchTimeout());
   }
 
   private Optional<Registry> since(long version) {
+    awaitQuietly(
+        () -> followed().filter(copy -> copy.version() < version).isEmpty(), CATCH_UP_TIMEOUT);
+    return followed().filter(copy -> copy.version() >= version);
+  }
+
+  private void awaitQuietly(BooleanSupplier condition, Duration most) {
     try {
-      return copy.await(version, CATCH_UP_TIMEOUT);
+      latest.await(condition, most);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
     }
   }
 
-  public Optional<Registry> latest() {
-    return copy.latest();
+  /** The copy, while the feed continues it. */
+  public Optional<Registry> followed() {
+    return work.stage == Stage.FOLLOWING ? published() : Optional.empty();
   }
 
+  /** Waits for a copy; false on timeout, close, or if none is to be expected soon. */
   public boolean awaitCopy(Duration timeout) throws InterruptedException {
-    return copy.await(timeout);
-  }
-
-  public void requireStillHere() throws UnfitRegistryException {
-    if (moved.isPresent()) {
-      throw moved.get();
-    }
+    latest.await(() -> !EXPECTING.contains(work.stage), timeout);
+    return followed().isPresent();
   }
 
   /** Waits briefly for the copy to catch up. */
@@ -116,115 +131,118 @@ public final class Follower implements KnownRecords, AutoCloseable {
     if (found.isEmpty() && version > 0) {
       LOG.warn(
           "the takeover reads all records: {}",
-          copy.latest()
+          followed()
               .map(it -> "the copy is at version " + it.version() + ", the storage at " + version)
-              .orElseGet(copy::whyNone));
+              .orElse(work.whyNone));
     }
     return found.map(Registry::records);
   }
 
   private void run() {
-    String logged = "";
     try {
-      while (!copy.isClosed()) {
-        try {
-          followOrAwaitRepair();
-          logged = "";
-        } catch (UnavailableException | ClosedException e) {
-          LOG.debug("the warm copy of the registry is temporarily unavailable", e);
-          copy.drop(String.valueOf(e.getMessage()));
-        } catch (StorageException | UnfitRegistryException | IllegalArgumentException e) {
-          moved = move(e).or(() -> moved);
-          String reason = String.valueOf(e.getMessage());
-          if (!reason.equals(logged)) { // do not log every retry
-            LOG.warn("cannot maintain a warm copy of the registry: {}", reason);
-          }
-          logged = reason;
-          abandon(reason, follower.merges());
-          copy.giveUp();
-        }
-        copy.pause(ChangeFollower.PAUSE_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      LOG.debug("interrupted; no longer updating the warm copy", e);
+      do {
+        attempt();
+      } while (thread.pause(ChangeFollower.PAUSE));
     } finally {
-      copy.drop("the thread that kept the copy has ended");
+      enter(Stage.GIVEN_UP, "the thread that kept the copy has ended");
     }
   }
 
-  private void followOrAwaitRepair()
-      throws StorageException, UnfitRegistryException, InterruptedException {
+  private void attempt() {
+    try {
+      followOrAwaitRepair();
+      warning.reset();
+    } catch (UnavailableException | ClosedException e) {
+      LOG.debug("the warm copy of the registry is temporarily unavailable", e);
+      enter(Stage.BETWEEN_ATTEMPTS, String.valueOf(e.getMessage()));
+    } catch (StorageException | UnfitRegistryException | IllegalArgumentException e) {
+      if (e instanceof UnfitRegistryException refusal && refusal.hasMoved()) {
+        thread.report(new StandingEvent.RegistryRefused(refusal, System.nanoTime()));
+      }
+      warning.warn(NO_COPY, String.valueOf(e.getMessage()));
+      abandon(Stage.GIVEN_UP, String.valueOf(e.getMessage()), follower.merges());
+    } catch (RuntimeException e) { // says nothing against the copy, so that is continued
+      warning.warn(NO_COPY, e);
+      enter(Stage.GIVEN_UP, e.toString());
+    }
+  }
+
+  private void followOrAwaitRepair() throws StorageException, UnfitRegistryException {
     try {
       followOnce();
     } catch (UnfitRegistryException e) {
       Unreadable found = e.unreadable().orElseThrow(() -> e);
-      if (unreadable.filter(before -> before.keys().equals(found.keys())).isEmpty()) {
+      if (standing.get().unreadable().filter(it -> it.keys().equals(found.keys())).isEmpty()) {
         LOG.error("this master cannot follow or lead: {}", found.explanation());
       }
-      unreadable = Optional.of(found);
-      awaitsRepair = true;
-      try {
-        abandon(found.explanation(), true);
-        copy.giveUp();
-        follower.awaitRepair(found, left -> unreadable = Optional.of(left));
-      } finally {
-        awaitsRepair = false;
-      }
+      report(found);
+      abandon(Stage.AWAITING_REPAIR, found.explanation(), true);
+      follower.awaitRepair(found, this::report);
+      enter(Stage.GIVEN_UP, found.explanation());
     }
   }
 
-  /** The records that keep it from following; empty if there are none. */
-  public Optional<Unreadable> unreadable() {
-    return unreadable;
+  private void report(Unreadable records) {
+    var refusal = new UnfitRegistryException(records, null);
+    thread.report(new StandingEvent.RegistryRefused(refusal, System.nanoTime()));
   }
 
   /** Follows from the newest state in this process, or else from a read of all records. */
-  private void followOnce() throws StorageException, UnfitRegistryException, InterruptedException {
-    Optional<Registry> from = given.or(() -> published().filter(it -> it.version() != brokenAt));
-    given = Optional.empty();
+  private void followOnce() throws StorageException, UnfitRegistryException {
+    Optional<Registry> from = published().filter(it -> it.version() != brokenAt);
     if (from.isEmpty()) {
       if (sparing && !isRereadWorthwhile()) {
-        copy.giveUp();
-        copy.pause(PROBE_MILLIS);
+        enter(Stage.GIVEN_UP, work.whyNone);
+        thread.pause(PROBE);
         return;
       }
-      copy.beginLoad();
+      enter(Stage.LOADING, work.whyNone);
       readAt = System.nanoTime();
       feedWorked = false;
       from = Optional.of(reader.read(reader.backgroundTimeout()));
-      moved = Optional.empty();
-      unreadable = Optional.empty();
+      brokenAt = -1;
+      thread.report(new StandingEvent.RecordsRead(readAt));
     }
+    enter(Stage.FOLLOWING, work.whyNone);
     ChangeFollower.Break why = follower.follow(from.get());
-    feedWorked |= !copy.latest().equals(from);
-    abandon(why.explanation, follower.merges() || why == ChangeFollower.Break.MISMATCH);
+    feedWorked |= follower.hasAdvanced();
+    abandon(
+        Stage.BETWEEN_ATTEMPTS,
+        why.explanation,
+        follower.merges() || why == ChangeFollower.Break.MISMATCH);
   }
 
   /** It is not while the feed would break again at the next commit. */
-  private boolean isRereadWorthwhile() throws StorageException, InterruptedException {
+  private boolean isRereadWorthwhile() throws StorageException {
     return System.nanoTime() - readAt >= REREAD_PERIOD.toNanos()
         && (!follower.merges() || feedWorked || follower.isFeedKept());
   }
 
-  private void abandon(String why, boolean spareTheStorage) {
+  private void abandon(Stage next, String why, boolean spareTheStorage) {
     brokenAt = published().map(Registry::version).orElse(-1L);
     sparing = spareTheStorage;
-    copy.drop(why);
+    enter(next, why);
+  }
+
+  private void enter(Stage next, String whyNone) {
+    synchronized (this) {
+      work = thread.isStopped() ? CLOSED : new Work(next, whyNone);
+    }
+    latest.wakeAll();
   }
 
   private Optional<Registry> published() {
-    return setup.latest().state().map(LatestRegistry.State::registry);
+    return latest.state().map(LatestRegistry.State::registry);
   }
 
-  private static Optional<UnfitRegistryException> move(Exception failure) {
-    return failure instanceof UnfitRegistryException refusal && refusal.hasMoved()
-        ? Optional.of(refusal)
-        : Optional.empty();
+  boolean isWorking() {
+    return thread.isWorking();
   }
 
   @Override
   public void close() {
-    copy.close();
+    thread.stop();
+    enter(CLOSED.stage, CLOSED.whyNone);
     follower.close();
   }
 }

@@ -1,16 +1,16 @@
 package io.registrar.internal.follow;
 
-import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.spi.StorageException;
-import io.registrar.spi.support.Deadline;
-import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,60 +23,53 @@ final class HeadWatch {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final VerifyingReader reader;
-  private final Runnable eachPeriod;
-  private final Thread thread = Daemons.unstarted("registrar-head-watch", this::run);
+  private final Supplier<Optional<Boolean>> votes;
+  private final StandbyThread thread;
   private final CountDownLatch checked = new CountDownLatch(1);
-  private final CountDownLatch stopped = new CountDownLatch(1);
-  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
-  private volatile Optional<UnfitRegistryException> moved = Optional.empty();
-  private volatile String outage = "it has not reached its storage yet";
-  private boolean failedLast = true; // confined to the thread
 
-  private HeadWatch(VerifyingReader reader, Runnable eachPeriod) {
+  // Confined to the thread.
+  private final DeduplicatedWarning refusal = new DeduplicatedWarning(LOG);
+  private final DeduplicatedWarning witness = new DeduplicatedWarning(LOG);
+  private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
+
+  /**
+   * @param votes whether this master's member does; empty if the storage has no members
+   */
+  HeadWatch(VerifyingReader reader, Supplier<Optional<Boolean>> votes, StandingCell standing) {
     this.reader = reader;
-    this.eachPeriod = eachPeriod;
-  }
-
-  static HeadWatch start(VerifyingReader reader, Runnable eachPeriod) {
-    HeadWatch watch = new HeadWatch(reader, eachPeriod);
-    watch.thread.start();
-    return watch;
+    this.votes = votes;
+    this.thread = new StandbyThread("registrar-head-watch", standing, this::run);
+    thread.report(StandingEvent.Step.CHECKS_BEGUN);
+    thread.start();
   }
 
   private void run() {
     do {
-      eachPeriod.run();
       check();
       checked.countDown();
-    } while (!Uninterruptibly.await(Deadline.after(PERIOD), stopped::await));
+    } while (thread.pause(PERIOD));
   }
 
   private void check() {
+    long begun = System.nanoTime();
     try {
-      reader.check();
-      moved = Optional.empty();
-      warning.reset();
-      outage = "";
-      failedLast = false;
+      votes.get().map(StandingEvent.VoteChecked::new).ifPresent(thread::report);
+      Optional<String> unwritable = reader.check();
+      unwritable.ifPresentOrElse(
+          why -> witness.warn("this master could not take over", why), witness::reset);
+      thread.report(new StandingEvent.WitnessTried(unwritable));
+      thread.report(new StandingEvent.HeadAccepted(begun));
+      refusal.reset();
+      fault.reset();
     } catch (UnfitRegistryException e) {
-      moved = Optional.of(e).filter(UnfitRegistryException::hasMoved);
-      warning.warn("this master will refuse to lead", String.valueOf(e.getMessage()));
+      refusal.warn("this master will refuse to lead", String.valueOf(e.getMessage()));
+      thread.report(new StandingEvent.RegistryRefused(e, System.nanoTime()));
     } catch (StorageException e) {
       LOG.debug("cannot read the registry's header; the election reports an outage", e);
-      if (failedLast) { // one failure may be no more than a failover
-        outage = "it cannot reach its storage: " + e.getMessage();
-      }
-      failedLast = true;
-    }
-  }
-
-  /**
-   * @throws UnfitRegistryException if the registry had moved at the last reading
-   */
-  void requireStillHere() throws UnfitRegistryException {
-    Optional<UnfitRegistryException> last = moved;
-    if (last.isPresent()) {
-      throw last.get();
+      thread.report(new StandingEvent.HeadNotRead(String.valueOf(e.getMessage())));
+    } catch (RuntimeException e) {
+      fault.warn("the check of the registry's header has failed, and is repeated", e);
+      thread.report(new StandingEvent.HeadNotRead(e.toString()));
     }
   }
 
@@ -87,28 +80,18 @@ final class HeadWatch {
     }
   }
 
-  /** Why this master would refuse to lead; empty if it would not. */
-  String refusal() {
-    return isRunning() ? warning.latest() : "";
-  }
-
-  /** Why the header is not being read; empty if it is. */
-  String outage() {
-    return isRunning() ? outage : "";
-  }
-
-  boolean isRunning() {
-    return stopped.getCount() > 0;
+  boolean isWorking() {
+    return thread.isWorking();
   }
 
   /** Does not block. */
   void stop() {
-    stopped.countDown();
+    thread.stop();
   }
 
   /** Waits briefly for the last reading, so that the work directory can be released. */
   void awaitEnd() {
-    if (!Uninterruptibly.join(Deadline.after(PERIOD), thread)) {
+    if (!thread.awaitEnd(PERIOD)) {
       LOG.debug("the last reading of the header has not ended");
     }
   }

@@ -5,8 +5,13 @@ import io.registrar.RegistrarOptions;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
+import io.registrar.internal.standing.Standing;
+import io.registrar.internal.standing.Standing.Phase;
+import io.registrar.internal.standing.StandingCell;
+import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
-import io.registrar.internal.witness.Unreadable;
+import io.registrar.record.MasterInfo;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.MembershipAdmin;
@@ -21,13 +26,11 @@ import io.registrar.watch.internal.LatestRegistry.State;
 import io.registrar.watch.internal.WatchLoop;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,21 +45,22 @@ import org.slf4j.LoggerFactory;
 public final class LocalCopy {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCopy.class);
 
-  /** How far beyond its maximum age a copy may be while a confirmation is under way. */
-  private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(3);
-
   /** A registry may have been read whole before it was refused, so that is not repeated at once. */
   private static final Duration UNFIT_FOR = Duration.ofSeconds(5);
 
   private final LatestRegistry latest = new LatestRegistry();
+  private final StandingCell standing;
   private final Duration maxAge;
   private final CachedValue<Long> versionRead;
   private volatile Optional<Source> source = Optional.empty();
-  private volatile Optional<Follower> follower = Optional.empty();
-  private volatile Optional<HeadWatch> watch = Optional.empty();
-  private volatile boolean standsBy;
-  private volatile @Nullable UnfitRegistryException unfit;
-  private volatile Deadline readAgain = Deadline.after(Duration.ZERO);
+  private volatile Optional<Standby> standby = Optional.empty();
+  private volatile Optional<RefusedRead> lastRefusal = Optional.empty();
+  private Optional<HeadWatch> lastWatch = Optional.empty(); // guarded by this
+
+  /** The threads of a standby, as far as its storage gives them work. */
+  private record Standby(Optional<Follower> follower, Optional<HeadWatch> watch) {}
+
+  private record RefusedRead(UnfitRegistryException why, Deadline readAgain) {}
 
   private record Source(Storage storage, Setup setup, CurrentReads current) {
     VerifyingReader reader() {
@@ -64,8 +68,9 @@ public final class LocalCopy {
     }
   }
 
-  public LocalCopy(Duration maxAge) {
-    this.maxAge = maxAge;
+  public LocalCopy(StandingCell standing) {
+    this.standing = standing;
+    this.maxAge = standing.get().rules().copyAge();
     this.versionRead = new CachedValue<>(() -> read().version(), maxAge);
   }
 
@@ -76,42 +81,48 @@ public final class LocalCopy {
 
   /** Makes this storage the source of the copy. */
   public void attach(Storage storage, Setup setup) {
-    unfit = null;
+    lastRefusal = Optional.empty();
+    // Between a term and the standby that follows it, the copy is about to catch up too.
+    BooleanSupplier catchesUp =
+        () -> follower().isPresent() || (feeds(storage) && standing.get().phase() != Phase.ENDED);
     source =
         Optional.of(
-            new Source(
-                storage, setup, new CurrentReads(storage, latest, feeds(storage), this::read)));
+            new Source(storage, setup, new CurrentReads(storage, latest, catchesUp, this::read)));
   }
 
   /**
-   * Keeps the copy and the witness current until the next takeover. Idempotent.
+   * Keeps the copy and the witness current until the next takeover. Called again, it replaces the
+   * threads that have ended.
    *
-   * @param eachSecond more for the thread that watches the header
+   * @param votes whether this master's member does; empty if the storage has no members
    */
-  public synchronized void standBy(Runnable eachSecond) {
+  public synchronized void standBy(Supplier<Optional<Boolean>> votes) {
     Source from = source.orElse(null);
     if (from == null) {
       return;
     }
+    standing.report(StandingEvent.Step.THREADS_RESTARTED);
     Storage storage = from.storage();
     boolean feeds = feeds(storage);
     boolean watched =
         feeds || storage instanceof MembershipAdmin || from.setup().options().witness().isPresent();
-    if (watched && watch.filter(HeadWatch::isRunning).isEmpty()) {
-      watch = Optional.of(HeadWatch.start(from.reader(), eachSecond));
+    if (watched && lastWatch.filter(HeadWatch::isWorking).isEmpty()) {
+      lastWatch.ifPresent(HeadWatch::stop);
+      lastWatch = Optional.of(new HeadWatch(from.reader(), votes, standing));
     }
-    if (feeds && follower.isEmpty()) {
-      follower = Optional.of(Follower.start(storage, from.setup(), Optional.empty()));
+    Optional<Follower> follower = follower();
+    if (feeds && follower.filter(Follower::isWorking).isEmpty()) {
+      follower.ifPresent(Follower::close);
+      follower = Optional.of(new Follower(storage, from.setup(), standing));
     }
-    standsBy = true;
+    standby = Optional.of(new Standby(follower, lastWatch.filter(running -> watched)));
   }
 
   /** Ends the standby. The caller recovers with the follower, if there is one, and closes it. */
   public synchronized Optional<Follower> takeOver() {
-    standsBy = false;
-    watch.ifPresent(HeadWatch::stop);
-    Optional<Follower> last = follower;
-    follower = Optional.empty();
+    Optional<Follower> last = follower();
+    standby = Optional.empty();
+    lastWatch.ifPresent(HeadWatch::stop);
     return last;
   }
 
@@ -122,10 +133,11 @@ public final class LocalCopy {
     synchronized (this) {
       source = Optional.empty();
       followed = takeOver();
-      last = watch;
-      watch = Optional.empty();
+      last = lastWatch;
+      lastWatch = Optional.empty();
     }
     followed.ifPresent(Follower::close);
+    standing.report(StandingEvent.Step.STORAGE_CLOSED);
     closeStorage.run();
     last.ifPresent(HeadWatch::awaitEnd);
   }
@@ -159,82 +171,54 @@ public final class LocalCopy {
 
   /** The records with every commit that was acknowledged before the call, by one attempt. */
   public Registry current(Deadline deadline) throws StorageException, InterruptedException {
-    String refusal = refusal();
-    if (!refusal.isEmpty()) {
-      throw new UnavailableException(refusal);
+    Optional<Trouble> refusal = standing.get().againstServing();
+    if (refusal.isPresent()) {
+      throw new UnavailableException(refusal.get().words());
     }
     return source().current().read(deadline);
   }
 
   /** Has a standby's copy read again if it is too old, and waits for that at most this long. */
   public void refresh(Duration wait) {
-    if (standsBy && isOlderThan(maxAge)) {
+    if (standby.isPresent() && isOlderThan(maxAge)) {
       versionRead.refreshInBackground(wait);
     }
   }
 
-  /** Why a standby with this copy is not in order; empty if it is. Does not block. */
-  public String trouble() {
-    // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
-    boolean readable = standsBy && follower.isEmpty() && versionRead.isWorking(CONFIRMED_WITHIN);
-    refresh(Duration.ZERO);
-    String outage = watch.map(HeadWatch::outage).orElse("");
-    if (!outage.isEmpty()) {
-      return outage;
-    }
-    if (last().isEmpty()) {
-      return "it has no copy of the records yet";
-    }
-    boolean stale = !readable && isOlderThan(maxAge.plus(CONFIRMED_WITHIN));
-    return stale ? "it has no current copy of the records" : "";
-  }
-
-  /** The records that keep this master from following and leading; empty if it knows of none. */
-  public Optional<Unreadable> unreadable() {
-    long held = last().map(copy -> copy.registry().version()).orElse(-1L);
-    return Stream.of(
-            follower.flatMap(Follower::unreadable),
-            Optional.ofNullable(unfit).flatMap(UnfitRegistryException::unreadable))
-        .flatMap(Optional::stream)
-        .filter(found -> found.version() > held)
-        .max(Comparator.comparingLong(Unreadable::version));
+  /** A look at the copy, for the standing; empty if there is no copy. Does not block. */
+  public Optional<StandingEvent> look(MasterInfo self) {
+    boolean readsWork =
+        standby.filter(it -> it.follower().isEmpty()).isPresent()
+            && versionRead.isWorking(Standing.CONFIRMED_WITHIN);
+    return last()
+        .map(
+            copy ->
+                new StandingEvent.CopySeen(
+                    copy.registry().version(),
+                    copy.age(),
+                    readsWork,
+                    copy.registry().get(MasterInfo.TYPE, MasterInfo.LEADING),
+                    self));
   }
 
   /** Notes why a read or a recovery has failed, so that it is not repeated at once. */
   public void refused(UnfitRegistryException why) {
     if (!(why.getCause() instanceof StorageException
         || why.getCause() instanceof TimeoutException)) {
-      readAgain = Deadline.after(UNFIT_FOR);
-      unfit = why;
+      lastRefusal = Optional.of(new RefusedRead(why, Deadline.after(UNFIT_FOR)));
+    }
+    if (why.unreadable().isPresent()) {
+      standing.report(new StandingEvent.RegistryRefused(why, System.nanoTime()));
     }
   }
 
-  /** Why this master, if elected, would refuse the registry; empty if it would not. */
-  public String refusal() {
-    return watch.map(HeadWatch::refusal).orElse("");
-  }
-
-  /**
-   * @throws UnfitRegistryException if the registry is known to have moved; it names the target
-   */
-  public void requireStillHere() throws UnfitRegistryException {
-    Optional<Follower> followed = follower;
-    if (followed.isPresent()) {
-      followed.get().requireStillHere();
-    }
-    Optional<HeadWatch> watched = watch;
-    if (watched.isPresent()) {
-      watched.get().requireStillHere();
-    }
-  }
-
-  /** Waits for a followed copy, and briefly for any {@link #refusal}; false if none has come. */
+  /** Waits for a followed copy, and briefly for the first check; false if no copy has come. */
   public boolean await(Duration timeout) throws InterruptedException {
-    Optional<HeadWatch> watched = watch;
+    Optional<HeadWatch> watched = standby.flatMap(Standby::watch);
     if (watched.isPresent()) {
       watched.get().awaitReading();
     }
-    Optional<Follower> followed = follower;
+    Optional<Follower> followed = follower();
     return followed.isEmpty() || followed.get().awaitCopy(timeout);
   }
 
@@ -256,18 +240,23 @@ public final class LocalCopy {
     return storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
   }
 
+  private Optional<Follower> follower() {
+    return standby.flatMap(Standby::follower);
+  }
+
   private Source source() throws UnavailableException {
     return source.orElseThrow(() -> new UnavailableException("the storage is not open"));
   }
 
   /** What it reads also arrives in {@link #latest}. */
   private Registry read() throws StorageException, UnfitRegistryException {
-    UnfitRegistryException last = unfit;
-    if (last != null && !readAgain.hasPassed()) {
-      throw last;
+    Optional<RefusedRead> last = lastRefusal;
+    if (last.isPresent() && !last.get().readAgain().hasPassed()) {
+      throw last.get().why();
     }
+    long begun = System.nanoTime();
     Source from = source();
-    Optional<Follower> followed = follower;
+    Optional<Follower> followed = follower();
     Optional<Registry> known = last().map(State::registry);
     Duration timeout = from.setup().options().fetchTimeout();
     try {
@@ -275,7 +264,7 @@ public final class LocalCopy {
           followed.isPresent()
               ? followed.get().read()
               : from.reader().read(timeout, at -> known.filter(it -> it.version() == at));
-      unfit = null;
+      standing.report(new StandingEvent.RecordsRead(begun));
       return found;
     } catch (UnfitRegistryException e) {
       refused(e);

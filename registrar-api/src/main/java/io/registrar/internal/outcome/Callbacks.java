@@ -1,6 +1,7 @@
 package io.registrar.internal.outcome;
 
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.standing.Trouble;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,17 +18,12 @@ public final class Callbacks {
   /** Counted in calls of {@link #check}, so that a pause of the whole process does not count. */
   static final int BLOCKED_SECONDS = 5;
 
+  public static final String LIMIT = BLOCKED_SECONDS + " seconds";
+
   private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
   private static final String THREAD = "registrar-outcomes";
   private static final int REMINDER_SECONDS = 60;
   private static final long IDLE = 0;
-  private static final String BLOCKED =
-      "a callback on an outcome's future has blocked the thread "
-          + THREAD
-          + " for more than "
-          + BLOCKED_SECONDS
-          + " seconds, and later callers get no answer until it returns; register callbacks that"
-          + " may block with an ...Async method";
 
   private final ExecutorService executor = Executors.newSingleThreadExecutor(this::newMainThread);
   private final AwaitedOutcomes awaited =
@@ -36,7 +32,6 @@ public final class Callbacks {
 
   // Each future's completion is a turn, with a number.
   private final AtomicLong running = new AtomicLong(IDLE);
-  private volatile long blocked = -1;
   private long turns; // confined to the main thread
 
   // Confined to the caller of check.
@@ -115,8 +110,7 @@ public final class Callbacks {
     seconds = now == seen && now != IDLE ? seconds + 1 : 0;
     seen = now;
     if (seconds % REMINDER_SECONDS == BLOCKED_SECONDS) {
-      blocked = now;
-      LOG.warn(BLOCKED, whereBlocked());
+      LOG.warn(Trouble.Kind.CALLBACK_BLOCKED.of(LIMIT).words(), whereBlocked());
     }
     return seconds >= BLOCKED_SECONDS;
   }
@@ -128,11 +122,6 @@ public final class Callbacks {
       where.setStackTrace(thread.getStackTrace());
     }
     return where;
-  }
-
-  /** Describes a callback that has been blocking for long; empty if there is none. */
-  public String trouble() {
-    return blocked == running.get() ? BLOCKED : "";
   }
 
   /** Refuses a call, such as {@code a move}, that cannot end before the running callback has. */

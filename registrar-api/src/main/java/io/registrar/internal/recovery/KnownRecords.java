@@ -1,6 +1,5 @@
 package io.registrar.internal.recovery;
 
-import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.Records;
 import java.util.Optional;
 
@@ -12,10 +11,6 @@ public interface KnownRecords {
   /** The records at exactly this version, if they are in memory. Recovery verifies them. */
   Optional<Records> at(long version);
 
-  /**
-   * Called before the storage is touched. May block.
-   *
-   * @throws UnfitRegistryException if the master knows already that it must not lead
-   */
-  default void prepare() throws UnfitRegistryException {}
+  /** Called before the storage is touched. May block. */
+  default void prepare() {}
 }

@@ -5,6 +5,7 @@ import io.registrar.RegistryState;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.internal.witness.UnwritableWitnessException;
 import io.registrar.internal.witness.WitnessCheck;
 import io.registrar.internal.witness.WitnessFile;
 import io.registrar.record.Records;
@@ -15,6 +16,8 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks that this program may lead a registry: it must be the one that this machine has seen
@@ -22,6 +25,8 @@ import java.util.Optional;
  * contract).
  */
 public final class RegistryValidation {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistryValidation.class);
+
   private final Optional<WitnessCheck> witness;
   private final int newestLevel;
 
@@ -75,8 +80,33 @@ public final class RegistryValidation {
     return Optional.of(header);
   }
 
-  /** Records in the witness that a standby has seen this head, if it may lead that registry. */
+  /**
+   * Records in the witness that a standby has seen this head, if it may lead that registry. The
+   * witness may lag, so a failure stops no reader; the check of each second reports it.
+   */
   public void saw(HeadLookup.Head head) throws UnfitRegistryException {
+    try {
+      record(head);
+    } catch (UnwritableWitnessException e) {
+      LOG.debug("the witness lags", e);
+    }
+  }
+
+  /** As {@link #saw}, and returns why a takeover could not write the witness; empty if it could. */
+  Optional<String> sawAndRehearsed(HeadLookup.Head head) throws UnfitRegistryException {
+    try {
+      record(head);
+      if (witness.isPresent()) {
+        witness.get().requireWritable();
+      }
+      return Optional.empty();
+    } catch (UnwritableWitnessException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void record(HeadLookup.Head head)
+      throws UnfitRegistryException, UnwritableWitnessException {
     if (witness.isPresent() && !head.header().isEmpty()) {
       witness.get().saw(readHeader(head.header()), head.epoch(), head.version());
     }

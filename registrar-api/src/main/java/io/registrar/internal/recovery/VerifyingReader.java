@@ -33,14 +33,18 @@ public final class VerifyingReader {
     this.options = setup.options();
   }
 
-  /** Validates the header alone. */
-  public void check() throws StorageException, UnfitRegistryException {
+  /**
+   * Validates the header alone.
+   *
+   * @return why the witness cannot be written; empty if it can
+   */
+  public Optional<String> check() throws StorageException, UnfitRegistryException {
     LatestRegistry.Mark mark = setup.latest().mark();
     RegistryValidation validation = RegistryValidation.of(storage, setup);
     HeadLookup.Head head = StoredRegistry.head(storage, backgroundTimeout());
     Optional<RegistryHeader> header = validation.check(head);
-    validation.saw(head);
     setup.latest().readHead(mark, head.version(), records -> describes(header, records));
+    return validation.sawAndRehearsed(head);
   }
 
   /** Short for a replica, whose reads wait for a quorum and delay the closing of its storage. */

@@ -141,10 +141,20 @@ public final class WitnessCheck {
   }
 
   /** Records an active registry that has all that this machine has seen; ignores any other. */
-  public void saw(RegistryHeader header, long epoch, long version) {
+  public void saw(RegistryHeader header, long epoch, long version)
+      throws UnwritableWitnessException {
     if (header.state() == RegistryState.ACTIVE && isCovered(header, epoch, version)) {
       record(witness.lastSeen(header, epoch, version, storage));
     }
+  }
+
+  /** A takeover must write the witness, also of a registry that has not changed for long. */
+  public void requireWritable() throws UnwritableWitnessException {
+    onDisk(
+        () -> {
+          witness.rehearse();
+          return true;
+        });
   }
 
   /**
@@ -154,7 +164,7 @@ public final class WitnessCheck {
    */
   public String sawMove(RegistryHeader header, RegistrySuccessor there, long epoch, long version) {
     if (isCovered(header, epoch, version)) {
-      return record(LastSeen.of(there))
+      return recordMove(there)
           ? witness.file() + " now points to the new location"
           : "first let this master run again with these settings, since "
               + witness.file()
@@ -166,20 +176,26 @@ public final class WitnessCheck {
         : "but " + witness.file() + " records another or a later registry: " + seen.loss();
   }
 
-  /** The witness may lag, so a failure stops no reader. */
-  private boolean record(LastSeen now) {
-    if (last.equals(Optional.of(now))) {
-      return true;
-    }
+  private boolean recordMove(RegistrySuccessor there) {
     try {
-      return HangGuard.<Boolean, IOException>limit(
-          "registrar-witness",
-          Duration.ZERO,
-          waited -> new IOException("its disk hangs"),
-          () -> witness.advance(last, now));
-    } catch (IOException e) {
-      LOG.warn("the witness {} cannot be written: {}", witness.file(), e.toString());
+      return record(LastSeen.of(there));
+    } catch (UnwritableWitnessException e) {
+      LOG.warn(e.getMessage());
       return false;
+    }
+  }
+
+  private boolean record(LastSeen now) throws UnwritableWitnessException {
+    return last.equals(Optional.of(now)) || onDisk(() -> witness.advance(last, now));
+  }
+
+  private boolean onDisk(HangGuard.Call<Boolean, IOException> write)
+      throws UnwritableWitnessException {
+    try {
+      return HangGuard.limit(
+          "registrar-witness", Duration.ZERO, waited -> new IOException("its disk hangs"), write);
+    } catch (IOException e) {
+      throw new UnwritableWitnessException(witness.file(), e);
     }
   }
 }

@@ -157,10 +157,7 @@ public final class WitnessFile {
    * @return whether the file now names that registry
    */
   boolean advance(Optional<LastSeen> from, LastSeen to) throws IOException {
-    // Writers must not pile up behind a hung disk.
-    if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
-      throw new IOException("an earlier write has not ended");
-    }
+    lockSoon();
     try {
       Optional<LastSeen> now = last();
       if (now.equals(from)) {
@@ -173,8 +170,29 @@ public final class WitnessFile {
     }
   }
 
+  /** Tries whether the file could be replaced, without changing it and without a sync. */
+  void rehearse() throws IOException {
+    lockSoon();
+    try {
+      Files.write(fresh(), new byte[1]);
+      Files.delete(fresh());
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  /** Writers must not pile up behind a hung disk. */
+  private void lockSoon() throws IOException {
+    if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
+      throw new IOException("an earlier write has not ended");
+    }
+  }
+
   private void replace(LastSeen seen) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    SyncedFiles.replace(file, fresh, ByteBuffer.wrap(CODEC.encode(seen, null)));
+    SyncedFiles.replace(file, fresh(), ByteBuffer.wrap(CODEC.encode(seen, null)));
+  }
+
+  private Path fresh() {
+    return file.resolveSibling(file.getFileName() + ".new");
   }
 }

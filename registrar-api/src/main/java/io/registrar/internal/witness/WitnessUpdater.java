@@ -57,7 +57,8 @@ public final class WitnessUpdater {
         updater.write(witness);
       } catch (IOException e) {
         throw new UnfitRegistryException(
-            "the witness " + witness.file() + " cannot be written: " + e.getMessage(), e);
+            "the witness " + witness.file() + " cannot be written: " + e.getMessage(),
+            new UnwritableWitnessException(witness.file(), e));
       }
       updater.writer.scheduleWithFixedDelay(
           updater::catchUp, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package io.registrar.leader.internal;
 
 import io.registrar.internal.follow.LocalCopy;
+import io.registrar.internal.standing.Standing;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.Storage;
 import java.util.Optional;
@@ -11,9 +12,6 @@ import java.util.function.Supplier;
  * What our own admin port and meters see of an elector, beyond its promised methods. Thread-safe.
  */
 public interface ElectorView {
-  /** The explanation of a standby that lacks nothing but its vote. */
-  String NO_VOTE = "it does not vote, or is behind";
-
   static ElectorView of(LeaderElector elector) {
     return ((Source) elector).view();
   }
@@ -28,6 +26,9 @@ public interface ElectorView {
 
   /** The storage that was opened last, which may be closed by now. */
   Optional<Storage> lastStorage();
+
+  /** What the master thinks of itself now. Does not block. */
+  Standing standing();
 
   LocalCopy copy();
 

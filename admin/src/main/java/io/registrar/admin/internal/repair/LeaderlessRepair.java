@@ -36,7 +36,8 @@ record LeaderlessRepair(LeaderElector elector) {
         leader
             .elector()
             .filter(
-                it -> !it.ended().isDone() && ElectorView.of(it).copy().unreadable().isPresent())
+                it ->
+                    !it.ended().isDone() && ElectorView.of(it).standing().unreadable().isPresent())
             .orElseThrow(NotLeadingException::new);
     try {
       if (leader.another().isPresent()) {

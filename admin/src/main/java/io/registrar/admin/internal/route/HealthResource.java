@@ -10,8 +10,7 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
-import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderHealth;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Registry;
 import java.util.Optional;
@@ -53,10 +52,10 @@ record HealthResource(Leader leader) implements Resource {
   /** The probe needs no login, so it gives no detail of the storage. */
   private void inOrder(Context ctx) {
     leader.standby().ifPresent(leader::currentCopy);
-    Optional<LeaderHealth> trouble =
-        leader.elector().map(LeaderElector::health).filter(now -> !now.isInOrder());
+    Optional<Trouble> trouble =
+        leader.elector().flatMap(it -> ElectorView.of(it).standing().trouble());
     if (trouble.isPresent()) {
-      boolean voteOnly = trouble.get().explanation().equals(ElectorView.NO_VOTE);
+      boolean voteOnly = trouble.get().kind() == Trouble.Kind.NO_VOTE;
       throw RequestException.plain(
           503,
           voteOnly

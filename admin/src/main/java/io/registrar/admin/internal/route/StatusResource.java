@@ -108,7 +108,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
   /** The explanation of an unreadable record quotes no value, so every reader may have it. */
   private static void trouble(JsonGenerator json, Context ctx, ElectorView view, String trouble)
       throws IOException {
-    if (view.copy().unreadable().filter(it -> it.explanation().equals(trouble)).isPresent()) {
+    if (view.standing().unreadable().filter(it -> it.explanation().equals(trouble)).isPresent()) {
       json.writeStringField("trouble", trouble);
     } else if (!trouble.isEmpty()) {
       json.writeStringField("trouble", PrivateKinds.of(ctx).explanation(ctx, trouble));

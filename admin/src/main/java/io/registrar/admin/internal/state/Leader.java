@@ -127,7 +127,9 @@ public final class Leader implements AutoCloseable {
     ElectorView view = ElectorView.of(standby);
     return currentCopy(standby)
         .flatMap(copy -> AdminAddress.of(found, copy.registry().records()))
-        .or(() -> view.copy().unreadable().flatMap(stuck -> StoredAddress.of(view).find(found)));
+        .or(
+            () ->
+                view.standing().unreadable().flatMap(stuck -> StoredAddress.of(view).find(found)));
   }
 
   /** The copy, refreshed if that takes under a second: status and probes must not hang. */

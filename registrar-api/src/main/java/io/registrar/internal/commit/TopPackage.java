@@ -1,0 +1,53 @@
+package io.registrar.internal.commit;
+
+import io.registrar.RecoveryException;
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.Termination;
+import io.registrar.internal.recovery.KnownRecords;
+import io.registrar.internal.recovery.Setup;
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.spi.Storage;
+import java.lang.invoke.MethodHandles;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the package {@code io.registrar} lets the library's other packages do, and nobody else. */
+public abstract class TopPackage {
+  private static volatile @Nullable TopPackage installed;
+
+  /** The initializer of {@link Registrar} makes the only instance. */
+  protected TopPackage() {}
+
+  public static void install(TopPackage access) {
+    installed = access;
+  }
+
+  public static TopPackage access() {
+    if (installed == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(Registrar.class);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException("Registrar is not public", e);
+      }
+    }
+    return Objects.requireNonNull(installed);
+  }
+
+  public abstract Registrar recover(Storage storage, Setup setup, KnownRecords known)
+      throws UnfitRegistryException;
+
+  public abstract LeadingRegistrar behind(Registrar registrar);
+
+  public abstract RecoveryException notRecovered(UnfitRegistryException why);
+
+  public abstract RegistrarException busy(String message);
+
+  public abstract RegistrarException unreachable(String message, Throwable cause);
+
+  public abstract RegistrarException unknown(String message, @Nullable Throwable cause);
+
+  public abstract RegistrarException ended(Termination termination);
+
+  public abstract Exception moved(String message);
+}

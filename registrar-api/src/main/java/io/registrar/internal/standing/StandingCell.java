@@ -1,0 +1,58 @@
+package io.registrar.internal.standing;
+
+import io.registrar.spi.support.Deadline;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Holds a master's {@link Standing}, into which all its threads report. Thread-safe. */
+public final class StandingCell {
+  private volatile Standing now;
+
+  public StandingCell(Standing.Rules rules) {
+    now = Standing.atStart(rules);
+  }
+
+  /** Does not block. */
+  public Standing get() {
+    return now;
+  }
+
+  public synchronized void report(StandingEvent event) {
+    now = now.after(event);
+    notifyAll();
+  }
+
+  /** The first standing that meets the condition, or the last one when time is up. */
+  public synchronized Standing await(Predicate<Standing> condition, Deadline deadline)
+      throws InterruptedException {
+    while (!condition.test(now) && !deadline.hasPassed()) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
+    }
+    return now;
+  }
+
+  /** For a thread that may outlive the term or the storage that it reports on. */
+  public Reporter reporter() {
+    return new Reporter();
+  }
+
+  /** Passes events on until it is closed, and none after that. */
+  public final class Reporter implements Consumer<StandingEvent>, AutoCloseable {
+    private boolean closed;
+
+    private Reporter() {}
+
+    @Override
+    public synchronized void accept(StandingEvent event) {
+      if (!closed) {
+        report(event);
+      }
+    }
+
+    @Override
+    public synchronized void close() {
+      closed = true;
+    }
+  }
+}

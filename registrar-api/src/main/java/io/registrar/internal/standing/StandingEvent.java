@@ -1,0 +1,77 @@
+package io.registrar.internal.standing;
+
+import io.registrar.internal.witness.UnfitRegistryException;
+import io.registrar.record.MasterInfo;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What one of a master's threads has seen or done. Times are by {@link System#nanoTime}. */
+public sealed interface StandingEvent {
+  /** The events that carry nothing. */
+  enum Step implements StandingEvent {
+    ADDRESS_KNOWN,
+    STORAGE_CLOSED,
+    /** The standby begins to check its storage each second. */
+    CHECKS_BEGUN,
+    /** It starts anew those of its threads that have ended. */
+    THREADS_RESTARTED,
+    /** It stands for election again. */
+    CANDIDACY_BEGUN,
+    ELECTION_ANSWERED,
+    /** It is elected, or needs no election, and recovers the registry. */
+    TAKEOVER_BEGUN,
+    TERM_BEGUN,
+    TERM_ENDING
+  }
+
+  record StorageOpened(boolean hasMembers) implements StandingEvent {}
+
+  /** The header is that of a registry that this master may lead. */
+  record HeadAccepted(long begunAt) implements StandingEvent {}
+
+  record HeadNotRead(String why) implements StandingEvent {}
+
+  /** All records are there, and can be read. */
+  record RecordsRead(long begunAt) implements StandingEvent {}
+
+  /** The header is not acceptable, the registry has moved, or a record cannot be read. */
+  record RegistryRefused(UnfitRegistryException why, long at) implements StandingEvent {}
+
+  record WitnessTried(Optional<String> failure) implements StandingEvent {}
+
+  record VoteChecked(boolean votes) implements StandingEvent {}
+
+  /**
+   * A look at the copy of the records.
+   *
+   * @param readsWork whether the storage has no feed, and was read without trouble when last asked
+   * @param lastLeader as the copy has it
+   */
+  record CopySeen(
+      long version,
+      Duration age,
+      boolean readsWork,
+      Optional<MasterInfo> lastLeader,
+      MasterInfo self)
+      implements StandingEvent {}
+
+  record ElectionNotReached(String why) implements StandingEvent {}
+
+  /** An opening, a takeover or a term has ended, and the master stands by. */
+  record AttemptEnded(String why) implements StandingEvent {}
+
+  /**
+   * @param blockedBeyond the limit that the running callback has passed; empty if none has
+   */
+  record CallbackChecked(Optional<String> blockedBeyond) implements StandingEvent {}
+
+  /**
+   * @param blockedBeyond the limit that the running operation has passed; empty if none has
+   */
+  record OperationChecked(Optional<String> blockedBeyond) implements StandingEvent {}
+
+  /** A thread has ended that nobody had told to. */
+  record ThreadEnded(String name) implements StandingEvent {}
+
+  record ElectorEnded(String why, Optional<Throwable> cause) implements StandingEvent {}
+}

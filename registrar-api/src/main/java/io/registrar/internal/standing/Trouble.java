@@ -1,0 +1,88 @@
+package io.registrar.internal.standing;
+
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What takes a master out of order. <b>A master is in order exactly when it has none of these.</b>
+ * A leader then answers its callers, and a standby could take over now.
+ *
+ * @param detail completes the words of its kind
+ * @param cause what was thrown, if anything
+ * @param foundAt by {@link System#nanoTime}, for those that only a later look may end
+ */
+public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long foundAt) {
+  /** What a trouble does, beyond taking its master out of order. */
+  enum Effect {
+    /** Current reads fail. */
+    STOPS_READS,
+    /** The takeover would fail, so other masters get the first chance. */
+    SPOILS_TAKEOVER,
+    /** Watches get no changes. */
+    STALLS_COPY
+  }
+
+  /** Of several troubles, a master tells the one that comes first here. */
+  public enum Kind {
+    ENDED("%s", Effect.STALLS_COPY),
+
+    // A leader's.
+    TERM_ENDING("its term is ending"),
+    OPERATION_BLOCKED(
+        "an operation has not returned for more than %s, and no write or current read is answered"
+            + " until it does; the log shows where it is stuck"),
+    CALLBACK_BLOCKED(
+        "a callback on an outcome's future has blocked the thread registrar-outcomes for more than"
+            + " %s, and later callers get no answer until it returns; register callbacks that may"
+            + " block with an ...Async method"),
+
+    // A standby's, with the registry.
+    MOVED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
+    REGISTRY_REFUSED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
+    UNREADABLE("%s", Effect.STALLS_COPY),
+
+    // A standby's, on its way to the lead.
+    NO_ADDRESS("it waits for its address before it opens the storage"),
+    WITNESS_UNWRITABLE("%s", Effect.SPOILS_TAKEOVER),
+    LAST_ATTEMPT_FAILED("%s"),
+    ELECTION_UNREACHABLE("%s"),
+
+    // Anybody's.
+    THREAD_ENDED("its thread %s has ended; the log says why", Effect.STALLS_COPY),
+
+    // A standby's, with its storage and its copy.
+    NOT_REACHED("it has not reached its storage yet", Effect.STALLS_COPY),
+    OUTAGE("it cannot reach its storage: %s", Effect.STALLS_COPY),
+    NO_COPY("it has no copy of the records yet", Effect.STALLS_COPY),
+    STALE_COPY("it has no current copy of the records", Effect.STALLS_COPY),
+    STORAGE_CLOSED("its storage is not open", Effect.STALLS_COPY),
+    NO_VOTE("it does not vote, or is behind"),
+    /** It takes the leader for an earlier process of its own, and sends nobody there. */
+    SAME_ADDRESS(
+        "the last leader has this master's address, %s; unless it was an earlier process here,"
+            + " give each master an address of its own");
+
+    private final String words;
+    private final Set<Effect> effects;
+
+    Kind(String words, Effect... effects) {
+      this.words = words;
+      this.effects = Set.of(effects);
+    }
+
+    boolean has(Effect effect) {
+      return effects.contains(effect);
+    }
+
+    public Trouble of(String detail) {
+      return new Trouble(this, detail, null, 0);
+    }
+  }
+
+  /** Never empty, because an empty explanation means "in order". */
+  public String words() {
+    String words = String.format(Locale.ROOT, kind.words, detail);
+    return words.isEmpty() ? kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') : words;
+  }
+}
