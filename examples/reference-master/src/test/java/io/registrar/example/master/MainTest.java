@@ -149,6 +149,9 @@ class MainTest {
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            // As its script does; otherwise a newer JDK itself writes a warning, past the log.
+            "-Dguice_bytecode_gen_option=DISABLED",
+            "-Dsun.misc.unsafe.memory.access=allow",
             "-cp",
             System.getProperty("java.class.path"),
             Main.class.getName());
