@@ -18,6 +18,7 @@ import io.registrar.record.JsonCodec;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.Capability;
+import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,8 +146,38 @@ class UnreadableRecordTest {
       assertThat(repair.run(remove("j1"), Principal.MASTER, LONG).result()).isTrue();
       await().until(() -> master.health().explanation().contains("the record job/j2"));
       repair.run(remove("j2"), Principal.MASTER, LONG);
-      await().atMost(LONG).until(() -> master.registrar().isPresent());
+      master.awaitLead(LONG);
       assertThat(master.current(LONG).all(NEW)).containsExactly(new New("j3", "ann"));
+    }
+  }
+
+  @Test
+  void awaitLeadDoesNotReportARecordThatAnotherMasterHasJustRepaired() throws Exception {
+    writeTwoBadJobs();
+    Semaphore feedGoesOn = new Semaphore(0);
+    StorageSource lagging =
+        () ->
+            new ForwardingStorage(memory.open()) {
+              @Override
+              public ChangeFeed changes(long afterVersion) throws StorageException {
+                feedGoesOn.acquireUninterruptibly();
+                feedGoesOn.release();
+                return super.changes(afterVersion);
+              }
+            };
+    try (var leader = LeaderElector.on("memory", work, memory::open).types(OLD).start()) {
+      Registrar registrar = leader.awaitLead(LONG);
+      try (var standby = LeaderElector.on("memory", work, lagging).types(NEW).start()) {
+        assertThatThrownBy(() -> standby.awaitLead(LONG))
+            .hasMessageContainingAll("cannot lead", "job/j1");
+        put(registrar, "j1", "ann");
+        put(registrar, "j2", "ann");
+        leader.standDown();
+        assertThatThrownBy(() -> standby.awaitLead(Duration.ofMillis(100)))
+            .hasMessageContaining("does not lead after");
+        feedGoesOn.release();
+        assertThat(standby.awaitLead(LONG).registry().count(NEW)).isEqualTo(3);
+      }
     }
   }
 
