@@ -154,6 +154,8 @@ public final class MySqlServer implements SqlServer {
         List.of(
             "--no-defaults",
             "--datadir=" + home.resolve("data"),
+            // A server that starts deletes the temporary tables that it finds there.
+            "--tmpdir=" + Files.createDirectories(home.resolve("tmp")),
             "--user=" + System.getProperty("user.name")));
     List<String> command = new ArrayList<>(options);
     if (flavour == Flavour.MARIADB) {
