@@ -3,6 +3,9 @@ package io.registrar.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.registrar.Registrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
@@ -19,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** The real threads report what {@code StandingTest} takes for granted. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -205,6 +211,35 @@ class TroublesTest {
         second.awaitLead(LONG);
         awaitFollowing(first, second);
       }
+    }
+  }
+
+  @Test
+  void aSharedStorageWithoutAnElectionIsWarnedOfAtTheStart() throws Exception {
+    Queue<String> said = new ConcurrentLinkedQueue<>();
+    AppenderBase<ILoggingEvent> listener =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            said.add(event.getLevel() + " " + event.getFormattedMessage());
+          }
+        };
+    listener.start();
+    Logger log = (Logger) LoggerFactory.getLogger(ElectorLoop.class);
+    log.addAppender(listener);
+    StorageSource shared =
+        () ->
+            new ForwardingStorage(memory.open()) {
+              @Override
+              public Set<Capability> capabilities() {
+                return Set.of(Capability.SHARED);
+              }
+            };
+    try (var master = LeaderElector.on("memory", work, shared).start()) {
+      master.awaitLead(LONG);
+      assertThat(said).anyMatch(line -> line.matches("WARN .*has no election.*only one master.*"));
+    } finally {
+      log.detachAppender(listener);
     }
   }
 
