@@ -6,6 +6,7 @@ import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -153,6 +154,17 @@ final class EnsembleClient implements AutoCloseable {
       } catch (NoAnswerException e) {
         backOff(deadline, e);
       }
+    }
+  }
+
+  /** The client of the current ZooKeeper session; empty without a connection. */
+  Optional<ZooKeeper> handle() {
+    try {
+      CuratorZookeeperClient client = curator.getZookeeperClient();
+      return client.isConnected() ? Optional.of(client.getZooKeeper()) : Optional.empty();
+    } catch (Exception e) { // Curator declares plain Exception
+      LOG.debug("there is no connection to {}", this, e);
+      return Optional.empty();
     }
   }
 

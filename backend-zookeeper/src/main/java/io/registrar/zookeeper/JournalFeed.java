@@ -126,9 +126,8 @@ final class JournalFeed implements ChangeFeed {
       zxid = now.zxid();
       return new ChangeEvent.Quiet();
     }
-    ReadRound nothing = new ReadRound(new HashMap<>(), now, now);
     Optional<ConsistentRead.Image> changed =
-        new ReadCatchUp(ensemble, layout, nothing).image(version, deadline);
+        new ReadCatchUp(ensemble, layout, new HashMap<>(), now).image(version, deadline);
     FenceAndHead at = changed.map(ConsistentRead.Image::at).orElse(now);
     Optional<Batch> batch = changed.flatMap(keys::batch);
     version = at.version();

@@ -46,19 +46,23 @@ final class ReadCatchUp {
   private Set<NodeName> changing = Set.of();
 
   /**
-   * @param everything the first read of all listed nodes, or of none to get only the changes; this
-   *     object takes ownership of it
+   * @param state what was read of all nodes, or of none to get only the changes; it is updated
+   * @param position no older than any of that
    */
-  ReadCatchUp(EnsembleClient ensemble, Layout layout, ReadRound everything) {
+  ReadCatchUp(
+      EnsembleClient ensemble,
+      Layout layout,
+      Map<NodeName, Optional<StoredRecord>> state,
+      FenceAndHead position) {
     this.ensemble = ensemble;
     this.layout = layout;
     this.journal = new CommitJournal(ensemble, layout);
-    this.state = everything.found();
-    this.position = everything.last();
+    this.state = state;
+    this.position = position;
   }
 
   /**
-   * @param from a version that was read before the listing, or whose state the caller has
+   * @param from a version up to which the state, or the caller, has every change
    * @return empty if the journal does not reach back
    */
   Optional<ConsistentRead.Image> image(long from, Deadline deadline)

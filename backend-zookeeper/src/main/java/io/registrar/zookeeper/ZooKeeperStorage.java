@@ -41,6 +41,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   private final CallGate calls;
   private final LatchElection election;
   private final EnsembleClock clock;
+  private final RecordWatcher changes;
   private final HeadWatcher watch = new HeadWatcher();
   private volatile HashedKeys lastRead = new HashedKeys();
 
@@ -55,6 +56,7 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
     this.calls = new CallGate("the registry " + layout.root() + " in " + ensemble);
     this.election = new LatchElection(calls, ensemble, layout);
     this.clock = new EnsembleClock(ensemble, layout);
+    this.changes = new RecordWatcher(ensemble, layout);
   }
 
   @Override
@@ -96,7 +98,8 @@ final class ZooKeeperStorage implements Storage, HeadLookup, MergedChanges {
   public Snapshot read(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
     try (CallGate.Call call = calls.enter()) {
-      ConsistentRead.Image image = new ConsistentRead(ensemble, layout, nodes).take(deadline);
+      ConsistentRead.Image image =
+          new ConsistentRead(ensemble, layout, nodes, changes).take(deadline);
       FenceAndHead at = image.at();
       lastRead = new HashedKeys(image);
       return new CopiedSnapshot(

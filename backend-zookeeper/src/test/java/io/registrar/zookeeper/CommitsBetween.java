@@ -11,6 +11,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.tck.fault.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import org.apache.zookeeper.ZooDefs.OpCode;
 
 /**
  * A registry where a commit comes before every single request of a reader, so that no two of its
@@ -123,6 +125,57 @@ final class CommitsBetween implements AutoCloseable {
       }
       assertThat(failure.get()).as("a commit beside the feed failed").isNull();
     }
+  }
+
+  /** What happens before a request of the reader. */
+  interface Interlude {
+    /**
+     * @param request 1 for the first that lists records
+     */
+    void before(int request) throws StorageException;
+  }
+
+  /**
+   * A read gives exactly one version, from which a feed reaches the latest.
+   *
+   * @return how often the read began
+   */
+  int readAround(Interlude interlude) throws Exception {
+    AtomicInteger attempts = new AtomicInteger();
+    AtomicInteger requests = new AtomicInteger();
+    AtomicReference<Exception> failure = new AtomicReference<>();
+    server.beforeEachMultiOf(
+        readersSession,
+        type -> {
+          try {
+            if (type == OpCode.multi) { // an attempt begins by confirming the head with a quorum
+              attempts.incrementAndGet();
+            } else if (attempts.get() > 0) {
+              interlude.before(requests.incrementAndGet());
+            }
+          } catch (StorageException | RuntimeException e) {
+            failure.compareAndSet(null, e);
+          }
+        });
+    try (Snapshot snapshot = reading.read(Registries.TIMEOUT.multipliedBy(3))) {
+      server.beforeEachMultiOf(readersSession, () -> {});
+      assertThat(failure.get()).as("a commit beside the read failed").isNull();
+      Map<String, String> copy = Registries.drain(snapshot);
+      assertThat(copy).as("version %d", snapshot.version()).isEqualTo(stateOf(snapshot.version()));
+      Deadline.after(Registries.TIMEOUT)
+          .await("the read has no watch left", () -> server.watches() == 0);
+      try (ChangeFeed feed = ((MergedChanges) reading).mergedChanges(snapshot.version())) {
+        for (long reached = snapshot.version(); reached < version(); ) {
+          reached = Registries.apply(feed.next(Registries.TIMEOUT), copy);
+        }
+      }
+      assertThat(copy).isEqualTo(stateOf(version()));
+    }
+    return attempts.get();
+  }
+
+  void disconnectReader() {
+    server.disconnect(readersSession);
   }
 
   @Override

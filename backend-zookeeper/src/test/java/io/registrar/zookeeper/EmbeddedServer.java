@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.RequestProcessor.RequestProcessorException;
+import org.apache.zookeeper.server.ServerCnxn.DisconnectReason;
 import org.apache.zookeeper.server.UnimplementedRequestProcessor;
 import org.apache.zookeeper.server.ZooKeeperServer;
 
@@ -57,6 +59,11 @@ final class EmbeddedServer implements AutoCloseable {
     server.getSessionTracker().globalSessions().forEach(server::closeSession);
   }
 
+  /** Hangs up on one client, which keeps its session. */
+  void disconnect(long session) {
+    connections.closeSession(session, DisconnectReason.CONNECTION_CLOSE_FORCED);
+  }
+
   /** Drops a node, so that listing its children fails. */
   void forget(String path) throws NoNodeException {
     server.getZKDatabase().getDataTree().deleteNode(path, server.getZxid());
@@ -80,11 +87,16 @@ final class EmbeddedServer implements AutoCloseable {
    * need that session.
    */
   void beforeEachMultiOf(long session, Runnable step) {
+    beforeEachMultiOf(session, type -> step.run());
+  }
+
+  /** The same, for a step that is told the request's {@link OpCode}. */
+  void beforeEachMultiOf(long session, IntConsumer step) {
     server.before =
         request -> {
           boolean multi = request.type == OpCode.multi || request.type == OpCode.multiRead;
           if (multi && request.sessionId == session) {
-            step.run();
+            step.accept(request.type);
           }
         };
   }

@@ -16,7 +16,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
-import io.registrar.spi.support.Deadline;
+import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,6 +81,11 @@ class JournalFeedTest {
   private void assertReaches(ChangeFeed feed, long version) throws StorageException {
     assertThat(Registries.apply(feed.next(TIMEOUT), copy)).isEqualTo(version);
     assertThat(copy).isEqualTo(Registries.read(leader));
+  }
+
+  /** A read does not wait for the removal of its own watch. */
+  private void awaitOneWatch() {
+    Deadline.after(TIMEOUT).await("only the feeds' watch is left", () -> server.watches() == 1);
   }
 
   private static void assertTooOld(ChangeFeed feed) throws StorageException {
@@ -167,7 +172,7 @@ class JournalFeedTest {
         assertReaches(feed, commit(session, "a", "" + i));
       }
     }
-    assertThat(server.watches()).isEqualTo(1);
+    awaitOneWatch();
     ChangeFeed feed = after(5);
     long before = server.requests();
 
@@ -198,7 +203,7 @@ class JournalFeedTest {
 
     assertReaches(feed, version);
     assertReaches(feed, commit(session, "a", "3"));
-    assertThat(server.watches()).isEqualTo(1);
+    awaitOneWatch();
   }
 
   @Test
