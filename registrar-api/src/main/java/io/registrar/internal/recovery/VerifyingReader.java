@@ -59,12 +59,29 @@ public final class VerifyingReader {
     return read(timeout, version -> Optional.empty());
   }
 
+  /** Is told the version of a read of all records, before the first is decoded. */
+  public interface Beginning {
+    void at(long version) throws StorageException;
+  }
+
+  /** Reads all records, and says early which version they will have. */
+  public Registry readAll(Duration timeout, Beginning beginning)
+      throws StorageException, UnfitRegistryException {
+    return read(timeout, version -> Optional.empty(), beginning);
+  }
+
   /**
    * Reads the registry unless a cached copy is current.
    *
    * @param known returns a copy at the given version or later, if there is one
    */
   public Registry read(Duration timeout, LongFunction<Optional<Registry>> known)
+      throws StorageException, UnfitRegistryException {
+    return read(timeout, known, version -> {});
+  }
+
+  private Registry read(
+      Duration timeout, LongFunction<Optional<Registry>> known, Beginning beginning)
       throws StorageException, UnfitRegistryException {
     LatestRegistry.Mark mark = setup.latest().mark();
     RegistryValidation validation = RegistryValidation.of(storage, setup);
@@ -73,7 +90,8 @@ public final class VerifyingReader {
       HeadLookup.Head head = lookup.readHead(timeout);
       copy = validCopy(head, validation, known).map(it -> new Found(it, head.header()));
     }
-    Found found = copy.isPresent() ? copy.get() : readSnapshot(timeout, validation, known);
+    Found found =
+        copy.isPresent() ? copy.get() : readSnapshot(timeout, validation, known, beginning);
     setup.latest().read(mark, found.registry(), HeaderLineage.of(found.header()));
     return found.registry();
   }
@@ -81,7 +99,10 @@ public final class VerifyingReader {
   private record Found(Registry registry, Header header) {}
 
   private Found readSnapshot(
-      Duration timeout, RegistryValidation validation, LongFunction<Optional<Registry>> known)
+      Duration timeout,
+      RegistryValidation validation,
+      LongFunction<Optional<Registry>> known,
+      Beginning beginning)
       throws StorageException, UnfitRegistryException {
     try (Snapshot snapshot = storage.read(timeout)) {
       HeadLookup.Head head = StoredRegistry.head(snapshot);
@@ -90,6 +111,7 @@ public final class VerifyingReader {
       if (copy.isPresent()) {
         return new Found(copy.get(), head.header());
       }
+      beginning.at(head.version());
       Records records = FetchedRegistry.read(snapshot, validation, setup).readable();
       validation.saw(head);
       return new Found(new Registry(head.version(), head.epoch(), records), head.header());
