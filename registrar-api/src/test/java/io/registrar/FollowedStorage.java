@@ -28,6 +28,9 @@ final class FollowedStorage extends ForwardingStorage {
   final AtomicInteger handedOut = new AtomicInteger();
   final AtomicInteger reads = new AtomicInteger();
 
+  /** The version that a feed told last. */
+  volatile long lastTold;
+
   private final TreeMap<Long, ChangeEvent.Committed> kept = new TreeMap<>();
   private long forgotten;
   private boolean silent;
@@ -160,6 +163,7 @@ final class FollowedStorage extends ForwardingStorage {
         }
         Map.Entry<Long, ChangeEvent.Committed> next = kept.higherEntry(told);
         told = next.getKey();
+        lastTold = told;
         return next.getValue();
       }
     }

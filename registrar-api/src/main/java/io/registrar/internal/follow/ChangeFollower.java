@@ -81,10 +81,10 @@ final class ChangeFollower {
   }
 
   /** Follows until the copy cannot be continued, or is closed. */
-  Break follow(Registry from) throws StorageException, UnfitRegistryException {
+  Break follow(Registry from, ReadAhead ahead) throws StorageException, UnfitRegistryException {
     Registry now = from;
     advanced = false;
-    try (ChangeFeed feed = feedAfter(now.version())) {
+    try (ChangeFeed feed = ahead.feedAfter(now.version())) {
       open = feed; // either a concurrent close sees the feed, or this thread sees the close
       while (!thread.isStopped()) {
         ChangeEvent event = next(feed).orElse(null);
@@ -195,7 +195,7 @@ final class ChangeFollower {
     }
   }
 
-  private ChangeFeed feedAfter(long version) throws StorageException {
+  ChangeFeed feedAfter(long version) throws StorageException {
     return merges() ? ((MergedChanges) storage).mergedChanges(version) : storage.changes(version);
   }
 

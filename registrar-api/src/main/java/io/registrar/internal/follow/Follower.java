@@ -154,6 +154,12 @@ public final class Follower implements KnownRecords, AutoCloseable {
       warning.reset();
     } catch (UnavailableException | ClosedException e) {
       LOG.debug("the warm copy of the registry is temporarily unavailable", e);
+      Duration limit = setup.options().fetchTimeout();
+      if (work.stage == Stage.LOADING
+          && Duration.ofNanos(System.nanoTime() - readAt).compareTo(limit.dividedBy(2)) > 0) {
+        warning.warn(
+            NO_COPY, e.getMessage() + "; a large registry may need a longer fetch timeout");
+      }
       enter(Stage.BETWEEN_ATTEMPTS, String.valueOf(e.getMessage()));
     } catch (StorageException | UnfitRegistryException | IllegalArgumentException e) {
       if (e instanceof UnfitRegistryException refusal && refusal.hasMoved()) {
@@ -168,8 +174,8 @@ public final class Follower implements KnownRecords, AutoCloseable {
   }
 
   private void followOrAwaitRepair() throws StorageException, UnfitRegistryException {
-    try {
-      followOnce();
+    try (ReadAhead ahead = new ReadAhead(follower::feedAfter)) {
+      followOnce(ahead);
     } catch (UnfitRegistryException e) {
       Unreadable found = e.unreadable().orElseThrow(() -> e);
       if (standing.get().unreadable().filter(it -> it.keys().equals(found.keys())).isEmpty()) {
@@ -188,7 +194,7 @@ public final class Follower implements KnownRecords, AutoCloseable {
   }
 
   /** Follows from the newest state in this process, or else from a read of all records. */
-  private void followOnce() throws StorageException, UnfitRegistryException {
+  private void followOnce(ReadAhead ahead) throws StorageException, UnfitRegistryException {
     Optional<Registry> from = published().filter(it -> it.version() != brokenAt);
     if (from.isEmpty()) {
       if (sparing && !isRereadWorthwhile()) {
@@ -199,12 +205,12 @@ public final class Follower implements KnownRecords, AutoCloseable {
       enter(Stage.LOADING, work.whyNone);
       readAt = System.nanoTime();
       feedWorked = false;
-      from = Optional.of(reader.read(reader.backgroundTimeout()));
+      from = Optional.of(reader.readAll(reader.backgroundTimeout(), ahead::begin));
       brokenAt = -1;
       thread.report(new StandingEvent.RecordsRead(readAt));
     }
     enter(Stage.FOLLOWING, work.whyNone);
-    ChangeFollower.Break why = follower.follow(from.get());
+    ChangeFollower.Break why = follower.follow(from.get(), ahead);
     feedWorked |= follower.hasAdvanced();
     abandon(
         Stage.BETWEEN_ATTEMPTS,
