@@ -3,6 +3,7 @@ package io.registrar.leader;
 import io.registrar.RecoveryException;
 import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.TurnedAway;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.spi.ClosedException;
@@ -33,7 +34,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     TRY_AGAIN,
     /** Reopen the storage, whose state is unknown, and return to standby. */
     OPEN_AGAIN,
-    /** Restart the process, whose state may be corrupt. */
+    /** Restart the process: its state may be corrupt, or its start has run out of time. */
     NEW_PROCESS,
     /** An operator must intervene. */
     REPAIR
@@ -80,7 +81,8 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
 
   /** The storage could not be opened. */
   static TermEnd notOpened(Exception e) {
-    boolean retryable = e instanceof UnavailableException || e instanceof InUseException;
+    boolean retryable =
+        e instanceof UnavailableException || e instanceof InUseException || TurnedAway.explains(e);
     return new TermEnd(
         Reason.CANNOT_OPEN,
         "the storage cannot be opened: " + e.getMessage(),
@@ -93,7 +95,7 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
     return new TermEnd(
         Reason.CANNOT_LEAD,
         "the election is refused: " + e.getMessage(),
-        e instanceof ClosedException ? Remedy.OPEN_AGAIN : Remedy.REPAIR,
+        e instanceof ClosedException || TurnedAway.explains(e) ? Remedy.OPEN_AGAIN : Remedy.REPAIR,
         Optional.of(e));
   }
 
@@ -105,7 +107,8 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
       remedy = Remedy.TRY_AGAIN;
     } else if (cause instanceof CommitUnknownException
         || cause instanceof ClosedException
-        || cause instanceof TimeoutException) {
+        || cause instanceof TimeoutException
+        || TurnedAway.explains(cause)) {
       remedy = Remedy.OPEN_AGAIN;
     }
     String overtaken = cause instanceof FencedException ? "another master took over first: " : "";
@@ -128,7 +131,25 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   }
 
   private static boolean isDamage(Throwable cause) {
-    return cause instanceof DamagedException || cause instanceof IncompatibleException;
+    return cause instanceof DamagedException
+        || (cause instanceof IncompatibleException && !TurnedAway.explains(cause));
+  }
+
+  /**
+   * This end, for an elector that has not had to reopen its storage yet. If the opening or the
+   * election turns it away, nothing shows that its settings have ever worked, so it must not wait
+   * for ever. A backend has already waited for a read-only server, as long as opening may take.
+   */
+  TermEnd atFirstOpening() {
+    Throwable why = cause.orElse(null);
+    boolean starting =
+        reason == Reason.CANNOT_OPEN
+            || (reason == Reason.CANNOT_LEAD && why instanceof IncompatibleException);
+    if (!starting || !TurnedAway.explains(why)) {
+      return this;
+    }
+    Remedy last = why instanceof UnavailableException ? Remedy.NEW_PROCESS : Remedy.REPAIR;
+    return new TermEnd(reason, explanation, last, cause);
   }
 
   /** Without an election, a fenced master must not retry: it would fence its successor. */

@@ -1,0 +1,29 @@
+package io.registrar.internal;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Among the causes of a storage's failure, says that the engine turned this master away for a
+ * reason that may pass: it is read-only, or refuses the login or a right. At a first start that
+ * suggests a wrong setting. Later it is an outage, as in a failover or after a token has expired. A
+ * backend cannot tell which, so the elector decides.
+ */
+public final class TurnedAway extends Exception {
+  private static final long serialVersionUID = 1L;
+  private static final int DEEPEST = 20;
+
+  public TurnedAway(Throwable why) {
+    super(why);
+  }
+
+  /** Whether one is among this failure's causes. */
+  public static boolean explains(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < DEEPEST; depth++, cause = cause.getCause()) {
+      if (cause instanceof TurnedAway) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
