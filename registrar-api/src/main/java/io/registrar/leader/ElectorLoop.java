@@ -61,6 +61,7 @@ final class ElectorLoop {
   private Optional<Records> justMoved = Optional.empty();
   private boolean standsBy;
   private boolean warmedUp;
+  private boolean reopens;
 
   ElectorLoop(
       StorageSource source, ElectorSettings options, LeaderListener listener, ElectorState state) {
@@ -180,7 +181,7 @@ final class ElectorLoop {
   private TermEnd loop() throws InterruptedException {
     state.listensAt(stepDownSignal.await(options.address()));
     while (true) {
-      TermEnd why = tryToLead();
+      TermEnd why = reopens ? tryToLead() : tryToLead().atFirstOpening();
       if (stepDownSignal.isSet()) {
         return TermEnd.CLOSED;
       }
@@ -195,6 +196,7 @@ final class ElectorLoop {
       warning.warn("this master does not lead, and stands by", why.explanation());
       if (why.remedy() == TermEnd.Remedy.OPEN_AGAIN) {
         state.closeStorage();
+        reopens = true;
       }
       // Before the pause, so that listeners see the next leader's changes at once.
       state.keepWarm();
