@@ -38,8 +38,11 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
 
   @Override
   public Storage open() throws StorageException {
+    return open(Duration.ofMinutes(1));
+  }
+
+  Storage open(Duration timeout) throws StorageException {
     makeWorkDirectory(location.settings().workDirectory());
-    Duration timeout = Duration.ofMinutes(1);
     return location.provider().open(location.settings(), timeout);
   }
 

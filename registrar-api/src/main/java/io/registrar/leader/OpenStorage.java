@@ -45,7 +45,9 @@ record OpenStorage(Storage storage, RegistrarOptions options, Optional<Election>
     }
     Optional<LastSeen> seen =
         witness.isEmpty() || mayHaveMoved ? Optional.empty() : witness.get().lastInThisBackend();
-    return of(source.open(), options, seen);
+    Storage storage =
+        source instanceof NamedStorage named ? named.open(options.fetchTimeout()) : source.open();
+    return of(storage, options, seen);
   }
 
   /** Opens the target of a move, which the witness cannot know yet. */

@@ -48,7 +48,8 @@ public interface StorageSource {
   }
 
   /**
-   * The storage of this name among those on the class path; opening times out after a minute.
+   * The storage of this name among those on the class path; opening times out after a minute, or
+   * after the fetch timeout of the elector that starts on it.
    *
    * @param name such as {@code replicated_log}
    * @param registry which of the storage's registries
