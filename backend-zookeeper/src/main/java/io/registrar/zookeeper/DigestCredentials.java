@@ -1,6 +1,7 @@
 package io.registrar.zookeeper;
 
 import io.registrar.disk.SavedText;
+import io.registrar.internal.TurnedAway;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +48,9 @@ record DigestCredentials(String user, String password) {
       return parse(SavedText.read(file).strip());
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "the credentials file " + file + " cannot be read: " + e, e);
+          "the credentials file " + file + " cannot be read: " + e, new TurnedAway(e));
+    } catch (IllegalArgumentException e) { // as while the file is being rewritten
+      throw new IllegalArgumentException(e.getMessage(), new TurnedAway(e));
     }
   }
 

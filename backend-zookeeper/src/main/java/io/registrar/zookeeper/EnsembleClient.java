@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.spi.ClosedException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
@@ -14,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ final class EnsembleClient implements AutoCloseable {
   private final CuratorFramework curator;
   private final ConnectionSettings connection;
   private final Connectivity connectivity = new Connectivity();
+  private volatile boolean loginRefused;
 
   private EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
     this.curator = curator;
@@ -53,6 +57,7 @@ final class EnsembleClient implements AutoCloseable {
   private static EnsembleClient start(CuratorFramework curator, ConnectionSettings connection) {
     EnsembleClient ensemble = new EnsembleClient(curator, connection);
     curator.getConnectionStateListenable().addListener(ensemble.connectivity);
+    curator.getCuratorListenable().addListener((client, event) -> ensemble.noticeRefusal(event));
     curator.start();
     return ensemble;
   }
@@ -69,11 +74,13 @@ final class EnsembleClient implements AutoCloseable {
     if (!ensemble.awaitConnected(deadline)) {
       ensemble.close();
       throw new UnavailableException(
-          "no ZooKeeper server of "
-              + connection.address()
-              + " could be reached within "
-              + deadline
-              + ": check the address, and that they run and have a quorum");
+          ensemble.loginRefused
+              ? ensemble.refusal()
+              : "no ZooKeeper server of "
+                  + connection.address()
+                  + " could be reached within "
+                  + deadline
+                  + ": check the address, and that they run and have a quorum");
     }
     new SessionTimeout(connection.sessionTimeout(), ensemble.sessionTimeout())
         .difference(connection.spelling())
@@ -85,6 +92,29 @@ final class EnsembleClient implements AutoCloseable {
   static EnsembleClient startConnecting(
       SingleServerClients server, ConnectionSettings connection, int maxRequestBytes) {
     return start(CuratorClient.of(connection, maxRequestBytes, server), connection);
+  }
+
+  /** A client that goes on without SASL sends the same event, so its state decides. */
+  private void noticeRefusal(CuratorEvent event) throws Exception {
+    WatchedEvent watched = event.getWatchedEvent();
+    if (watched != null && watched.getState() == Watcher.Event.KeeperState.AuthFailed) {
+      loginRefused =
+          curator.getZookeeperClient().getZooKeeper().getState() == ZooKeeper.States.AUTH_FAILED;
+    }
+  }
+
+  /**
+   * @throws ClosedException if a server has refused the login: ZooKeeper's client then never
+   *     connects again, and Curator does not replace it
+   */
+  void requireLogin() throws ClosedException {
+    if (loginRefused && !curator.getZookeeperClient().isConnected()) {
+      throw new ClosedException(refusal());
+    }
+  }
+
+  private String refusal() {
+    return this + " has refused the login as " + connection.identity() + ": check the credentials";
   }
 
   /** For Curator's recipes. */
@@ -119,7 +149,8 @@ final class EnsembleClient implements AutoCloseable {
     CompletableFuture<MultiResponse> answer = new CompletableFuture<>();
     if (!curator.getZookeeperClient().isConnected()) {
       // Curator would occasionally discard the handle, and block until it is closed.
-      answer.completeExceptionally(new NoAnswerException("there is no connection", null));
+      answer.completeExceptionally(
+          new NoAnswerException(loginRefused ? refusal() : "there is no connection", null));
       return answer;
     }
     try {
@@ -141,7 +172,7 @@ final class EnsembleClient implements AutoCloseable {
   /** Sends a request, once, as soon as there is a connection, and waits for the answer. */
   MultiResponse call(List<Op> request, Deadline deadline) throws NoAnswerException {
     if (!awaitConnected(deadline)) {
-      throw new NoAnswerException("there was no connection", null);
+      throw new NoAnswerException(loginRefused ? refusal() : "there was no connection", null);
     }
     return await(send(request), deadline);
   }

@@ -45,6 +45,7 @@ final class LatchElection implements Election {
     Deadline deadline = Deadline.after(timeout);
     LatchLeadership candidacy;
     try (CallGate.Call call = calls.enter()) {
+      ensemble.requireLogin();
       requireElectionPermission(deadline);
       candidacy =
           new LatchLeadership(

@@ -1,10 +1,12 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Maps ZooKeeper failures to storage exceptions with consistent messages. */
@@ -25,7 +27,8 @@ final class ZooKeeperFailures {
                   + path
                   + " as "
                   + ensemble.connection().identity()
-                  + ": check the credentials, and who owns the node");
+                  + ": check the credentials, and who owns the node",
+              turnedAway(code));
       case NONODE -> new DamagedException(what + ": the ZooKeeper node " + path + " is missing");
       case NODEEXISTS ->
           new DamagedException(
@@ -55,9 +58,14 @@ final class ZooKeeperFailures {
               what
                   + ": the ZooKeeper servers require SASL authentication: pass a file with the"
                   + " SASL settings as "
-                  + ensemble.connection().spelling().of("zk_client_config"));
+                  + ensemble.connection().spelling().of("zk_client_config"),
+              turnedAway(code));
       default -> new UnavailableException(what + ": ZooKeeper answered " + code + " for " + path);
     };
+  }
+
+  private static TurnedAway turnedAway(Code code) {
+    return new TurnedAway(KeeperException.create(code));
   }
 
   /** A request that changes nothing and got no answer in time. */
