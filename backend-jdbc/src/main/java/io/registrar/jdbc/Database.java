@@ -123,6 +123,11 @@ final class Database implements AutoCloseable {
     return pool.borrow(deadline);
   }
 
+  /** On MariaDB and MySQL, a session does not get the rights that are granted after its login. */
+  void renewPool() {
+    pool.renew();
+  }
+
   @Override
   public void close() {
     pool.close();

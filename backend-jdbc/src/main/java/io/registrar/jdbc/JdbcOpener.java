@@ -1,18 +1,17 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.HeadRow;
 import io.registrar.jdbc.internal.ServerState;
 import io.registrar.jdbc.internal.SqlFailures;
-import io.registrar.jdbc.internal.UnfitServerException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class JdbcOpener {
   private static final Logger LOG = LoggerFactory.getLogger(JdbcOpener.class);
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final RegistryName registry;
   private final JdbcSettings settings;
@@ -40,26 +38,32 @@ final class JdbcOpener {
   JdbcStorage open() throws StorageException {
     Database database = new Database(registry, settings);
     try {
+      DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+      GrowingPause pause = new GrowingPause();
       @Nullable SQLException earlier = null;
       while (true) {
         try {
           return new JdbcStorage(database, prepare(database).limits());
         } catch (SQLException e) {
-          if (!isTransient(e)) {
+          boolean outage = isOutage(e);
+          boolean late = !deadline.leaves(GrowingPause.FIRST);
+          if (!outage || late || Thread.currentThread().isInterrupted()) {
             // An attempt that ran out of time does not explain the earlier failures.
-            SQLException reported = earlier != null && deadline.hasPassed() ? earlier : e;
+            boolean cutShort = deadline.hasPassed() || (late && outage);
+            SQLException reported = earlier != null && cutShort ? earlier : e;
             throw SqlFailures.ofOpening(settings.address(), deadline, reported);
           }
-          if (earlier == null) {
-            LOG.warn(
-                "{} cannot be opened yet; trying for another {} s: {}",
-                settings.address(),
-                deadline.left().toSeconds(),
-                SqlFailures.reason(e));
-          }
+          warning.warn(
+              settings.address()
+                  + " cannot be opened yet; trying for another "
+                  + deadline.left().toSeconds()
+                  + " s",
+              SqlFailures.reason(e));
           earlier = e;
         }
-        LockSupport.parkNanos(PAUSE_NANOS);
+        // The last attempt needs some time too.
+        long most = deadline.left().minus(GrowingPause.FIRST).toNanos();
+        LockSupport.parkNanos(Math.min(pause.next().toNanos(), most));
       }
     } catch (StorageException | RuntimeException | Error e) {
       database.close();
@@ -67,20 +71,11 @@ final class JdbcOpener {
     }
   }
 
-  /**
-   * With a single host, a standby or an untrusted certificate suggests misconfiguration rather than
-   * a failover.
-   */
-  private boolean isTransient(SQLException e) {
-    boolean wrong =
-        e instanceof UnfitServerException unfit
-                && unfit.reason() == UnfitServerException.Reason.NOT_PRIMARY
-            || SqlFailures.isUntrustedCertificate(e);
-    boolean mistaken = wrong && settings.address().hosts().size() == 1;
-    return SqlFailures.isOutage(settings.address().dialect(), e)
-        && !mistaken
-        && deadline.left().toNanos() > PAUSE_NANOS
-        && !Thread.currentThread().isInterrupted();
+  /** With a single host, an untrusted certificate suggests a wrong setting, not a failover. */
+  private boolean isOutage(SQLException e) {
+    boolean mistaken =
+        SqlFailures.isUntrustedCertificate(e) && settings.address().hosts().size() == 1;
+    return SqlFailures.isOutage(settings.address().dialect(), e) && !mistaken;
   }
 
   private ServerState prepare(Database database) throws SQLException, StorageException {

@@ -1,5 +1,6 @@
 package io.registrar.jdbc;
 
+import io.registrar.internal.TurnedAway;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
@@ -29,6 +30,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   private final Database database;
   private final Duration lease;
   private final LeaseTable leases;
+  private final TakeoverCheck check;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Map<Candidate, LeaseBid> bids = new ConcurrentHashMap<>();
 
@@ -42,15 +44,17 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     this.database = storage.database();
     this.lease = database.settings().lease();
     this.leases = new LeaseTable(database.dialect(), database.registry(), lease);
+    this.check = new TakeoverCheck(database);
   }
 
   @Override
   public Optional<Leadership> campaign(Candidate candidate, Duration timeout)
       throws StorageException {
     Deadline deadline = Deadline.after(timeout);
+    long begun = System.nanoTime();
     try {
       do {
-        Optional<LeaseBid> bid = bid(candidate, deadline);
+        Optional<LeaseBid> bid = bid(candidate, begun, deadline);
         if (bid.isPresent() && isAnswered(bid.get(), deadline)) {
           bids.remove(candidate, bid.get());
           Optional<LeaseLeadership> won = bid.get().collect();
@@ -68,7 +72,8 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   }
 
   /** The candidate's bid from an earlier campaign, or a new one if the lease can be had. */
-  private Optional<LeaseBid> bid(Candidate candidate, Deadline deadline) throws StorageException {
+  private Optional<LeaseBid> bid(Candidate candidate, long begun, Deadline deadline)
+      throws StorageException, InterruptedException {
     storage.requireOpen();
     LeaseBid earlier = bids.get(candidate);
     if (earlier != null) {
@@ -77,7 +82,11 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     // Read first: a bid is a write, and waiting candidates poll constantly. A dead connection hangs
     // silently, so limit the wait to one lease, not the whole campaign.
     Optional<LeaseTable.Held> held = ask("campaign", deadline.atMost(lease), leases::read);
+    if (!check.awaitPassed(begun, deadline)) {
+      return Optional.empty();
+    }
     if (held.isPresent() && !isLeftOver(held.get(), candidate) && !leases.isAbandoned(held.get())) {
+      check.beginIfDue(); // only while it waits, so that no login delays a failover
       return Optional.empty();
     }
     String thread = "registrar-jdbc-bid-" + database.registry();
@@ -146,7 +155,12 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     try (BoundedConnection connection = database.borrow(deadline)) {
       return connection.query(deadline, call);
     } catch (SQLException e) {
-      throw storage.failed(tried, deadline, e);
+      StorageException failure = storage.failed(tried, deadline, e);
+      if (TurnedAway.explains(failure)) { // a candidate waits for a right that it lacks
+        database.renewPool();
+        throw new UnavailableException(String.valueOf(failure.getMessage()), failure);
+      }
+      throw failure;
     }
   }
 
@@ -175,5 +189,6 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     closed.countDown();
     Deadline deadline = Deadline.after(LeaseLeadership.RESIGN);
     bids.values().forEach(bid -> Uninterruptibly.await(deadline, bid.answered()::await));
+    check.close(deadline);
   }
 }

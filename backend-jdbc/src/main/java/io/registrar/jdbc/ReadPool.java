@@ -108,6 +108,11 @@ final class ReadPool implements AutoCloseable {
         .orElse(e);
   }
 
+  /** Closes the idle connections, and the others when they are given back. Does not block. */
+  void renew() {
+    pool.softEvictConnections();
+  }
+
   @Override
   public void close() {
     closed = true;

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.spi.Floor;
-import io.registrar.spi.IncompatibleException;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
+import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -51,8 +53,8 @@ class MariaDbPromotionTest {
     for (String pause : List.of("do 0", "stop replica sql_thread", "stop replica")) {
       second.sql("", pause);
       assertThatTheFirstIsUsed();
-      assertThatThrownBy(() -> second.open(second.url(database)))
-          .isInstanceOf(IncompatibleException.class)
+      assertThatThrownBy(this::openTheSecondBriefly)
+          .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("RESET REPLICA ALL");
     }
     second.sql("", "reset replica all");
@@ -92,7 +94,7 @@ class MariaDbPromotionTest {
       session.commit(put("b", "2"), TIMEOUT);
       first.sql("", "set global read_only = 1");
       second.await(database, "select 1 from registrar_head where version = 2");
-      assertThatThrownBy(() -> second.open(second.url(database)))
+      assertThatThrownBy(this::openTheSecondBriefly)
           .satisfies(
               refusal ->
                   second.sql(
@@ -117,6 +119,14 @@ class MariaDbPromotionTest {
           .await("it has seen the new timeline", () -> connected.gauges().get("timeline") == 2);
       assertThat(records(connected)).hasSize(2);
     }
+  }
+
+  /** A replica keeps a master waiting for the whole timeout. */
+  private void openTheSecondBriefly() throws Exception {
+    JdbcStorageProvider jdbc = new JdbcStorageProvider();
+    var options = second.options(second.url(database));
+    var settings = StorageSettings.read(jdbc, RegistryName.DEFAULT, Path.of("."), options);
+    jdbc.open(settings, Deadline.scaled(Duration.ofSeconds(3))).close();
   }
 
   private void assertThatTheFirstIsUsed() throws Exception {

@@ -123,11 +123,7 @@ class MariaDbTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "innodb_flush_log_at_trx_commit,2,1",
-    "read_only,1,0",
-    "max_allowed_packet,1048576,default"
-  })
+  @CsvSource({"innodb_flush_log_at_trx_commit,2,1", "max_allowed_packet,1048576,default"})
   void anUnsafeSettingIsRefusedByName(String name, String unsafe, String safe) throws Exception {
     sql("set global " + name + " = " + unsafe);
     try {

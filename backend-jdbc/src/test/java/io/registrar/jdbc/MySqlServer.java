@@ -37,7 +37,7 @@ import org.opentest4j.TestAbortedException;
  */
 public final class MySqlServer implements SqlServer {
   private static final String USER = "registrar";
-  private static final String PASSWORD = "correct horse";
+  static final String PASSWORD = "correct horse";
   private static final String UNTIL_PIPE_ENDS =
       "exec 3<&0; \"$@\" 3<&- & server=$!; (read end <&3; kill -KILL $server 2>&-) & wait $server";
   private static final AtomicInteger NUMBERS = new AtomicInteger();

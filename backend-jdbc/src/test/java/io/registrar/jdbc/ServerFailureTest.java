@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
-import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
@@ -188,8 +187,9 @@ class ServerFailureTest {
       throws Exception {
     copy.standby().resume();
     TestDatabase promoted = new TestDatabase(copy, database.name());
-    assertThatThrownBy(promoted::open)
-        .isInstanceOf(IncompatibleException.class)
+    Duration briefly = Deadline.scaled(Duration.ofSeconds(3));
+    assertThatThrownBy(() -> new JdbcStorageProvider().open(promoted.settings(Map.of()), briefly))
+        .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("standby");
     assertThat(promoted.sql("select pg_promote()")).containsExactly("t");
     return promoted;

@@ -23,8 +23,12 @@ import org.junit.jupiter.api.Test;
 /** Connections from which nothing comes any more, while the server answers new ones. */
 @Tag("slow")
 class SilentConnectionTest {
+  /** The connection that polls the lease; a candidate's others come and go. */
   private static final String WAITING =
-      "select pid from pg_stat_activity where application_name = 'waiting'";
+      """
+      select pid from pg_stat_activity
+      where application_name = 'waiting' and query like 'select term, holder%'
+      """;
 
   /** For so long that the pool looks whether it is alive before it lends it. */
   private static final String IDLE =
@@ -43,7 +47,7 @@ class SilentConnectionTest {
       Leadership first = one.election().campaign(candidate("a"), TestDatabase.TIMEOUT).get();
       CompletableFuture<String> campaign = CompletableFuture.supplyAsync(() -> campaign(two));
       Deadline.after(TestDatabase.TIMEOUT).await("b asks", () -> finds(database, WAITING));
-      try (StoppedBackends stopped = StoppedBackends.of(database, "waiting")) {
+      try (StoppedBackends stopped = StoppedBackends.of(database, WAITING)) {
         assertThat(stopped.processes()).isNotEmpty();
         first.resign();
         assertThat(campaign.get(60, TimeUnit.SECONDS)).isEqualTo("UnavailableException");

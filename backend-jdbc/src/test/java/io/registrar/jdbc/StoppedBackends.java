@@ -12,17 +12,16 @@ record StoppedBackends(List<String> processes) implements AutoCloseable {
   private static final String FIND =
       """
       select pid from pg_stat_activity
-      where datname = current_database() and application_name like '%s'
+      where datname = current_database() and application_name like 'registrar%'
       """;
 
   static StoppedBackends of(TestDatabase database) throws SQLException, IOException {
-    return of(database, "registrar%");
+    return of(database, FIND);
   }
 
-  /** Only those of connections that call themselves so. */
-  static StoppedBackends of(TestDatabase database, String application)
-      throws SQLException, IOException {
-    StoppedBackends backends = new StoppedBackends(database.sql(FIND.formatted(application)));
+  /** Only those that this query finds. */
+  static StoppedBackends of(TestDatabase database, String query) throws SQLException, IOException {
+    StoppedBackends backends = new StoppedBackends(database.sql(query));
     backends.signal("-STOP");
     return backends;
   }

@@ -35,6 +35,11 @@ public enum Sql {
   RENEW_LEASE,
   /** Has {@code :term} expire. */
   RELEASE_LEASE,
+  /**
+   * Fails unless the account has every right that a leader needs. Has no parameters, changes
+   * nothing and locks no row.
+   */
+  TRY_RIGHTS,
   /** Begins a read-only transaction that sees one state, until the statement {@code commit}. */
   BEGIN_SNAPSHOT,
   /** Gives the server's time in milliseconds since 1970, unless it runs on the client's machine. */

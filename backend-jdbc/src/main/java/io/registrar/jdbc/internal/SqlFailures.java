@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal;
 
+import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.StorageException;
@@ -46,18 +47,22 @@ public final class SqlFailures {
 
   /** Names the statement that gives the user the rights to the tables. */
   public static IncompatibleException notPermitted(String message, String grant, Exception e) {
-    return new IncompatibleException(message + "; it needs: " + grant, e);
+    return new IncompatibleException(message + "; it needs: " + grant, new TurnedAway(e));
   }
 
-  /** Maps a failure of the first login. Configuration errors are not retryable. */
+  /** Maps the failure that ends an opening. */
   public static StorageException ofOpening(DatabaseAddress against, Deadline within, Exception e) {
-    SQLException sql = find(e, SQLException.class);
-    boolean refused =
-        sql instanceof UnfitServerException unfit
-                && unfit.reason() != UnfitServerException.Reason.REPLACED
-            || against.dialect().kindOf(sqlOf(e)) == Dialect.FailureKind.LOGIN_REFUSED;
-    return refused
-        ? new IncompatibleException("opening " + against + " is refused: " + reason(e), e)
+    String refused = "opening " + against + " is refused: " + reason(e);
+    SQLException sql = sqlOf(e);
+    if (sql instanceof UnfitServerException unfit) {
+      return switch (unfit.reason()) {
+        case NOT_PRIMARY -> new UnavailableException(refused, new TurnedAway(e));
+        case REPLACED -> of("opening", against, within, e);
+        case SETTINGS, OTHER_SYSTEM -> new IncompatibleException(refused, e);
+      };
+    }
+    return against.dialect().kindOf(sql) == Dialect.FailureKind.LOGIN_REFUSED
+        ? new IncompatibleException(refused, new TurnedAway(e))
         : of("opening", against, within, e);
   }
 

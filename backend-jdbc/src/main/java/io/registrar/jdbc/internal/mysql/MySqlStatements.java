@@ -87,6 +87,18 @@ final class MySqlStatements {
               + WRITABLE;
       case RELEASE_LEASE ->
           "update registrar_lease set expires_at = '1970-01-01' where name = :name and term = :term";
+      // Without "ignore", a column that has no default would be an error even here.
+      case TRY_RIGHTS ->
+          """
+          explain insert ignore into registrar_lease (name) select name from registrar_lease where false;
+          explain update registrar_lease set term = term where false;
+          explain update registrar_head set version = version where false;
+          explain insert ignore into registrar_epoch (name) select name from registrar_epoch where false;
+          explain delete from registrar_epoch where false;
+          explain insert ignore into registrar_record (name) select name from registrar_record where false;
+          explain delete from registrar_record where false;
+          explain insert ignore into registrar_journal (name) values ('');
+          explain delete from registrar_journal where false""";
       case BEGIN_SNAPSHOT ->
           "set transaction isolation level repeatable read; start transaction read only";
       case READ_CLOCK -> "select floor(unix_timestamp(now(3)) * 1000) from dual where @elsewhere";

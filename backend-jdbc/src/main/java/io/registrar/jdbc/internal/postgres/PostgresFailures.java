@@ -29,8 +29,8 @@ final class PostgresFailures {
   /** SQLState classes: connection, insufficient resources, operator intervention, system error. */
   private static final Set<String> TROUBLE = Set.of("08", "53", "57", "58");
 
-  /** Shut down, or not yet started. */
-  private static final Set<String> DOWN = Set.of("57P01", "57P02", "57P03");
+  /** Shut down, or not yet started; read-only, so that only a new connection may find a primary. */
+  private static final Set<String> DOWN = Set.of("57P01", "57P02", "57P03", "25006");
 
   static final String GRANT =
       "GRANT SELECT, INSERT, UPDATE, DELETE ON registrar_schema, registrar_head, registrar_record,"

@@ -66,6 +66,17 @@ final class PostgresSql {
       """;
       case RELEASE_LEASE ->
           "update registrar_lease set expires_at = '-infinity' where name = :name and term = :term";
+      // A leader can do without the journal.
+      case TRY_RIGHTS ->
+          """
+          explain insert into registrar_lease (name) select name from registrar_lease where false;
+          explain update registrar_lease set term = term where false;
+          explain update registrar_head set version = version where false;
+          explain insert into registrar_epoch (name) select name from registrar_epoch where false;
+          explain delete from registrar_epoch where false;
+          explain insert into registrar_record (name) select name from registrar_record where false;
+          explain update registrar_record set value = value where false;
+          explain delete from registrar_record where false""";
       case BEGIN_SNAPSHOT -> "begin transaction isolation level repeatable read, read only";
       // Over a Unix domain socket neither end has an address.
       case READ_CLOCK ->
