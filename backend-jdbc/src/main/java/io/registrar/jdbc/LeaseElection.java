@@ -99,6 +99,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     int lost = unanswered.getOrDefault(candidate, 0);
     return held.holder().equals(candidate)
         && ((lost > 0 && lost <= MOST_RETAKES)
+            || UnreleasedLeases.contain(database, held.term())
             || lastWon.filter(last -> last.term() == held.term() && last.hasEnded()).isPresent());
   }
 
@@ -125,6 +126,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
       return Optional.empty();
     }
     unanswered.remove(candidate);
+    UnreleasedLeases.forget(database);
     LeaseLeadership won =
         storage.track(new LeaseLeadership(database, leases, term.getAsLong(), asked));
     lastWon = Optional.of(won);

@@ -174,6 +174,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     try (BoundedConnection connection = database.borrow(deadline)) {
       connection.query(deadline, handle -> leases.release(handle, term));
     } catch (SQLException e) {
+      UnreleasedLeases.remember(database, term);
       LOG.warn(
           "The lease of term {} at {} could not be released, and will expire: {}",
           term,

@@ -116,6 +116,21 @@ class SlowLeaseTest {
 
   @ParameterizedTest
   @MethodSource("engines")
+  void aReleaseThatFailsIsRememberedAfterReopening(Engine engine) throws Exception {
+    Site site = Site.of(engine);
+    try (Storage storage = site.open(ENDLESS)) {
+      Leadership first = storage.election().campaign(A, SOON).orElseThrow();
+      site.sql("alter table registrar_lease rename to away");
+      first.resign();
+      site.sql("alter table away rename to registrar_lease");
+    }
+    try (Storage reopened = site.open(ENDLESS)) {
+      assertThat(reopened.election().campaign(A, SOON)).isPresent();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
   void aReleaseThatFailsDoesNotBlockItsAuthor(Engine engine) throws Exception {
     Site site = Site.of(engine);
     try (Storage storage = site.open(ENDLESS)) {

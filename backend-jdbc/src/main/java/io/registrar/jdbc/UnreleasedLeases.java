@@ -1,0 +1,31 @@
+package io.registrar.jdbc;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The last term of each registry that this process has given up and could not release. It outlives
+ * the storage, because the outage that fails a release often has the storage reopened too, and
+ * nobody would lead until the lease had expired. Thread-safe.
+ */
+final class UnreleasedLeases {
+  private static final Map<String, Long> TERMS = new ConcurrentHashMap<>();
+
+  private UnreleasedLeases() {}
+
+  static void remember(Database database, long term) {
+    TERMS.put(key(database), term);
+  }
+
+  static void forget(Database database) {
+    TERMS.remove(key(database));
+  }
+
+  static boolean contain(Database database, long term) {
+    return Long.valueOf(term).equals(TERMS.get(key(database)));
+  }
+
+  private static String key(Database database) {
+    return database.registry() + " " + database.address().url();
+  }
+}
