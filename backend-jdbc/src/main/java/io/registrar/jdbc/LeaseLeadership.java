@@ -112,13 +112,13 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
       if (connection.query(deadline, handle -> leases.renew(handle, term))) {
         extend(sent);
       } else {
-        LOG.warn("The lease of term {} at {} was lost.", term, database.address());
+        LOG.warn("Lease number {} at {} was lost.", term, database.address());
         end();
       }
       return true;
     } catch (SQLException e) {
       LOG.warn(
-          "The lease of term {} at {} could not be renewed: {}",
+          "Lease number {} at {} could not be renewed: {}",
           term,
           database.address(),
           SqlFailures.reason(e));
@@ -176,7 +176,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     } catch (SQLException e) {
       UnreleasedLeases.remember(database, term);
       LOG.warn(
-          "The lease of term {} at {} could not be released, and will expire: {}",
+          "Lease number {} at {} could not be released, and will expire: {}",
           term,
           database.address(),
           SqlFailures.reason(e));
