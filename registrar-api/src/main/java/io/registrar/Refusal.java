@@ -2,8 +2,8 @@ package io.registrar;
 
 /**
  * [For embedders] Thrown by an {@link Operation} that refuses: nothing of it takes effect, the rest
- * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with this reason. {@link
- * Outcome#result} throws it again.
+ * of its batch is unaffected, and its caller gets {@link Outcome.Refused} with its cause and
+ * message. {@link Outcome#result} throws it again.
  */
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
@@ -25,15 +25,25 @@ public final class Refusal extends Exception {
   }
 
   /**
-   * @param reason the category of the refusal
+   * @param cause the category of the refusal
    * @param message one sentence: what was refused and why
    */
-  public Refusal(Cause reason, String message) {
+  public Refusal(Cause cause, String message) {
     super(message, null, false, false); // an expected outcome: skip the costly stack trace
-    this.reason = reason;
+    this.reason = cause;
   }
 
-  /** The category of the refusal. */
+  /**
+   * The category of the refusal, as in {@link Outcome.Refused#cause}. It is unrelated to {@link
+   * #getCause}, which is always null: no other exception lies behind a refusal.
+   */
+  public Cause cause() {
+    return reason;
+  }
+
+  /**
+   * The same as {@link #cause}. Prefer that, since {@link Outcome.Refused#reason} is the message.
+   */
   public Cause reason() {
     return reason;
   }

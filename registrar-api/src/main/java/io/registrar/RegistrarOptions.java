@@ -107,14 +107,25 @@ public final class RegistrarOptions {
     return Optional.ofNullable(settings.witness);
   }
 
-  /** These options for a registry that has moved to the named storage provider. */
+  /**
+   * These options for a registry that has moved to the named storage provider.
+   *
+   * @deprecated {@link io.registrar.leader.LeaderElector#move} does this by itself
+   */
+  @Deprecated
   public RegistrarOptions movedTo(String backend) {
     Builder moved = settings.copy();
     witness().ifPresent(old -> moved.witness(new Witness(old.file(), backend)));
     return moved.build();
   }
 
-  /** These options for a master that has learnt its address. */
+  /**
+   * These options for a master that has learnt its address.
+   *
+   * @deprecated give the address to the {@link io.registrar.leader.ElectorBuilder}, which can also
+   *     wait for it
+   */
+  @Deprecated
   public RegistrarOptions listeningAt(String address) {
     Builder there = settings.copy();
     there.master = new MasterInfo(master().id(), master().hostname(), address, master().version());

@@ -4,6 +4,7 @@ import io.registrar.Progress;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
+import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
@@ -122,8 +123,9 @@ final class ElectorLoop {
         term.filter(current -> !current.isOver())
             .orElseThrow(() -> new UnavailableException("this master does not lead"));
     TopPackage.access().behind(now.registrar()).requireMayMove();
-    OpenStorage opened =
-        OpenStorage.openTarget(target, state.placement().options().movedTo(place.backend()));
+    @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
+    RegistrarOptions there = state.placement().options().movedTo(place.backend());
+    OpenStorage opened = OpenStorage.openTarget(target, there);
     return new PendingMove(target, opened).run(now, state.self(), opened.moveHere(place, progress));
   }
 

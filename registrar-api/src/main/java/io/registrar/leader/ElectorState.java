@@ -61,6 +61,7 @@ final class ElectorState implements ElectorView {
   }
 
   /** Sets this master's address, before the storage is first opened. */
+  @SuppressWarnings("deprecation") // deprecated for embedders, because the elector does it here
   void listensAt(String address) {
     placement = new Placement(placement.location(), placement.options().listeningAt(address));
     standing.report(StandingEvent.Step.ADDRESS_KNOWN);

@@ -72,7 +72,9 @@ class FrontDoorTest {
       assertThatThrownBy(refused::result)
           .hasMessage("it is taken")
           .isInstanceOfSatisfying(
-              Refusal.class, it -> assertThat(it.reason()).isEqualTo(Refusal.Cause.CONFLICT));
+              Refusal.class,
+              it ->
+                  assertThat(it.cause()).isEqualTo(Refusal.Cause.CONFLICT).isEqualTo(it.reason()));
       assertThat(registrar.master().version()).isEqualTo("2.1");
     }
   }

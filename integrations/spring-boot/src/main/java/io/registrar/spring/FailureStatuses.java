@@ -49,7 +49,7 @@ final class FailureStatuses implements HandlerExceptionResolver {
 
   private static Optional<Problem> problem(Throwable failure) {
     if (failure instanceof Refusal refusal) {
-      return Optional.of(Problem.unchanged(status(refusal.reason()), refusal.getMessage()));
+      return Optional.of(Problem.unchanged(status(refusal.cause()), refusal.getMessage()));
     } else if (failure instanceof OutcomeUnknownException) {
       return Optional.of(Problem.UNKNOWN_OUTCOME);
     } else if (failure instanceof RegistrarException || failure instanceof UnavailableException) {

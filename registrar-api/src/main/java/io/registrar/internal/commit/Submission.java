@@ -64,7 +64,7 @@ sealed interface Submission {
                 : version -> new Outcome.Unchanged<>(result, version);
         return edit.isChanged() ? Decision.WRITE : Decision.UNCHANGED;
       } catch (Refusal refusal) {
-        refuse(refusal.reason(), refusal.getMessage());
+        refuse(refusal.cause(), refusal.getMessage());
         return Decision.REFUSED;
       } catch (RuntimeException fault) {
         fault(fault);

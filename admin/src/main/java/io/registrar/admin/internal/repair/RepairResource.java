@@ -136,7 +136,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
         outcome = target.leaderless().orElseThrow().run(operation, principal);
       }
     } catch (Refusal refused) {
-      outcome = new Outcome.Refused<>(refused.reason(), String.valueOf(refused.getMessage()));
+      outcome = new Outcome.Refused<>(refused.cause(), String.valueOf(refused.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw RequestException.plain(
