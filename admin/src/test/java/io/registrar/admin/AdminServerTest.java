@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.RegistrarObserver;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.StorageSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdminServerTest {
   @TempDir private Path work;
 
-  private StorageSource leveldb() {
-    return StorageSource.named("leveldb", work, Map.of());
+  private ElectorBuilder leveldb() {
+    return LeaderElector.on("leveldb", work, Map.of());
   }
 
   @Test
@@ -114,7 +114,7 @@ class AdminServerTest {
     for (String option : given.split(" ")) {
       options.put(option.split("=")[0], option.split("=")[1]);
     }
-    StorageSource memory = StorageSource.named("in_memory", work, Map.of());
+    ElectorBuilder memory = LeaderElector.on("in_memory", work, Map.of());
     try (LeaderElector elector = EmbeddedMaster.elector(memory, RegistrarObserver.NONE)) {
       assertThatThrownBy(() -> AdminServer.start(elector, options))
           .isInstanceOf(IllegalArgumentException.class)
@@ -133,7 +133,7 @@ class AdminServerTest {
         "private-kinds | secret | <private_kinds> needs <credentials>=FILE"
       })
   void refusalsUseTheCallersSpelling(String option, String value, String said) {
-    StorageSource memory = StorageSource.named("in_memory", work, Map.of());
+    ElectorBuilder memory = LeaderElector.on("in_memory", work, Map.of());
     try (LeaderElector elector = EmbeddedMaster.elector(memory, RegistrarObserver.NONE)) {
       assertThatThrownBy(
               () -> AdminServer.start(elector, Map.of(option, value), it -> "<" + it + ">"))

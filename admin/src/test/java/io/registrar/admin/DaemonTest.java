@@ -27,7 +27,9 @@ class DaemonTest {
               ? Map.of()
               : Map.of(
                   "daemon", given[1], "backup_dir", given[0], "audit_file", given[0] + "/audit");
-      EmbeddedMaster master = new EmbeddedMaster(new SharedMemory()::open, options).awaitLeads();
+      Path own = Path.of(given[0], "master");
+      EmbeddedMaster master =
+          new EmbeddedMaster(EmbeddedMaster.on(new SharedMemory(), own), options).awaitLeads();
       master.admin.address().resolve("/watch").toURL().openStream().read(); // stays open
       List<Thread> keeping =
           Thread.getAllStackTraces().keySet().stream()

@@ -7,11 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.RegistrarObserver;
-import io.registrar.RegistrarOptions;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
-import io.registrar.record.MasterInfo;
+import io.registrar.memory.SharedMemory;
 import io.registrar.record.RecordType;
 import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
@@ -20,7 +18,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -35,7 +32,7 @@ final class EmbeddedMaster implements AutoCloseable {
 
   record Note(String id, String text) {}
 
-  EmbeddedMaster(StorageSource storage, Map<String, String> options) throws IOException {
+  EmbeddedMaster(ElectorBuilder storage, Map<String, String> options) throws IOException {
     this(elector(storage, RegistrarObserver.NONE), options);
   }
 
@@ -47,19 +44,21 @@ final class EmbeddedMaster implements AutoCloseable {
   }
 
   /** Its listener blocks, and its address is not one that operators could use. */
-  static LeaderElector elector(StorageSource storage, RegistrarObserver observer) {
-    String id = UUID.randomUUID().toString();
-    RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo(id, "", "rpc://" + id, ""))
-            .types(List.of(NOTES, SECRETS))
-            .observer(observer)
-            .build();
-    return LeaderElector.start(
-        storage, LeaderOptions.of(options), registrar -> new CountDownLatch(1).await());
+  static LeaderElector elector(ElectorBuilder storage, RegistrarObserver observer) {
+    return storage
+        .address("rpc://" + UUID.randomUUID())
+        .types(NOTES, SECRETS)
+        .options(options -> options.observer(observer))
+        .listener(registrar -> new CountDownLatch(1).await())
+        .start();
   }
 
-  static StorageSource log(Path work, Map<String, String> options) {
-    return StorageSource.named("replicated_log", work, options);
+  static ElectorBuilder log(Path work, Map<String, String> options) {
+    return LeaderElector.on("replicated_log", work, options);
+  }
+
+  static ElectorBuilder on(SharedMemory memory, Path work) {
+    return LeaderElector.on("memory", work, memory::open);
   }
 
   EmbeddedMaster awaitLeads() {

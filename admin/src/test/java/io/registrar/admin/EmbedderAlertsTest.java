@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.StorageSource;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.snapshot.BackupOptions;
 import java.nio.file.Files;
@@ -40,7 +39,7 @@ class EmbedderAlertsTest {
     PrometheusMeterRegistry own = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     RegistrarMeters meters = new RegistrarMeters(own);
     LeaderElector elector =
-        EmbeddedMaster.elector(StorageSource.named("leveldb", work, Map.of()), meters);
+        EmbeddedMaster.elector(LeaderElector.on("leveldb", work, Map.of()), meters);
     meters.watch(elector, new BackupOptions(work.resolve("backups"), Duration.ofHours(1), 1));
     try (EmbeddedMaster master = new EmbeddedMaster(elector, Map.of()).awaitLeads()) {
       master.put(EmbeddedMaster.NOTES, "a", "counted");

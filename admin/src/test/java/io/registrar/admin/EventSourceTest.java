@@ -30,6 +30,7 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 class EventSourceTest {
   private static final String[] EVENTS = {"Accept", "text/event-stream"};
 
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
 
   /** A blank line would dispatch an event, which may clear the client's position. */
@@ -44,7 +45,7 @@ class EventSourceTest {
   @Test
   void itComesBackToAMasterThatStarts() throws Exception {
     memory.cutOff();
-    try (EmbeddedMaster master = new EmbeddedMaster(memory::open, Map.of())) {
+    try (EmbeddedMaster master = new EmbeddedMaster(EmbeddedMaster.on(memory, work), Map.of())) {
       assertReconnects(master.get("/watch?kind=note", EVENTS), "try again later");
       assertThat(master.status("GET", "/watch")).isEqualTo(503);
       assertThat(master.status("GET", "/records", EVENTS)).isEqualTo(503);
@@ -55,7 +56,8 @@ class EventSourceTest {
   @Test
   void itComesBackToAMasterThatIsFull() throws Exception {
     List<InputStream> streams = new ArrayList<>();
-    try (EmbeddedMaster master = new EmbeddedMaster(memory::open, Map.of()).awaitLeads()) {
+    try (EmbeddedMaster master =
+        new EmbeddedMaster(EmbeddedMaster.on(memory, work), Map.of()).awaitLeads()) {
       for (int n = 0; n < 128; n++) {
         streams.add(master.admin.address().resolve("/watch").toURL().openStream());
       }
@@ -87,11 +89,12 @@ class EventSourceTest {
   }
 
   @Test
-  void itComesBackOnceALoginIsNoLongerThrottled(@TempDir Path work) throws Exception {
+  void itComesBackOnceALoginIsNoLongerThrottled() throws Exception {
     Path file = work.resolve("credentials");
     Files.writeString(file, "bob reader " + BCrypt.hashpw("right", BCrypt.gensalt(4)) + "\n");
     Map<String, String> options = Map.of("credentials", file.toString());
-    try (EmbeddedMaster master = new EmbeddedMaster(memory::open, options).awaitLeads()) {
+    try (EmbeddedMaster master =
+        new EmbeddedMaster(EmbeddedMaster.on(memory, work), options).awaitLeads()) {
       String wrong = "Basic " + Base64.getEncoder().encodeToString("bob:wrong".getBytes(UTF_8));
       String[] headers = {"Authorization", wrong, EVENTS[0], EVENTS[1]};
       assertThat(master.status("GET", "/watch", headers)).isEqualTo(401);

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
-import io.registrar.leader.StorageSource;
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.leader.LeaderElector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,8 +57,8 @@ class FileModesTest {
         Map.of(
             "audit_file", work.resolve("audit").toString(),
             "backup_dir", work.resolve("backups").toString());
-    StorageSource source = StorageSource.named(storage, work.resolve("master"), Map.of());
-    try (EmbeddedMaster master = new EmbeddedMaster(source, options).awaitLeads()) {
+    ElectorBuilder elector = LeaderElector.on(storage, work.resolve("master"), Map.of());
+    try (EmbeddedMaster master = new EmbeddedMaster(elector, options).awaitLeads()) {
       master
           .elector
           .registrar()

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.Principal;
-import io.registrar.RegistrarOptions;
 import io.registrar.RequestKey;
 import io.registrar.admin.EmbeddedMaster.Note;
 import io.registrar.admin.internal.AdminPort;
@@ -17,12 +16,10 @@ import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.route.Extension;
 import io.registrar.internal.expiry.Receipt;
-import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.login.DrawnSecret;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.AuditEntry;
-import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.spi.OptionSpelling;
@@ -70,6 +67,7 @@ class PrivateKindsTest {
           "?kind=" + AuditEntry.TYPE.kind(),
           "?kind=" + AuditEntry.DECISION.kind());
 
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
   private Map<String, String> options = Map.of();
 
@@ -80,7 +78,7 @@ class PrivateKindsTest {
   }
 
   @BeforeEach
-  void logins(@TempDir Path work) throws Exception {
+  void logins() throws Exception {
     Path file = work.resolve("credentials");
     Files.write(
         file,
@@ -93,7 +91,7 @@ class PrivateKindsTest {
   @Test
   void aLeaderAndItsStandbyTellOnlyAdministrators() throws Exception {
     try (EmbeddedMaster leader = filled();
-        EmbeddedMaster standby = new EmbeddedMaster(memory::open, options)) {
+        EmbeddedMaster standby = new EmbeddedMaster(on("standby"), options)) {
       standby.awaitStatus("/health/in-order", 200);
 
       assertThat(leaks(leader)).isEmpty();
@@ -113,15 +111,10 @@ class PrivateKindsTest {
 
   @Test
   void aMasterThatCannotReadARecordNamesItWithoutItsValue() throws Exception {
-    RegistrarOptions older =
-        RegistrarOptions.leading(new MasterInfo("older", "", "", ""))
-            .types(List.of(RecordType.json("secret", Choosy.class, Choosy::id)))
-            .build();
+    ElectorBuilder older =
+        on("older").types(RecordType.json("secret", Choosy.class, Choosy::id)).endIfUnreadable();
     try (EmbeddedMaster leader = filled();
-        EmbeddedMaster standby =
-            new EmbeddedMaster(
-                LeaderElector.start(memory::open, LeaderOptions.of(older), registrar -> {}),
-                options)) {
+        EmbeddedMaster standby = new EmbeddedMaster(older.start(), options)) {
       URI port = standby.admin.address();
       SOON.until(() -> ask(port, "GET", "/status", OPERATOR).contains("cannot be read"));
       assertThat(leaks(standby)).isEmpty();
@@ -165,8 +158,12 @@ class PrivateKindsTest {
     }
   }
 
+  private ElectorBuilder on(String name) {
+    return EmbeddedMaster.on(memory, work.resolve(name));
+  }
+
   private EmbeddedMaster filled() throws Exception {
-    EmbeddedMaster leader = new EmbeddedMaster(memory::open, options).awaitLeads();
+    EmbeddedMaster leader = new EmbeddedMaster(on("leader"), options).awaitLeads();
     leader
         .elector
         .registrar()

@@ -9,13 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.Operation;
 import io.registrar.Principal;
-import io.registrar.RegistrarOptions;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
 import io.registrar.login.DrawnSecret;
 import io.registrar.record.Codec;
-import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.SetAside;
 import io.registrar.tck.fault.internal.FreePorts;
@@ -107,15 +103,11 @@ class RecordsRouteTest {
 
   private static URI start(String id, String members, Path credentials) throws Exception {
     Map<String, String> log = Map.of("log_replica_id", id, "log_members", members);
-    RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo(id, "", "master-" + id, ""))
-            .types(List.of(SECRET, NOTE, RAW))
-            .build();
     LeaderElector elector =
-        LeaderElector.start(
-            StorageSource.named("replicated_log", directory.resolve(id), log),
-            LeaderOptions.of(options),
-            registrar -> {});
+        LeaderElector.on("replicated_log", directory.resolve(id), log)
+            .address("master-" + id)
+            .types(SECRET, NOTE, RAW)
+            .start();
     ELECTORS.add(elector);
     Map<String, String> admin =
         Map.of("port", "0", "credentials", credentials.toString(), "private_kinds", "secret");

@@ -34,13 +34,15 @@ class TwoPortsTest {
 
   private final SharedMemory memory = new SharedMemory();
 
-  @AutoClose
-  private final LeaderElector leader = EmbeddedMaster.elector(memory::open, RegistrarObserver.NONE);
+  @AutoClose private LeaderElector leader;
 
   @TempDir private Path work;
 
   @BeforeEach
   void lead() {
+    leader =
+        EmbeddedMaster.elector(
+            EmbeddedMaster.on(memory, work.resolve("leader")), RegistrarObserver.NONE);
     SOON.until(() -> leader.registrar().isPresent());
   }
 
@@ -50,7 +52,8 @@ class TwoPortsTest {
   void standbysRedirectToTheNewestOpenPort(String steps) throws Exception {
     Map<Character, AdminServer> ports = new HashMap<>();
     List<String> open = new ArrayList<>();
-    try (EmbeddedMaster standby = new EmbeddedMaster(memory::open, Map.of())) {
+    try (EmbeddedMaster standby =
+        new EmbeddedMaster(EmbeddedMaster.on(memory, work.resolve("standby")), Map.of())) {
       for (char step : steps.toCharArray()) {
         if (Character.isUpperCase(step)) {
           ports.put(step, AdminServer.start(leader, Map.of("port", "0")));

@@ -24,18 +24,22 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
 import io.registrar.watch.Watch;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the history and the watches tell of an accepted loss. */
 class AcceptedLossTest {
   private static final Duration SOON = Duration.ofSeconds(30);
+
+  @TempDir private Path work;
 
   private Storage real;
 
@@ -125,12 +129,12 @@ class AcceptedLossTest {
     assertThat(wentBackOnSwitching(real, successor)).isTrue();
   }
 
-  private static boolean wentBackOnSwitching(Storage from, Storage to) throws Exception {
+  private boolean wentBackOnSwitching(Storage from, Storage to) throws Exception {
     List<Watch.Update<byte[]>> updates = new CopyOnWriteArrayList<>();
     PolledStorage storage = new PolledStorage(from);
     storage.election().campaign(new Candidate("holder", ""), SOON).orElseThrow();
-    LeaderOptions options = LeaderOptions.of(options("standby")).copyAge(Duration.ofMillis(20));
-    try (LeaderElector standby = LeaderElector.start(() -> storage, options, registrar -> {})) {
+    try (LeaderElector standby =
+        LeaderElector.on("memory", work, () -> storage).copyAge(Duration.ofMillis(20)).start()) {
       standby.watchAll(updates::add);
       await().atMost(SOON).until(() -> updates.size() == 1);
       storage.source = to;

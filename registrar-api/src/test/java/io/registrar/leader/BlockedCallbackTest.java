@@ -11,13 +11,12 @@ import ch.qos.logback.core.AppenderBase;
 import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.NoteDecision;
-import io.registrar.record.MasterInfo;
 import io.registrar.spi.CommitUnknownException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -26,9 +25,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** What becomes of an elector while an outcome's callback holds up all later ones. */
@@ -36,14 +37,16 @@ import org.slf4j.LoggerFactory;
 class BlockedCallbackTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+  @TempDir private Path work;
   private final FaultInjectingStorage storage = new FaultInjectingStorage(new SharedMemory()::open);
   private final RecordingMaster master = new RecordingMaster();
   private final Semaphore release = new Semaphore(0);
-  private final LeaderElector elector =
-      LeaderElector.start(
-          storage,
-          LeaderOptions.of(RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build()),
-          master);
+  private LeaderElector elector;
+
+  @BeforeEach
+  void start() {
+    elector = LeaderElector.on("memory", work, storage).listener(master).start();
+  }
 
   @AfterEach
   void close() {

@@ -15,6 +15,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.testing.ForwardingStorage;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -34,7 +35,7 @@ class CandidacyTest {
 
   @Test
   void anElectionThatTakesLongerThanARoundIsWon() {
-    try (LeaderElector elector = start(() -> slow(memory.open()), master("m1"))) {
+    try (LeaderElector elector = start("m1", () -> slow(memory.open()))) {
       await().atMost(SOON).until(() -> elector.registrar().isPresent());
     }
   }
@@ -42,12 +43,14 @@ class CandidacyTest {
   @Tag("slow")
   @Test
   void aStandbyThatWouldRefuseLetsAnotherGoFirstAndThenStopsWithItsReason() throws Exception {
-    RegistrarOptions.Builder misled = master("m2").witness(Witness.in(work, "shared"));
+    RegistrarOptions.Builder misled =
+        RegistrarOptions.leading(new MasterInfo("m2", "h", "m2", "1"))
+            .witness(Witness.in(Files.createDirectory(work.resolve("m2")), "shared"));
     Registrar.recover(durable(new SharedMemory().open()), misled.build()).close();
-    try (LeaderElector first = start(memory::open, master("m1"))) {
+    try (LeaderElector first = start("m1", memory::open)) {
       await().atMost(SOON).until(() -> first.registrar().isPresent());
       FaultInjectingStorage source = new FaultInjectingStorage(() -> durable(memory.open()));
-      try (LeaderElector refusing = start(source, misled)) {
+      try (LeaderElector refusing = start("m2", source)) {
         await().atMost(SOON).until(() -> Collections.frequency(source.calls, "leader") > 1);
         long handedOver = System.nanoTime();
         first.handOver();
@@ -59,12 +62,8 @@ class CandidacyTest {
     }
   }
 
-  private static LeaderElector start(StorageSource source, RegistrarOptions.Builder options) {
-    return LeaderElector.start(source, LeaderOptions.of(options.build()), registrar -> {});
-  }
-
-  private static RegistrarOptions.Builder master(String id) {
-    return RegistrarOptions.leading(new MasterInfo(id, "h", id, "1"));
+  private LeaderElector start(String name, StorageSource source) {
+    return LeaderElector.on("shared", work.resolve(name), source).address(name).start();
   }
 
   private static Storage durable(Storage storage) {

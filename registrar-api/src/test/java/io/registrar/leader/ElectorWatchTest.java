@@ -17,6 +17,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +46,7 @@ class ElectorWatchTest {
   private static final RecordType<Cell> CELL = RecordType.json("cell", Cell.class, Cell::id);
   private static final Duration NEVER = Duration.ofHours(1);
 
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
   private final List<LeaderElector> electors = new ArrayList<>();
 
@@ -311,8 +314,8 @@ class ElectorWatchTest {
   }
 
   private LeaderElector start(StorageSource source, Duration copyAge) {
-    LeaderOptions options = LeaderOptions.of(options("m" + electors.size())).copyAge(copyAge);
-    electors.add(LeaderElector.start(source, options, registrar -> {}));
+    Path own = work.resolve("m" + electors.size());
+    electors.add(LeaderElector.on("memory", own, source).types(CELL).copyAge(copyAge).start());
     return electors.get(electors.size() - 1);
   }
 

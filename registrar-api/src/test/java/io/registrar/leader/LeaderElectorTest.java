@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.leader.LeaderHealth.State;
@@ -15,13 +14,13 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
-import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.Floor;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.UnavailableException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Masters on one registry in memory, of which one leads at a time. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -40,6 +40,7 @@ class LeaderElectorTest {
   private static final AgentInfo INFO = new AgentInfo("host-1", 5051, Map.of(), Map.of());
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
   private final FaultInjectingStorage storage = new FaultInjectingStorage(memory::open);
   private final RecordingMaster first = new RecordingMaster();
@@ -56,10 +57,11 @@ class LeaderElectorTest {
   void standbyKnowsTheLeaderAndTheRecords() throws Exception {
     LeaderElector leader = start("m1", first);
     admit(first.awaitLead(), "a1");
+    String id = first.awaitLead().master().id();
     LeaderElector standby = start("m2", second);
     second.awaitTold("stand by");
     for (LeaderElector any : electors) {
-      assertThat(any.leader()).contains(new Candidate("m1", "http://m1"));
+      assertThat(any.leader()).contains(new Candidate(id, "http://m1"));
       await()
           .atMost(PATIENCE)
           .untilAsserted(() -> assertThat(any.copy().registry().get(Agent.TYPE, "a1")).isPresent());
@@ -325,12 +327,11 @@ class LeaderElectorTest {
   @Test
   void withoutAnElectionItLeadsAtOnceAndEndsWhenItIsReplaced() throws Exception {
     InMemoryStorage alone = new InMemoryStorage();
-    LeaderElector elector =
-        LeaderElector.start(() -> alone, LeaderOptions.of(options("m1")), first);
+    LeaderElector elector = on("m1", () -> alone).listener(first).start();
     electors.push(elector);
     Registrar leads = first.awaitLead();
     assertThat(first.told).containsExactly("start");
-    assertThat(elector.leader().orElseThrow().id()).isEqualTo("m1");
+    assertThat(elector.leader().orElseThrow().id()).isEqualTo(leads.master().id());
     elector.resign();
     assertThat(elector.registrar()).as("there is nobody to hand over to").isPresent();
     alone.acquire("stranger", Floor.NONE, PATIENCE);
@@ -374,20 +375,19 @@ class LeaderElectorTest {
     assertThat(first.awaitLead().registry().count(Agent.TYPE)).isZero();
   }
 
-  private LeaderElector start(String id, LeaderListener master) {
-    return start(id, master, AfterLostLead.STANDBY);
+  private LeaderElector start(String name, LeaderListener master) {
+    return start(name, master, AfterLostLead.STANDBY);
   }
 
-  private LeaderElector start(String id, LeaderListener master, AfterLostLead choice) {
-    LeaderOptions options =
-        LeaderOptions.of(options(id)).afterLostLead(choice).copyAge(Duration.ZERO);
-    LeaderElector elector = LeaderElector.start(storage, options, master);
+  private LeaderElector start(String name, LeaderListener master, AfterLostLead choice) {
+    LeaderElector elector =
+        on(name, storage).listener(master).afterLostLead(choice).copyAge(Duration.ZERO).start();
     electors.push(elector);
     return elector;
   }
 
-  private static RegistrarOptions options(String id) {
-    return RegistrarOptions.leading(new MasterInfo(id, "h", "http://" + id, "1")).build();
+  private ElectorBuilder on(String name, StorageSource source) {
+    return LeaderElector.on("memory", work.resolve(name), source).address("http://" + name);
   }
 
   private static void admit(Registrar registrar, String agent) throws Exception {

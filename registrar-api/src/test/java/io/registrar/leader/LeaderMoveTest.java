@@ -8,7 +8,6 @@ import io.registrar.Principal;
 import io.registrar.Progress;
 import io.registrar.Registrar;
 import io.registrar.RegistrarEndedException;
-import io.registrar.RegistrarOptions;
 import io.registrar.RegistryHead;
 import io.registrar.RegistryMove;
 import io.registrar.memory.InMemoryStorage;
@@ -16,11 +15,11 @@ import io.registrar.memory.SharedMemory;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
-import io.registrar.record.MasterInfo;
 import io.registrar.spi.CommitUnknownException;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +27,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An elector that moves its registry and keeps leading. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LeaderMoveTest {
   private static final RegistryMove.Place PLACE = new RegistryMove.Place("next", "--registry=next");
 
+  @TempDir private Path work;
   private final FaultInjectingStorage old = new FaultInjectingStorage(new SharedMemory()::open);
   private final FaultInjectingStorage target = new FaultInjectingStorage(new SharedMemory()::open);
   private final RecordingMaster master =
@@ -44,14 +45,11 @@ class LeaderMoveTest {
           super.stopLeading(why);
         }
       };
-  private final LeaderElector elector =
-      LeaderElector.start(
-          old,
-          LeaderOptions.of(RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build()),
-          master);
+  private LeaderElector elector;
 
   @BeforeEach
   void lead() throws Exception {
+    elector = LeaderElector.on("memory", work, old).listener(master).start();
     admit("a1");
   }
 

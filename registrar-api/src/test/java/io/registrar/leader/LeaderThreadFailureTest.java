@@ -7,22 +7,23 @@ import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarEndedException;
-import io.registrar.RegistrarOptions;
 import io.registrar.memory.SharedMemory;
-import io.registrar.record.MasterInfo;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever kills a leader's threads, its term ends and its lease is free. */
 @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LeaderThreadFailureTest {
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
   private final RecordingMaster master = new RecordingMaster();
 
@@ -83,8 +84,7 @@ class LeaderThreadFailureTest {
   }
 
   private LeaderElector start(LeaderListener listener) {
-    RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "h", "", "1")).build();
-    return LeaderElector.start(memory::open, LeaderOptions.of(options), listener);
+    return LeaderElector.on("memory", work, memory::open).listener(listener).start();
   }
 
   @SuppressWarnings("unchecked")

@@ -38,16 +38,10 @@ class StandbyWitnessTest {
   @EnumSource(names = {"CHANGES", "SHARED"})
   void itsWitnessKeepsUpWithAndWithoutAChangeFeed(Capability ability) throws Exception {
     CompletableFuture<Registrar> leads = new CompletableFuture<>();
-    Witness witness = Witness.in(work, "shared");
-    try (LeaderElector first =
-        LeaderElector.start(
-            memory::open, LeaderOptions.of(master("m1").build()), leads::complete)) {
+    Witness witness = Witness.in(work.resolve("m2"), "shared");
+    try (LeaderElector first = on("m1", memory::open).listener(leads::complete).start()) {
       Registrar leader = leads.get(30, TimeUnit.SECONDS);
-      try (LeaderElector standby =
-          LeaderElector.start(
-              () -> durable(memory.open(), ability),
-              LeaderOptions.of(master("m2").witness(witness).build()),
-              registrar -> {})) {
+      try (LeaderElector standby = on("m2", () -> durable(memory.open(), ability)).start()) {
         for (String id : new String[] {"a1", "a2", "a3"}) {
           AgentInfo info = new AgentInfo("h", 5051, Map.of(), Map.of());
           leader.applyAndWait(new AdmitAgent(id, info), Principal.MASTER);
@@ -65,16 +59,14 @@ class StandbyWitnessTest {
   @ParameterizedTest
   @EnumSource(names = {"CHANGES", "SHARED"})
   void aStandbyThatWouldRefuseSaysSoInItsHealth(Capability ability) throws Exception {
-    RegistrarOptions options = master("m2").witness(Witness.in(work, "shared")).build();
+    Witness witness = Witness.in(Files.createDirectory(work.resolve("m2")), "shared");
+    RegistrarOptions options =
+        RegistrarOptions.leading(new MasterInfo("m2", "h", "m2", "1")).witness(witness).build();
     Registrar.recover(durable(new SharedMemory().open(), ability), options).close();
     CompletableFuture<Registrar> leads = new CompletableFuture<>();
-    try (LeaderElector first =
-        LeaderElector.start(
-            memory::open, LeaderOptions.of(master("m1").build()), leads::complete)) {
+    try (LeaderElector first = on("m1", memory::open).listener(leads::complete).start()) {
       leads.get(30, TimeUnit.SECONDS);
-      try (LeaderElector standby =
-          LeaderElector.start(
-              () -> durable(memory.open(), ability), LeaderOptions.of(options), registrar -> {})) {
+      try (LeaderElector standby = on("m2", () -> durable(memory.open(), ability)).start()) {
         await()
             .atMost(Duration.ofSeconds(30))
             .until(() -> standby.health().explanation().contains("registrar accept-loss"));
@@ -85,17 +77,15 @@ class StandbyWitnessTest {
   @Test
   void anIdleLeaderFindsOutThatItsStorageWasTakenAway() throws Exception {
     CompletableFuture<Registrar> leads = new CompletableFuture<>();
-    try (LeaderElector first =
-        LeaderElector.start(
-            memory::open, LeaderOptions.of(master("m1").build()), leads::complete)) {
+    try (LeaderElector first = on("m1", memory::open).listener(leads::complete).start()) {
       Registrar idle = leads.get(30, TimeUnit.SECONDS);
       memory.open().acquire("a tool", Floor.NONE, Duration.ofSeconds(1)).close();
       assertThat(idle.terminated()).succeedsWithin(Duration.ofSeconds(60));
     }
   }
 
-  private static RegistrarOptions.Builder master(String id) {
-    return RegistrarOptions.leading(new MasterInfo(id, "h", id, "1"));
+  private ElectorBuilder on(String name, StorageSource source) {
+    return LeaderElector.on("shared", work.resolve(name), source).address(name);
   }
 
   private static Storage durable(Storage storage, Capability ability) {

@@ -2,26 +2,24 @@ package io.registrar.release;
 
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
-import io.registrar.RegistrarOptions;
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.memory.SharedMemory;
-import io.registrar.record.MasterInfo;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The admin port takes the options that it took. Spring Boot and Spark offer them as properties.
  */
 class PromisedAdminOptionsTest {
   @Test
-  void theRefusalOfAnUnknownOptionListsThem() throws IOException {
-    RegistrarOptions me = RegistrarOptions.leading(new MasterInfo("me", "", "", "")).build();
+  void theRefusalOfAnUnknownOptionListsThem(@TempDir Path work) throws IOException {
     try (LeaderElector elector =
-        LeaderElector.start(new SharedMemory()::open, LeaderOptions.of(me), registrar -> {})) {
+        LeaderElector.on("memory", work, new SharedMemory()::open).start()) {
       String refusal =
           catchIllegalArgumentException(() -> AdminServer.start(elector, Map.of("unknown", "")))
               .getMessage();

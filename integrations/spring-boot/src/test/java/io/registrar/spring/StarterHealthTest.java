@@ -2,19 +2,19 @@ package io.registrar.spring;
 
 import static org.awaitility.Awaitility.await;
 
-import io.registrar.RegistrarOptions;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
 import io.registrar.memory.SharedMemory;
-import io.registrar.record.MasterInfo;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /** What Actuator says of a standby. */
 class StarterHealthTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+  @TempDir private Path work;
   private final SharedMemory memory = new SharedMemory();
 
   @Test
@@ -37,9 +37,9 @@ class StarterHealthTest {
     await().atMost(PATIENCE).until(() -> health.health().getStatus(), status::equals);
   }
 
-  private LeaderElector start(String id) {
-    RegistrarOptions options = RegistrarOptions.leading(new MasterInfo(id, "", "", "")).build();
-    return LeaderElector.start(
-        memory::open, LeaderOptions.of(options).copyAge(Duration.ofSeconds(1)), registrar -> {});
+  private LeaderElector start(String name) {
+    return LeaderElector.on("memory", work.resolve(name), memory::open)
+        .copyAge(Duration.ofSeconds(1))
+        .start();
   }
 }

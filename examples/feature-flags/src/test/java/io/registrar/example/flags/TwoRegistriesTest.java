@@ -4,20 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
-import io.registrar.Witness;
 import io.registrar.jdbc.PostgresServer;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
-import io.registrar.record.MasterInfo;
-import io.registrar.spi.RegistryName;
 import io.registrar.tck.fault.internal.FreePorts;
 import io.registrar.zookeeper.Quorum;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -89,18 +81,13 @@ class TwoRegistriesTest {
 
   private LeaderElector start(
       String storage, String name, Map<String, String> settings, CompletableFuture<Registrar> led) {
-    Path work = directory.resolve("work");
-    RegistryName registry = new RegistryName(name);
-    RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo(UUID.randomUUID().toString(), "", name, ""))
-            .types(List.of(Flag.TYPE))
-            .witness(Witness.in(work, storage, registry))
-            .build();
     LeaderElector elector =
-        LeaderElector.start(
-            StorageSource.named(storage, registry, work, settings),
-            LeaderOptions.of(options),
-            led::complete);
+        LeaderElector.on(storage, directory.resolve("work"), settings)
+            .name(name)
+            .address(name)
+            .types(Flag.TYPE)
+            .listener(led::complete)
+            .start();
     elector.ended().thenAccept(end -> led.completeExceptionally(new AssertionError(end)));
     return elector;
   }

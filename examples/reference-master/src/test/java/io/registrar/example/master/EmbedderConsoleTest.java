@@ -6,17 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.Operation;
 import io.registrar.Principal;
 import io.registrar.Registrar;
-import io.registrar.RegistrarOptions;
 import io.registrar.admin.AdminServer;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
-import io.registrar.leader.LeaderOptions;
-import io.registrar.leader.StorageSource;
 import io.registrar.record.Codec;
-import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -56,14 +52,14 @@ class EmbedderConsoleTest {
     Path credentials = directory.resolve("credentials");
     Keys keys = Keys.ofEachRole(credentials);
     CompletableFuture<Registrar> led = new CompletableFuture<>();
-    RegistrarOptions options =
-        RegistrarOptions.leading(new MasterInfo("one", "", "here", "7.1"))
-            .types(List.of(JOB, SECRET, RAW))
-            .build();
-    StorageSource storage = StorageSource.named("leveldb", directory.resolve("work"), Map.of());
+    ElectorBuilder master =
+        LeaderElector.on("leveldb", directory.resolve("work"), Map.of())
+            .address("here")
+            .version("7.1")
+            .types(JOB, SECRET, RAW)
+            .listener(led::complete);
     try (Browser browser = Browser.start(Files.createDirectory(directory.resolve("profile")));
-        LeaderElector elector =
-            LeaderElector.start(storage, LeaderOptions.of(options), led::complete)) {
+        LeaderElector elector = master.start()) {
       Map<String, String> admin =
           Map.of("port", "0", "credentials", credentials.toString(), "private_kinds", "secret");
       String console = AdminServer.start(elector, admin).address() + "/#/";
