@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.follow.Follower;
+import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
@@ -27,13 +27,13 @@ import java.util.Optional;
  */
 @Deprecated
 public final class WarmRegistry implements AutoCloseable {
-  final Follower follower;
+  final FeedFollower follower;
   private final StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
 
   private WarmRegistry(Storage storage, RegistrarOptions options, Optional<Registry> known) {
     Setup setup = options.setup();
     known.ifPresent(state -> setup.latest().read(setup.latest().mark(), state, Lineage.NONE));
-    follower = new Follower(storage, setup, standing);
+    follower = new FeedFollower(storage, setup, standing);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.commit.TopPackage;
-import io.registrar.internal.follow.Follower;
+import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.standing.Standing;
@@ -64,7 +64,7 @@ final class RegistrarWarmUp {
       throws RecoveryException, UnfitRegistryException, InterruptedException {
     StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
     Setup setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE);
-    try (Follower warm = new Follower(storage, setup, standing)) {
+    try (FeedFollower warm = new FeedFollower(storage, setup, standing)) {
       warm.awaitCopy(options.fetchTimeout());
       Registrar.recover(storage, options).close();
       standing.report(StandingEvent.Step.TAKEOVER_BEGUN);

@@ -2,7 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.Registrar;
 import io.registrar.internal.commit.TopPackage;
-import io.registrar.internal.follow.Follower;
+import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.standing.StandingEvent;
@@ -46,7 +46,7 @@ final class Takeover {
               }
             });
     long begun = System.nanoTime();
-    try (Follower warm = state.copy().takeOver().orElse(null)) {
+    try (FeedFollower warm = state.copy().takeOver().orElse(null)) {
       reports.accept(StandingEvent.Step.TAKEOVER_BEGUN);
       if (warm == null && moved.isEmpty() && open.election().isPresent()) {
         LOG.info("the takeover reads all records: this storage cannot be followed");

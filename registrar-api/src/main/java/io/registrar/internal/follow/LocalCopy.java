@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  * Owns what this master holds: its copy of the records, how old that is, and, while it stands by,
  * its witness. It outlives terms and the reopening of the storage. Thread-safe.
  *
- * <p>A leader's commits advance the copy. On a standby, a {@link Follower} does so if the storage
- * has a feed, and a {@link HeadWatch} confirms the age and the witness each second. A copy that is
- * too old all the same is read again, but only when somebody asks for it.
+ * <p>A leader's commits advance the copy. On a standby, a {@link FeedFollower} does so if the
+ * storage has a feed, and a {@link HeadWatch} confirms the age and the witness each second. A copy
+ * that is too old all the same is read again, but only when somebody asks for it.
  */
 public final class LocalCopy {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCopy.class);
@@ -58,11 +58,11 @@ public final class LocalCopy {
   private Optional<HeadWatch> lastWatch = Optional.empty(); // guarded by this
 
   /** The threads of a standby, as far as its storage gives them work. */
-  private record Standby(Optional<Follower> follower, Optional<HeadWatch> watch) {}
+  private record Standby(Optional<FeedFollower> follower, Optional<HeadWatch> watch) {}
 
   private record RefusedRead(UnfitRegistryException why, Deadline readAgain) {}
 
-  private record Source(Storage storage, Setup setup, CurrentReads current) {
+  private record Source(Storage storage, Setup setup, CatchUpReads current) {
     VerifyingReader reader() {
       return new VerifyingReader(storage, setup);
     }
@@ -87,7 +87,7 @@ public final class LocalCopy {
         () -> follower().isPresent() || (feeds(storage) && standing.get().phase() != Phase.ENDED);
     source =
         Optional.of(
-            new Source(storage, setup, new CurrentReads(storage, latest, catchesUp, this::read)));
+            new Source(storage, setup, new CatchUpReads(storage, latest, catchesUp, this::read)));
   }
 
   /**
@@ -110,17 +110,17 @@ public final class LocalCopy {
       lastWatch.ifPresent(HeadWatch::stop);
       lastWatch = Optional.of(new HeadWatch(from.reader(), votes, standing));
     }
-    Optional<Follower> follower = follower();
-    if (feeds && follower.filter(Follower::isWorking).isEmpty()) {
-      follower.ifPresent(Follower::close);
-      follower = Optional.of(new Follower(storage, from.setup(), standing));
+    Optional<FeedFollower> follower = follower();
+    if (feeds && follower.filter(FeedFollower::isWorking).isEmpty()) {
+      follower.ifPresent(FeedFollower::close);
+      follower = Optional.of(new FeedFollower(storage, from.setup(), standing));
     }
     standby = Optional.of(new Standby(follower, lastWatch.filter(running -> watched)));
   }
 
   /** Ends the standby. The caller recovers with the follower, if there is one, and closes it. */
-  public synchronized Optional<Follower> takeOver() {
-    Optional<Follower> last = follower();
+  public synchronized Optional<FeedFollower> takeOver() {
+    Optional<FeedFollower> last = follower();
     standby = Optional.empty();
     lastWatch.ifPresent(HeadWatch::stop);
     return last;
@@ -129,14 +129,14 @@ public final class LocalCopy {
   /** Leaves the storage, and runs its closing. The witness is not written after this returns. */
   public void detach(Runnable closeStorage) {
     Optional<HeadWatch> last;
-    Optional<Follower> followed;
+    Optional<FeedFollower> followed;
     synchronized (this) {
       source = Optional.empty();
       followed = takeOver();
       last = lastWatch;
       lastWatch = Optional.empty();
     }
-    followed.ifPresent(Follower::close);
+    followed.ifPresent(FeedFollower::close);
     standing.report(StandingEvent.Step.STORAGE_CLOSED);
     closeStorage.run();
     last.ifPresent(HeadWatch::awaitEnd);
@@ -218,7 +218,7 @@ public final class LocalCopy {
     if (watched.isPresent()) {
       watched.get().awaitReading();
     }
-    Optional<Follower> followed = follower();
+    Optional<FeedFollower> followed = follower();
     return followed.isEmpty() || followed.get().awaitCopy(timeout);
   }
 
@@ -240,7 +240,7 @@ public final class LocalCopy {
     return storage.capabilities().contains(Capability.CHANGES) || storage instanceof MergedChanges;
   }
 
-  private Optional<Follower> follower() {
+  private Optional<FeedFollower> follower() {
     return standby.flatMap(Standby::follower);
   }
 
@@ -256,7 +256,7 @@ public final class LocalCopy {
     }
     long begun = System.nanoTime();
     Source from = source();
-    Optional<Follower> followed = follower();
+    Optional<FeedFollower> followed = follower();
     Optional<Registry> known = last().map(State::registry);
     Duration timeout = from.setup().options().fetchTimeout();
     try {

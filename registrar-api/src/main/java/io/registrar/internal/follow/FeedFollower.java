@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a verified copy of the registry by the storage's change feed, on a thread of its own. It
  * reads all records when the feed cannot continue the copy. Never fences. Thread-safe.
  */
-public final class Follower implements KnownRecords, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
+public final class FeedFollower implements KnownRecords, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
 
   /** Spares a storage whose feed breaks again and again. */
   private static final Duration REREAD_PERIOD = Duration.ofSeconds(5);
@@ -46,7 +46,7 @@ public final class Follower implements KnownRecords, AutoCloseable {
   private final StandingCell standing;
   private final VerifyingReader reader;
   private final StandbyThread thread;
-  private final ChangeFollower follower;
+  private final CommitApplier follower;
   private volatile Work work =
       new Work(Stage.LOADING, "this master has not finished reading its copy");
 
@@ -71,13 +71,13 @@ public final class Follower implements KnownRecords, AutoCloseable {
   private record Work(Stage stage, String whyNone) {}
 
   /** Starts following, from the latest state of the setup if it has one. */
-  public Follower(Storage storage, Setup setup, StandingCell standing) {
+  public FeedFollower(Storage storage, Setup setup, StandingCell standing) {
     this.setup = setup;
     this.latest = setup.latest();
     this.standing = standing;
     this.reader = new VerifyingReader(storage, setup);
     this.thread = new StandbyThread("registrar-warm-copy", standing, this::run);
-    this.follower = new ChangeFollower(storage, setup, thread);
+    this.follower = new CommitApplier(storage, setup, thread);
     thread.start();
   }
 
@@ -142,7 +142,7 @@ public final class Follower implements KnownRecords, AutoCloseable {
     try {
       do {
         attempt();
-      } while (thread.pause(ChangeFollower.PAUSE));
+      } while (thread.pause(CommitApplier.PAUSE));
     } finally {
       enter(Stage.GIVEN_UP, "the thread that kept the copy has ended");
     }
@@ -210,12 +210,12 @@ public final class Follower implements KnownRecords, AutoCloseable {
       thread.report(new StandingEvent.RecordsRead(readAt));
     }
     enter(Stage.FOLLOWING, work.whyNone);
-    ChangeFollower.Break why = follower.follow(from.get(), ahead);
+    CommitApplier.Break why = follower.follow(from.get(), ahead);
     feedWorked |= follower.hasAdvanced();
     abandon(
         Stage.BETWEEN_ATTEMPTS,
         why.explanation,
-        follower.merges() || why == ChangeFollower.Break.MISMATCH);
+        follower.merges() || why == CommitApplier.Break.MISMATCH);
   }
 
   /** It is not while the feed would break again at the next commit. */

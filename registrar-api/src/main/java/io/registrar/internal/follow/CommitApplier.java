@@ -37,11 +37,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Applies a storage's change feed to a warm copy, and verifies each step by the digest. */
-final class ChangeFollower {
+final class CommitApplier {
   static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  private static final Logger LOG = LoggerFactory.getLogger(ChangeFollower.class);
+  private static final Logger LOG = LoggerFactory.getLogger(CommitApplier.class);
 
   private final Storage storage;
   private final Setup setup;
@@ -67,7 +67,7 @@ final class ChangeFollower {
     }
   }
 
-  ChangeFollower(Storage storage, Setup setup, StandbyThread thread) {
+  CommitApplier(Storage storage, Setup setup, StandbyThread thread) {
     this.storage = storage;
     this.setup = setup;
     this.thread = thread;

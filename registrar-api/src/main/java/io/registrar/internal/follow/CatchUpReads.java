@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * Reads that include every commit acknowledged before they began, on a master that does not lead.
  * Each asks the storage for its head, and waits until the copy has reached it. Thread-safe.
  */
-final class CurrentReads {
+final class CatchUpReads {
   /** Longer than a feed takes, and than a master takes from its term to following. */
   private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(2);
 
@@ -47,7 +47,7 @@ final class CurrentReads {
    * @param catchesUp whether the copy catches up by itself
    * @param verifiedRead checks the registry as recovery does, and may read it whole
    */
-  CurrentReads(
+  CatchUpReads(
       Storage storage,
       LatestRegistry latest,
       BooleanSupplier catchesUp,
