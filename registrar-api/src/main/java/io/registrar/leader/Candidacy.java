@@ -48,7 +48,7 @@ final class Candidacy {
     this.state = state;
     this.stepDownSignal = stepDownSignal;
     this.pauseDetector = pauseDetector;
-    this.maxGracePeriod = settings.patience();
+    this.maxGracePeriod = settings.maxGracePeriod();
   }
 
   /** After a handover, gives other masters time to take over. */

@@ -80,16 +80,16 @@ final class ElectionLease {
 
   /** Returns false if the lease is lost or was released. */
   private boolean reacquire() {
-    Duration patience = pauseDetector.patience(maxGracePeriod, System.nanoTime());
-    if (patience.isZero() || isReleased()) {
+    Duration gracePeriod = pauseDetector.gracePeriod(maxGracePeriod, System.nanoTime());
+    if (gracePeriod.isZero() || isReleased()) {
       return false;
     }
     try {
-      Optional<Leadership> won = campaign.win(patience);
+      Optional<Leadership> won = campaign.win(gracePeriod);
       LOG.info(
           "the lease expired on this busy machine, and was {} within {} ms",
           won.isPresent() ? "regained" : "not regained",
-          patience.toMillis());
+          gracePeriod.toMillis());
       return won.isPresent() && keep(won.get());
     } catch (StorageException e) {
       LOG.debug("cannot regain the lease", e);

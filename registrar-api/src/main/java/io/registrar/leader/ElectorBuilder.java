@@ -37,7 +37,7 @@ public final class ElectorBuilder {
   private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
   private boolean awaitsRepair = true;
   private Duration copyAge = ElectorSettings.COPY_AGE;
-  private Duration patience = ElectorSettings.PATIENCE;
+  private Duration maxGracePeriod = ElectorSettings.MAX_GRACE_PERIOD;
 
   ElectorBuilder(String storage, Path workDirectory, Map<String, String> options) {
     this.storage = storage;
@@ -148,7 +148,7 @@ public final class ElectorBuilder {
    * unaffected.
    */
   public ElectorBuilder patience(Duration most) {
-    patience = ElectorSettings.notNegative(most, "patience");
+    maxGracePeriod = ElectorSettings.notNegative(most, "patience");
     return this;
   }
 
@@ -168,7 +168,7 @@ public final class ElectorBuilder {
     adjust.accept(options);
     var settings =
         new ElectorSettings(
-            options.build(), afterLostLead, copyAge, patience, address, awaitsRepair);
+            options.build(), afterLostLead, copyAge, maxGracePeriod, address, awaitsRepair);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
     return LeaderElector.begin(source.apply(this), settings, listener);
   }

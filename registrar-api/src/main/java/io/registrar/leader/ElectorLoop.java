@@ -268,7 +268,7 @@ final class ElectorLoop {
         new ElectionLease(
             won,
             within -> election.campaign(state.self(), within),
-            options.patience(),
+            options.maxGracePeriod(),
             pauseDetector);
     lease.watch();
     return Optional.of(lease);

@@ -14,11 +14,11 @@ record ElectorSettings(
     RegistrarOptions registrar,
     AfterLostLead afterLostLead,
     Duration copyAge,
-    Duration patience,
+    Duration maxGracePeriod,
     CompletableFuture<String> address,
     boolean awaitsRepair) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration MAX_GRACE_PERIOD = Duration.ofSeconds(5);
 
   static Duration notNegative(Duration length, String name) {
     if (length.isNegative()) {

@@ -53,7 +53,7 @@ final class HoldBack {
    * worthwhile only where the election tells such a lapse from a resignation.
    */
   private Duration leadersGracePeriod(long now) {
-    Duration grace = pauseDetector.patience(maxGracePeriod, now);
+    Duration grace = pauseDetector.gracePeriod(maxGracePeriod, now);
     boolean mayReturn = election instanceof Succession told && !told.leaderResigned();
     return mayReturn && grace.compareTo(BUSY) >= 0 ? grace : Duration.ZERO;
   }

@@ -14,19 +14,19 @@ public final class LeaderOptions {
   private final RegistrarOptions registrar;
   private final AfterLostLead afterLostLead;
   private final Duration copyAge;
-  private final Duration patience;
+  private final Duration maxGracePeriod;
   private final CompletableFuture<String> address;
 
   private LeaderOptions(
       RegistrarOptions registrar,
       AfterLostLead afterLostLead,
       Duration copyAge,
-      Duration patience,
+      Duration maxGracePeriod,
       CompletableFuture<String> address) {
     this.registrar = registrar;
     this.afterLostLead = afterLostLead;
     this.copyAge = copyAge;
-    this.patience = patience;
+    this.maxGracePeriod = maxGracePeriod;
     this.address = address;
   }
 
@@ -44,13 +44,13 @@ public final class LeaderOptions {
         registrar,
         AfterLostLead.STANDBY,
         ElectorSettings.COPY_AGE,
-        ElectorSettings.PATIENCE,
+        ElectorSettings.MAX_GRACE_PERIOD,
         address);
   }
 
   /** What this master does after losing leadership. */
   public LeaderOptions afterLostLead(AfterLostLead choice) {
-    return new LeaderOptions(registrar, choice, copyAge, patience, address);
+    return new LeaderOptions(registrar, choice, copyAge, maxGracePeriod, address);
   }
 
   /** The maximum age of a standby's copy of the records; zero or more. */
@@ -59,7 +59,7 @@ public final class LeaderOptions {
         registrar,
         afterLostLead,
         ElectorSettings.notNegative(most, "copy's age"),
-        patience,
+        maxGracePeriod,
         address);
   }
 
@@ -79,10 +79,10 @@ public final class LeaderOptions {
    * elector before its server has a port.
    */
   public LeaderOptions awaiting(CompletableFuture<String> listening) {
-    return new LeaderOptions(registrar, afterLostLead, copyAge, patience, listening);
+    return new LeaderOptions(registrar, afterLostLead, copyAge, maxGracePeriod, listening);
   }
 
   ElectorSettings settings() {
-    return new ElectorSettings(registrar, afterLostLead, copyAge, patience, address, false);
+    return new ElectorSettings(registrar, afterLostLead, copyAge, maxGracePeriod, address, false);
   }
 }

@@ -55,7 +55,7 @@ final class PauseDetector {
    *
    * @param now the current time, which reveals whether the measuring thread is itself overdue
    */
-  synchronized Duration patience(Duration most, long now) {
+  synchronized Duration gracePeriod(Duration most, long now) {
     double worst = Math.max(longest, now - last - PERIOD_NANOS);
     if (worst > STOPPED_NANOS) {
       return Duration.ZERO;

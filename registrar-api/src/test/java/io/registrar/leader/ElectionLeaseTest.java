@@ -21,21 +21,21 @@ class ElectionLeaseTest {
 
   @Test
   void gracePeriodGrowsWithDelaysUpToABound() {
-    assertThat(patience(0)).isZero();
-    assertThat(patience(40)).isEqualTo(Duration.ofMillis(400));
-    assertThat(patience(900)).isEqualTo(MOST);
-    assertThat(patience(20_000)).as("it was stopped").isZero();
+    assertThat(gracePeriod(0)).isZero();
+    assertThat(gracePeriod(40)).isEqualTo(Duration.ofMillis(400));
+    assertThat(gracePeriod(900)).isEqualTo(MOST);
+    assertThat(gracePeriod(20_000)).as("it was stopped").isZero();
     PauseDetector fading = new PauseDetector(0);
     fading.woken(nanos(140));
     for (int quiet = 1; quiet < 1_000; quiet++) {
       fading.woken(nanos(140 + 100 * quiet));
     }
-    assertThat(fading.patience(MOST, nanos(100_040))).isLessThan(Duration.ofMillis(1));
+    assertThat(fading.gracePeriod(MOST, nanos(100_040))).isLessThan(Duration.ofMillis(1));
   }
 
   @Test
   void pausedProcessGetsNoGracePeriod() {
-    assertThat(new PauseDetector(0).patience(MOST, nanos(20_000))).isZero();
+    assertThat(new PauseDetector(0).gracePeriod(MOST, nanos(20_000))).isZero();
   }
 
   @Test
@@ -76,10 +76,10 @@ class ElectionLeaseTest {
     return memory.open().election();
   }
 
-  private static Duration patience(long lateMillis) {
+  private static Duration gracePeriod(long lateMillis) {
     PauseDetector pauseDetector = new PauseDetector(0);
     pauseDetector.woken(nanos(100 + lateMillis));
-    return pauseDetector.patience(MOST, nanos(100 + lateMillis));
+    return pauseDetector.gracePeriod(MOST, nanos(100 + lateMillis));
   }
 
   private static long nanos(long millis) {

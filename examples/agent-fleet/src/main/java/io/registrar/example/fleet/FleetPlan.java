@@ -11,6 +11,6 @@ import java.time.Duration;
  *     become unreachable and return
  * @param hold how long to keep running afterwards, registering again whenever the master has
  *     restarted
- * @param patience how long to wait for an unavailable master before giving up
+ * @param outageTimeout how long to wait for an unavailable master before giving up
  */
-record FleetPlan(int agents, int concurrency, int churn, Duration hold, Duration patience) {}
+record FleetPlan(int agents, int concurrency, int churn, Duration hold, Duration outageTimeout) {}

@@ -125,7 +125,7 @@ public final class Main implements Callable<Integer> {
       defaultValue = "2mins",
       converter = Durations.class,
       description = "How long to wait for an unavailable master. Default: ${DEFAULT-VALUE}")
-  private Duration patience = Duration.ofMinutes(2);
+  private Duration outageTimeout = Duration.ofMinutes(2);
 
   @Option(
       names = {"-h", "--help"},
@@ -193,7 +193,7 @@ public final class Main implements Callable<Integer> {
 
   private int work(FleetCommands fleetCommands)
       throws IOException, InterruptedException, TimeoutException {
-    FleetPlan plan = new FleetPlan(agents, concurrency, churn, hold, patience);
+    FleetPlan plan = new FleetPlan(agents, concurrency, churn, hold, outageTimeout);
     long start = System.nanoTime();
     FleetCounters fleetCounters = fleetCommands.work(seed, plan, System.err);
     double seconds = (System.nanoTime() - start) / 1e9;

@@ -72,7 +72,7 @@ final class RestartWatcher {
       now = master.epoch();
     } catch (IOException e) {
       long silent = System.nanoTime() - lastSeen;
-      if (silent > plan.patience().toNanos()) {
+      if (silent > plan.outageTimeout().toNanos()) {
         throw new TimeoutException(
             "the master has been unavailable for "
                 + Duration.ofNanos(silent).toSeconds()
