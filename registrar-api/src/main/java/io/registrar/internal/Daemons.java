@@ -1,6 +1,5 @@
 package io.registrar.internal;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,8 +33,8 @@ public final class Daemons {
     return task -> unstarted(name + "-" + made.incrementAndGet(), task);
   }
 
-  /** A scheduler with one thread. */
+  /** A scheduler with one thread. A periodic task that throws is logged, and runs again. */
   public static ScheduledExecutorService scheduler(String name) {
-    return Executors.newSingleThreadScheduledExecutor(named(name));
+    return new SurvivingScheduler(name);
   }
 }

@@ -89,7 +89,7 @@ public final class Expirer {
     }
   }
 
-  /** Returns whether to go on at once. Throws nothing, since that would end the schedule unseen. */
+  /** Returns whether to go on at once. One type's fault must not hold up the others. */
   private boolean removeSome(ExpiryQueue<?> queue) {
     try {
       queue.catchUp(registry.get().records());
