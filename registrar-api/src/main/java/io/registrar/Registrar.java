@@ -147,7 +147,8 @@ public final class Registrar implements AutoCloseable {
    * <p>If nothing else is queued, and the storage allows it ({@link
    * io.registrar.spi.StorageSession#ignoresInterrupts}), the calling thread itself performs the
    * operation and writes the commit, which saves two context switches. It then takes as long as the
-   * disk does, and ignores interrupts.
+   * disk does, and ignores interrupts. It never does so with an {@linkplain
+   * RegistrarOptions.Builder#operationLimit operation limit}.
    *
    * @throws RegistrarException for the same failures as {@link #apply}
    * @throws InterruptedException if interrupted before or while it waits; the operation may still
@@ -268,7 +269,8 @@ public final class Registrar implements AutoCloseable {
 
   /**
    * Terminates the registrar. Earlier submissions are still committed and answered; later ones are
-   * rejected. Blocks until done, for at most the store timeout per batch. Idempotent.
+   * rejected. Blocks until done, for at most the store timeout per batch. An operation that blocks
+   * holds it up, until the operation limit if there is one. Idempotent.
    */
   @Override
   public void close() {

@@ -56,7 +56,7 @@ public final class RegistrarOptions {
   /**
    * Options for a registrar of this master, with the defaults: 1 minute to fetch, 20 seconds to
    * store, 10,000 operations in the queue, the built-in record types, no witness, the system's
-   * clock.
+   * clock, no limit for an operation.
    */
   public static Builder leading(MasterInfo master) {
     return new Builder(master);
@@ -75,6 +75,11 @@ public final class RegistrarOptions {
   /** How long one commit may take. */
   public Duration storeTimeout() {
     return settings.storeTimeout;
+  }
+
+  /** How long an operation may block before the registrar gives up; empty if it never does. */
+  public Optional<Duration> operationLimit() {
+    return Optional.ofNullable(settings.operationLimit);
   }
 
   /** The maximum number of queued operations; more are rejected as busy. */
@@ -164,6 +169,7 @@ public final class RegistrarOptions {
     private Set<RecordKey> setAside = Set.of();
     private Duration fetchTimeout = Duration.ofMinutes(1);
     private Duration storeTimeout = Duration.ofSeconds(20);
+    private @Nullable Duration operationLimit;
     private int queueCapacity = 10_000;
     private AuditLimits auditLimits = AuditLimits.DEFAULT;
     private Duration decisionsKept = Duration.ofDays(90);
@@ -187,6 +193,21 @@ public final class RegistrarOptions {
     /** How long one commit may take; more than zero. */
     public Builder storeTimeout(Duration timeout) {
       storeTimeout = positive(timeout, "store timeout");
+      return this;
+    }
+
+    /**
+     * Ends the registrar once one operation, with its codecs and index functions, or one call of
+     * the observer has not returned for this long, so that another master can lead. More than zero,
+     * and checked once a second; by default there is no limit.
+     *
+     * <p>Operations that were not yet sent to the storage then fail with {@link
+     * RegistrarEndedException}, and never take effect. The stuck thread is not interrupted. With a
+     * limit, {@link Registrar#applyAndWait} never runs an operation on the calling thread, which
+     * could not be answered.
+     */
+    public Builder operationLimit(Duration limit) {
+      operationLimit = positive(limit, "limit for operations");
       return this;
     }
 
@@ -301,6 +322,7 @@ public final class RegistrarOptions {
       copy.setAside = setAside;
       copy.fetchTimeout = fetchTimeout;
       copy.storeTimeout = storeTimeout;
+      copy.operationLimit = operationLimit;
       copy.queueCapacity = queueCapacity;
       copy.auditLimits = auditLimits;
       copy.decisionsKept = decisionsKept;

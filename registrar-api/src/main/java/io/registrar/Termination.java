@@ -21,7 +21,10 @@ public record Termination(Reason reason, String explanation, Optional<StorageExc
     OUTCOME_UNKNOWN,
     /** The storage is unusable: damaged, incompatible, or closed while in use. */
     STORAGE_FAILED,
-    /** A bug in the registrar or in an operation, which should be reported. */
+    /**
+     * A bug in the registrar or in an operation, which should be reported; or an operation has
+     * passed the {@linkplain RegistrarOptions.Builder#operationLimit limit}.
+     */
     FAULT
   }
 }

@@ -17,7 +17,8 @@ public record LeaderEnd(Reason reason, String explanation, Next next, Optional<T
     /** The elector was told to stand down, or closed. */
     CLOSED,
     /**
-     * The elector was asked to hand over, or to {@linkplain LeaderElector#move move} the registry.
+     * The elector was asked to hand over, or to {@linkplain LeaderElector#move move} the registry;
+     * or it gave up the lead at the operation limit.
      */
     RESIGNED,
     /** Another master has taken over, or the lease was lost. */

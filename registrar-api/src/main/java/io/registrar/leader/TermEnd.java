@@ -4,6 +4,7 @@ import io.registrar.RecoveryException;
 import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
+import io.registrar.internal.commit.LeadingRegistrar;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.spi.ClosedException;
@@ -75,7 +76,10 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
               end.explanation(),
               cause.filter(TermEnd::isDamage).isPresent() ? Remedy.REPAIR : Remedy.OPEN_AGAIN,
               cause);
-      case FAULT -> new TermEnd(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
+      case FAULT ->
+          LeadingRegistrar.endedAtLimit(end)
+              ? new TermEnd(Reason.RESIGNED, end.explanation(), Remedy.TRY_AGAIN, cause)
+              : new TermEnd(Reason.FAULT, end.explanation(), Remedy.NEW_PROCESS, cause);
     };
   }
 

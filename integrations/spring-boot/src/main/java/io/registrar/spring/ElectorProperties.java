@@ -40,6 +40,7 @@ final class ElectorProperties {
   private static void adjust(RegistrarOptions.Builder options, RegistrarProperties given) {
     set("fetch-timeout", given.fetchTimeout(), options::fetchTimeout);
     set("store-timeout", given.storeTimeout(), options::storeTimeout);
+    set("operation-limit", given.operationLimit(), options::operationLimit);
     set("queue-capacity", given.queueCapacity(), options::queueCapacity);
     set("decisions-kept", given.decisionsKept(), options::decisionsKept);
     set(

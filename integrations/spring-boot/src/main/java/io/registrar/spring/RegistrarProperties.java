@@ -22,6 +22,7 @@ import org.springframework.util.unit.DataSize;
  * @param version The application's version, as operators see it.
  * @param fetchTimeout How long a takeover may go without progress; 1m by default.
  * @param storeTimeout How long one commit may take; 20s by default.
+ * @param operationLimit How long an operation may block before the lead is given up; no default.
  * @param queueCapacity How many operations may wait for a commit; 10000 by default.
  * @param setAside Records, as KIND/ID, that are set aside if this version cannot read them.
  * @param auditEntries How many entries the history keeps; 10000 by default.
@@ -44,6 +45,7 @@ record RegistrarProperties(
     @DefaultValue("") String version,
     @Nullable Duration fetchTimeout,
     @Nullable Duration storeTimeout,
+    @Nullable Duration operationLimit,
     @Nullable Integer queueCapacity,
     @DefaultValue List<String> setAside,
     @Nullable Integer auditEntries,

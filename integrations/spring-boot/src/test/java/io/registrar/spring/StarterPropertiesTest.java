@@ -97,7 +97,7 @@ class StarterPropertiesTest {
   @Test
   void theSettingsReachTheRegistrarAndABeanHasTheLastWord() {
     String properties =
-        "store-timeout=3s fetch-timeout=4s queue-capacity=5 set-aside=flag/a/b audit-entries=6 audit-size=2KB decisions-kept=8d hostname=h version=v";
+        "store-timeout=3s fetch-timeout=4s operation-limit=9s queue-capacity=5 set-aside=flag/a/b audit-entries=6 audit-size=2KB decisions-kept=8d hostname=h version=v";
     inMemory
         .withUserConfiguration(Adjusting.class)
         .withPropertyValues(("registrar." + properties.replace(" ", " registrar.")).split(" "))
@@ -107,6 +107,7 @@ class StarterPropertiesTest {
                   ElectorView.of(context.getBean(LeaderElector.class)).placement().options();
               assertThat(options.storeTimeout()).hasSeconds(3);
               assertThat(options.fetchTimeout()).hasSeconds(7);
+              assertThat(options.operationLimit().orElseThrow()).hasSeconds(9);
               assertThat(options.queueCapacity()).isEqualTo(5);
               assertThat(options.setAside()).containsExactly(new RecordKey("flag", "a/b"));
               assertThat(options.auditLimits()).isEqualTo(new AuditLimits(6, 2048));

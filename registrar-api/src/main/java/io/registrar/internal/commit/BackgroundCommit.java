@@ -66,7 +66,7 @@ final class BackgroundCommit implements Runnable {
     throw new IllegalStateException(failure);
   }
 
-  private boolean hasEnded() {
+  boolean hasEnded() {
     return durable != null || failure != null;
   }
 }

@@ -18,15 +18,18 @@ final class BatchFiller {
   private final CommittedState state;
   private final PendingOperations pending;
   private final WatchedSession session;
+  private final WriterWatch watch;
 
   // Its operations are still the first pending ones, so a failure needs no care for it.
   private @Nullable PendingBatch ahead;
   private int lastSize;
 
-  BatchFiller(CommittedState state, PendingOperations pending, WatchedSession session) {
+  BatchFiller(
+      CommittedState state, PendingOperations pending, WatchedSession session, WriterWatch watch) {
     this.state = state;
     this.pending = pending;
     this.session = session;
+    this.watch = watch;
   }
 
   /**
@@ -63,32 +66,26 @@ final class BatchFiller {
       if (open && pending.operations() == 0 && isQuick(batch)) {
         pending.dequeue(batch.taken().size());
       }
-      room = pending.moveFirst(batch, clock);
+      room = pending.moveFirst(batch, clock, watch);
     }
     pending.filled();
     lastSize = batch.taken().size();
   }
 
   /**
-   * Decides operations on top of a batch until its commit has ended. They stay pending.
-   *
-   * @return a batch for {@link #goOnWith}
+   * Decides operations on top of a batch until its commit has ended. They leave the pending ones,
+   * and the caller must restore them.
    */
-  PendingBatch decideDuring(BackgroundCommit commit, PendingBatch inFlight, Clock clock) {
-    PendingBatch next = inFlight.following();
-    try {
-      boolean room = true;
-      while (room && commit.isRunning()) {
-        if (pending.operations() > 0) {
-          room = pending.moveFirst(next, clock);
-        } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
-          commit.pause();
-        }
+  void decideDuring(
+      BackgroundCommit commit, PendingBatch inFlight, PendingBatch next, Clock clock) {
+    boolean room = true;
+    while (room && commit.isRunning()) {
+      if (pending.operations() > 0) {
+        room = pending.moveFirst(next, clock, watch);
+      } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
+        commit.pause();
       }
-    } finally {
-      pending.restore(next.taken());
     }
-    return next;
   }
 
   /** Keeps what was decided during a commit. Call only if that commit has succeeded. */

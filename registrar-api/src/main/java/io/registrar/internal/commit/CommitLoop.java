@@ -1,5 +1,6 @@
 package io.registrar.internal.commit;
 
+import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
 import java.time.Clock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -11,8 +12,9 @@ import org.slf4j.LoggerFactory;
  * Decides which thread runs the {@link Committer}, one at a time.
  *
  * <p>That is the holder of the lock: the writer thread, or a caller who finds nothing queued. If
- * the holder is stuck in the storage, the timer abandons its call and takes the committer over for
- * good; no other thread touches it afterwards.
+ * the holder is stuck in the storage, or in an embedder's code beyond the operation limit, the
+ * timer abandons its call and takes the committer over for good; no other thread touches it
+ * afterwards.
  */
 final class CommitLoop implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitLoop.class);
@@ -20,6 +22,7 @@ final class CommitLoop implements Runnable {
   private final Committer committer;
   private final WatchedSession session;
   private final PendingOperations pending;
+  private final WriterWatch watch;
   private final Clock clock;
   private final ReentrantLock lock;
 
@@ -31,16 +34,20 @@ final class CommitLoop implements Runnable {
   // Only the timer thread uses these.
   private @Nullable SessionFailure overdue;
   private final Runnable overdueCheck = OutOfMemory.retrying(this::checkOverdue);
+  private @Nullable Termination stuck;
+  private final Runnable stuckCheck = OutOfMemory.retrying(this::checkStuck);
 
   CommitLoop(
       Committer committer,
       WatchedSession session,
       PendingOperations pending,
+      WriterWatch watch,
       Clock clock,
       ReentrantLock lock) {
     this.committer = committer;
     this.session = session;
     this.pending = pending;
+    this.watch = watch;
     this.clock = clock;
     this.lock = lock;
   }
@@ -58,7 +65,7 @@ final class CommitLoop implements Runnable {
     }
     try (session) {
       try {
-        if (fault != null && !session.isAbandoned()) {
+        if (fault != null && !isTakenOver()) {
           LOG.error("the registrar is terminating after an unexpected error", fault);
         }
       } finally {
@@ -71,11 +78,15 @@ final class CommitLoop implements Runnable {
    * Performs an operation on the calling thread: its future is complete on return, or will be soon
    * if the commit terminates the registrar. Blocks for the storage call.
    *
-   * @return false, with nothing done, if other submissions are pending, or the storage cannot be
-   *     driven by a thread that may be interrupted
+   * @return false, with nothing done, if other submissions are pending, the storage cannot be
+   *     driven by a thread that may be interrupted, or there is an operation limit, at which a
+   *     caller that is stuck itself could not be answered
    */
   boolean tryCommitOnCallerThread(Submission.OfOperation<?> operation) {
-    if (!session.ignoresInterrupts() || pending.queue().size() > 0 || !lock.tryLock()) {
+    if (!session.ignoresInterrupts()
+        || watch.hasLimit()
+        || pending.queue().size() > 0
+        || !lock.tryLock()) {
       return false;
     }
     try {
@@ -99,6 +110,20 @@ final class CommitLoop implements Runnable {
     overdueCheck.run();
   }
 
+  /** The timer thread's check of the embedder's code. To be called once a second. */
+  void endIfStuck() {
+    stuckCheck.run();
+  }
+
+  /** Once the registrar has ended, waits for whichever thread closes the session. */
+  void awaitSessionClosed(Thread writer, long millis) throws InterruptedException {
+    if (watch.isGivenUp()) {
+      session.awaitBackground(millis);
+    } else {
+      writer.join(millis);
+    }
+  }
+
   /** Commits until nothing is pending. Returns false if the registrar has stopped. */
   private boolean commitQueued() {
     lock.lock();
@@ -119,7 +144,11 @@ final class CommitLoop implements Runnable {
   }
 
   private boolean isStopped() {
-    return fault != null || session.isAbandoned() || committer.hasEnded();
+    return fault != null || isTakenOver() || committer.hasEnded();
+  }
+
+  private boolean isTakenOver() {
+    return session.isAbandoned() || watch.isGivenUp();
   }
 
   /** The writer thread's last act, whatever has stopped it. */
@@ -127,7 +156,7 @@ final class CommitLoop implements Runnable {
     lock.lock();
     try {
       Throwable thrown = fault;
-      if (session.isAbandoned()) {
+      if (isTakenOver()) {
         return;
       }
       if (thrown == null) {
@@ -135,9 +164,30 @@ final class CommitLoop implements Runnable {
       } else {
         committer.endAfter(thrown);
       }
+    } catch (WriterWatch.GivenUp e) {
+      LOG.debug("the observer has returned after the timer ended the registrar", e);
     } finally {
       lock.unlock();
     }
+  }
+
+  private void checkStuck() {
+    if (stuck == null) {
+      Termination reason = watch.check().map(SessionFailure::stuck).orElse(null);
+      if (reason == null || committer.isCommitting() || !watch.giveUp()) {
+        return;
+      }
+      stuck = reason;
+    }
+    Termination why = stuck;
+    LOG.error("{}; the registrar is terminating", why.explanation());
+    try {
+      committer.endStuck(why);
+    } catch (Throwable e) { // as on the writer thread, such as from the commit in flight
+      LOG.error("unexpected error as the registrar terminated", e);
+      committer.endAfter(e);
+    }
+    session.closeInBackground();
   }
 
   private void checkOverdue() {

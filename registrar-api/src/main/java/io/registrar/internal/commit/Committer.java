@@ -49,27 +49,38 @@ final class Committer {
   private final BatchFiller filler;
   private final OutcomeNotifier notifier;
   private final Owner owner;
+  private final WriterWatch watch;
 
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
   private boolean sent;
+  private volatile @Nullable Overlap overlap;
+
+  // The end that follows once the observer has returned, which it may never do.
+  private @Nullable Termination due;
 
   // They let a termination resume after memory ran out in the middle of it.
   private @Nullable Termination termination;
   private boolean callersFailed;
+
+  /** A commit in the background, and the batch that is decided meanwhile. */
+  private record Overlap(
+      PendingBatch batch, Batch changes, BackgroundCommit commit, PendingBatch next) {}
 
   Committer(
       CommittedState state,
       WatchedSession session,
       PendingOperations pending,
       OutcomeNotifier notifier,
-      Owner owner) {
+      Owner owner,
+      WriterWatch watch) {
     this.state = state;
     this.session = session;
     this.pending = pending;
-    this.filler = new BatchFiller(state, pending, session);
+    this.filler = new BatchFiller(state, pending, session, watch);
     this.notifier = notifier;
     this.owner = owner;
+    this.watch = watch;
   }
 
   boolean hasEnded() {
@@ -131,15 +142,28 @@ final class Committer {
 
   private void commitAndDecideNext(PendingBatch batch, Batch changes, Clock clock)
       throws StorageException, Abandoned {
-    BackgroundCommit commit = session.beginCommit(changes);
-    PendingBatch next;
+    PendingBatch next = batch.following();
+    Overlap now = new Overlap(batch, changes, session.beginCommit(changes), next);
+    overlap = now;
     try {
-      next = filler.decideDuring(commit, batch, clock);
+      filler.decideDuring(now.commit(), batch, next, clock);
     } finally { // an error in a later operation does not make this commit's outcome unknown
-      committed(batch, changes, session.await(commit));
-      endRound();
+      if (!watch.isGivenUp()) {
+        stopDeciding(now);
+        awaitCommit(now);
+      }
     }
     filler.goOnWith(next);
+  }
+
+  private void stopDeciding(Overlap now) {
+    overlap = null;
+    pending.restore(now.next().taken());
+  }
+
+  private void awaitCommit(Overlap now) throws StorageException, Abandoned {
+    committed(now.batch(), now.changes(), session.await(now.commit()));
+    endRound();
   }
 
   private void endRound() {
@@ -151,6 +175,7 @@ final class Committer {
     owner.published(state.advance(batch, commit.version()), changes);
     MoveCommit move = batch.moveCommit();
     Termination moved = move == null ? null : activateTarget(move, commit.version());
+    due = moved;
     notifier.answered(batch, commit.version(), Optional.of(commit.took()));
     notifier.confirmed(pending.takeConfirmations()); // the commit proves that this session leads
     if (moved != null) {
@@ -214,7 +239,38 @@ final class Committer {
 
   /** Ends the registrar in the middle of a storage call that was abandoned. */
   void endOverdue(SessionFailure failure) {
+    notifier.observeAside();
     end(taken, failure);
+  }
+
+  /** Whether a commit may yet have an outcome, which {@link #endStuck} would miss. Thread-safe. */
+  boolean isCommitting() {
+    Overlap now = overlap;
+    return now != null && !now.commit().hasEnded() && !session.isOverdue(now.commit());
+  }
+
+  /** Ends the registrar in the middle of an embedder's call that was given up. */
+  void endStuck(Termination reason) throws Abandoned {
+    notifier.observeAside();
+    Overlap now = overlap;
+    if (now != null) {
+      stopDeciding(now);
+      if (!now.commit().hasEnded()) {
+        end(taken, session.overdueCommit());
+        return;
+      }
+      try {
+        awaitCommit(now);
+      } catch (LimitExceededException e) {
+        LOG.debug("the batch in flight was rejected, and fails with the others", e);
+      } catch (StorageException e) {
+        failed(taken, e);
+      }
+    }
+    if (!hasEnded()) {
+      pending.putBack(taken); // those that have an answer keep it
+    }
+    end(due != null ? due : reason);
   }
 
   /** Ends the registrar after an unexpected exception in a round. */
@@ -231,6 +287,7 @@ final class Committer {
 
   private void end(List<? extends Submission> inFlight, SessionFailure failure) {
     if (!hasEnded()) {
+      due = failure.termination();
       notifier.failed(inFlight, failure.exception().get(), failure.failure());
     }
     end(failure.termination());

@@ -74,11 +74,14 @@ public final class LeadingRegistrar {
     pending = new PendingOperations(queue, options.queueCapacity());
     var session =
         new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
-    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer());
-    var committer = new Committer(state, session, pending, notifier, status);
-    loop = new CommitLoop(committer, session, pending, options.clock(), waiting.writerLock());
+    var watch = new WriterWatch(options, setup.reports());
+    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), watch);
+    var committer = new Committer(state, session, pending, notifier, status, watch);
+    loop =
+        new CommitLoop(committer, session, pending, watch, options.clock(), waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
+    status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);
     new Expirer(
             setup.types(),
             storage.usualBatch(),
@@ -192,6 +195,11 @@ public final class LeadingRegistrar {
     return status.terminated.copy();
   }
 
+  /** Whether a registrar ended at its operation limit, after which another may follow. */
+  public static boolean endedAtLimit(Termination end) {
+    return SessionFailure.isStuck(end);
+  }
+
   public int queued() {
     return queue.size() + pending.leftOver();
   }
@@ -204,7 +212,7 @@ public final class LeadingRegistrar {
     while (true) {
       try {
         status.ended.await();
-        writer.join(SESSION_CLOSES_WITHIN_MILLIS);
+        loop.awaitSessionClosed(writer, SESSION_CLOSES_WITHIN_MILLIS);
         witness.awaitEnd(WITNESS_ENDS_WITHIN_MILLIS);
         break;
       } catch (InterruptedException e) {

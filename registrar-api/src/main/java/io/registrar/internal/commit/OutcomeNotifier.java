@@ -4,8 +4,11 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarObserver.BatchReport;
 import io.registrar.RegistrarObserver.Failure;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,18 +17,23 @@ import java.util.Optional;
 /**
  * Notifies callers and the observer. Futures complete in order on a separate thread, so callbacks
  * never delay a commit; but see {@link #notifyInline}. Called under the writer lock, or by the
- * thread that abandons an overdue storage call.
+ * timer once it has taken over from a writer that is stuck.
  */
 final class OutcomeNotifier {
+  private static final Duration OBSERVER_RETURNS_WITHIN = Duration.ofSeconds(1);
+
   private final Callbacks callbacks;
   private final RegistrarObserver observer;
+  private final WriterWatch watch;
 
   // Written under the writer lock.
   private volatile boolean inline;
+  private boolean aside;
 
-  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer) {
+  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer, WriterWatch watch) {
     this.callbacks = callbacks;
     this.observer = observer;
+    this.watch = watch;
   }
 
   /** Completes operations inline from now on, because the current thread is the only caller. */
@@ -38,20 +46,26 @@ final class OutcomeNotifier {
     inline = false;
   }
 
+  /** Keeps the observer off the current thread, the timer, for which nobody could take over. */
+  void observeAside() {
+    aside = true;
+  }
+
   /** Completes the batch's operations at this version. */
   void answered(PendingBatch pending, long version, Optional<Duration> store) {
     List<Submission.OfOperation<?>> taken = pending.taken();
     List<OutcomeFuture<?>> settled = new ArrayList<>(taken.size());
     taken.forEach(operation -> settled.add(operation.settle(version)));
     deliver(settled);
-    observer.answered(
+    BatchReport report =
         new BatchReport(
             taken.size(),
             pending.unchanged(),
             pending.refused(),
             pending.keys(),
             pending.countedBytes(),
-            store));
+            store);
+    observe(() -> observer.answered(report));
   }
 
   /** Completes a refused operation at this version. */
@@ -75,13 +89,39 @@ final class OutcomeNotifier {
     }
   }
 
-  /** Completes the submissions exceptionally. */
+  /** Completes the submissions exceptionally, except those that have their answer. */
   void failed(List<? extends Submission> failed, RegistrarException why, Failure failure) {
-    failed.forEach(submission -> submission.promise().settleExceptionally(why));
+    int operations = settle(failed, why);
     callbacks.deliver(promises(failed));
-    int operations = failed.stream().mapToInt(Submission::operations).sum();
     if (operations > 0) {
-      observer.failed(failure, operations);
+      observe(() -> observer.failed(failure, operations));
+    }
+  }
+
+  private static int settle(List<? extends Submission> failed, RegistrarException why) {
+    int operations = 0;
+    for (Submission submission : failed) {
+      operations += submission.promise().settleExceptionally(why) ? submission.operations() : 0;
+    }
+    return operations;
+  }
+
+  private void observe(Runnable call) {
+    if (aside) {
+      Thread observing = Daemons.start("registrar-observer", call);
+      Uninterruptibly.await(
+          Deadline.after(OBSERVER_RETURNS_WITHIN),
+          (time, unit) -> {
+            unit.timedJoin(observing, time);
+            return !observing.isAlive();
+          });
+      return;
+    }
+    watch.enter();
+    try {
+      call.run();
+    } finally {
+      watch.leave();
     }
   }
 

@@ -13,6 +13,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,14 +73,30 @@ final class PendingBatch {
     FULL
   }
 
-  /** Decides an operation on the state so far, and takes it into the batch if it fits. */
-  Fit offer(Submission.OfOperation<?> submission, Instant now) {
+  /**
+   * Decides an operation on the state so far, and takes it into the batch if it fits. {@link
+   * #taken} changes only outside the watched call, because the timer may be reading it by then.
+   */
+  Fit offer(Submission.OfOperation<?> submission, Clock clock, WriterWatch watch) {
     if (closed || (submission.isSole() && (ahead || !taken.isEmpty()))) {
       return Fit.FULL;
     }
     closed = submission.isSole();
     long start = System.nanoTime();
-    Fit fit = decide(submission, now);
+    Fit fit;
+    if (submission.isSole()) { // a move's last copy may be long, and has timeouts of its own
+      fit = decide(submission, clock.instant());
+    } else {
+      watch.enter();
+      try {
+        fit = decide(submission, clock.instant());
+      } finally {
+        watch.leave();
+      }
+    }
+    if (fit == Fit.TAKEN) {
+      taken.add(submission);
+    }
     decidingNanos += System.nanoTime() - start;
     return fit;
   }
@@ -88,7 +105,6 @@ final class PendingBatch {
     Draft edit = new Draft(records, submission.principal(), now, ring.ages());
     Submission.Decision decision = submission.decide(edit);
     if (decision != Submission.Decision.WRITE) {
-      taken.add(submission);
       unchanged += decision == Submission.Decision.UNCHANGED ? 1 : 0;
       refused += decision == Submission.Decision.REFUSED ? 1 : 0;
       return Fit.TAKEN;
@@ -106,7 +122,6 @@ final class PendingBatch {
     } catch (RuntimeException fault) {
       // Its audit notes cannot be stored. Only this operation fails.
       submission.fault(fault);
-      taken.add(submission);
       refused++;
       return Fit.TAKEN;
     }
@@ -135,7 +150,6 @@ final class PendingBatch {
       }
       tooLarge = Optional.of(describe(bytesNow, keysNow));
     }
-    taken.add(submission);
     if (tooLarge.isPresent()) {
       submission.refuse(Refusal.Cause.LIMIT, tooLarge.get());
       refused++;

@@ -9,6 +9,8 @@ import io.registrar.spi.StorageSession;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class WatchedSession implements AutoCloseable {
   private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
   private final ExecutorService background =
       Executors.newSingleThreadExecutor(Daemons.named("registrar-commit"));
+  private final AtomicBoolean closed = new AtomicBoolean();
   private volatile long lastCommitNanos;
 
   /** The timer has given up on the call, and answers all callers itself. */
@@ -109,10 +112,16 @@ final class WatchedSession implements AutoCloseable {
       return null;
     }
     SessionFailure failure =
-        call.isCommit
-            ? SessionFailure.overdueCommit(overdueAfter, timeout)
-            : SessionFailure.overdueConfirmation(overdueAfter, timeout);
+        call.isCommit ? overdueCommit() : SessionFailure.overdueConfirmation(overdueAfter, timeout);
     return inFlight.compareAndSet(call, ABANDONED) ? failure : null;
+  }
+
+  boolean isOverdue(BackgroundCommit commit) {
+    return new Call(true, commit.startNanos()).age().compareTo(overdueAfter) >= 0;
+  }
+
+  SessionFailure overdueCommit() {
+    return SessionFailure.overdueCommit(overdueAfter, timeout);
   }
 
   boolean isAbandoned() {
@@ -135,8 +144,22 @@ final class WatchedSession implements AutoCloseable {
 
   @Override
   public void close() {
-    background.shutdown();
-    session.close();
+    if (closed.compareAndSet(false, true)) {
+      background.shutdown();
+      session.close();
+    }
+  }
+
+  /** Closes it in place of a writer that is stuck, after any commit in flight. Does not block. */
+  void closeInBackground() {
+    if (closed.compareAndSet(false, true)) {
+      background.execute(session::close);
+      background.shutdown();
+    }
+  }
+
+  void awaitBackground(long millis) throws InterruptedException {
+    background.awaitTermination(millis, TimeUnit.MILLISECONDS);
   }
 
   private Call begin(boolean isCommit) {

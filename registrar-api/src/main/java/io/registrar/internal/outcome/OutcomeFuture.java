@@ -40,12 +40,20 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
     }
   }
 
-  /** As {@link #settle}, for a failure. Other threads see it only after {@link #deliver}. */
-  public synchronized void settleExceptionally(Throwable why) {
+  /**
+   * As {@link #settle}, for a failure. Other threads see it only after {@link #deliver}.
+   *
+   * @return false, with nothing changed, if it was settled before
+   */
+  public synchronized boolean settleExceptionally(Throwable why) {
+    if (isSettled()) {
+      return false;
+    }
     failure = why;
     if (awaitedByCallback) {
       notifyAll();
     }
+    return true;
   }
 
   boolean isSettled() {

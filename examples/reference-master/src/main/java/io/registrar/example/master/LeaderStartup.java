@@ -44,6 +44,7 @@ final class LeaderStartup {
                         .decisionsKept(flags.decisionsKept())
                         .witness(
                             Witness.in(directory, name))); // one file, whatever the registry's name
+    flags.operationLimit().ifPresent(limit -> builder.options(it -> it.operationLimit(limit)));
     // Staying up is of use only if the port takes the repair.
     return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
         ? builder

@@ -127,6 +127,7 @@ public final class FlagReader {
           directory,
           texts.get(MasterFlags.FETCH_TIMEOUT),
           texts.get(MasterFlags.STORE_TIMEOUT),
+          texts.find(MasterFlags.OPERATION_LIMIT),
           texts.get(MasterFlags.QUEUE_CAPACITY),
           FailoverFlags.read(texts),
           texts.get(FailoverFlags.STRICT),

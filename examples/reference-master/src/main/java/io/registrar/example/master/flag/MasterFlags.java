@@ -15,6 +15,7 @@ import io.registrar.spi.StorageSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param workDirectory where the master keeps its files
  * @param fetchTimeout how long recovery may take without progress
  * @param storeTimeout how long one commit may take
+ * @param operationLimit how long an operation may block before the leader gives up the lead
  * @param queueCapacity the maximum number of queued operations
  * @param failover how to handle agents that do not re-register
  * @param unknownAgents what is done with an agent that the registry does not know
@@ -41,6 +43,7 @@ public record MasterFlags(
     WorkDirectory workDirectory,
     Duration fetchTimeout,
     Duration storeTimeout,
+    Optional<Duration> operationLimit,
     int queueCapacity,
     FailoverOptions failover,
     RegisterAgent.Unknown unknownAgents,
@@ -72,6 +75,10 @@ public record MasterFlags(
   static final StorageOption<Duration> STORE_TIMEOUT =
       StorageOption.duration("registry_store_timeout", "How long one commit may take.")
           .orElse("20secs");
+  static final StorageOption<Duration> OPERATION_LIMIT =
+      StorageOption.duration(
+          "registry_operation_limit",
+          "How long one operation may block before the leader gives up the lead.");
   static final StorageOption<Integer> QUEUE_CAPACITY =
       StorageOption.integer(
               "registry_queue_capacity",
@@ -102,7 +109,7 @@ public record MasterFlags(
               ListenFlags.OPTIONS,
               ElectionFlags.OPTIONS,
               AccessFlags.OPTIONS,
-              List.of(FETCH_TIMEOUT, STORE_TIMEOUT, QUEUE_CAPACITY, SET_ASIDE),
+              List.of(FETCH_TIMEOUT, STORE_TIMEOUT, OPERATION_LIMIT, QUEUE_CAPACITY, SET_ASIDE),
               FailoverFlags.OPTIONS,
               RetentionFlags.OPTIONS,
               List.of(AUDIT_RETENTION, LOG_LEVEL, FLAGS_FILE))
@@ -117,6 +124,7 @@ public record MasterFlags(
         workDirectory,
         fetchTimeout,
         storeTimeout,
+        operationLimit,
         queueCapacity,
         failover,
         RegisterAgent.Unknown.ADMIT,

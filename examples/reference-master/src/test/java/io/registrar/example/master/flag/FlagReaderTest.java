@@ -40,11 +40,18 @@ class FlagReaderTest {
     assertThat(flags.admin().listen().port()).isEqualTo(5050);
     assertThat(flags.fetchTimeout()).isEqualTo(Duration.ofMinutes(1));
     assertThat(flags.storeTimeout()).isEqualTo(Duration.ofSeconds(20));
+    assertThat(flags.operationLimit()).isEmpty();
     assertThat(flags.settings().registry().text()).isEqualTo("registry");
     assertThat(flags.workDirectory()).isInstanceOf(WorkDirectory.Temporary.class);
     assertThat(flags.logLevel()).isEqualTo(LogLevel.INFO);
     assertThat(flags.failover()).isEqualTo(FailoverOptions.DEFAULT);
     assertThat(flags.unknownAgents()).isEqualTo(RegisterAgent.Unknown.ADMIT);
+  }
+
+  @Test
+  void theOperationLimitIsParsed() throws UsageException {
+    assertThat(read("--registry=in_memory", "--registry_operation_limit=1mins").operationLimit())
+        .contains(Duration.ofMinutes(1));
   }
 
   @Test

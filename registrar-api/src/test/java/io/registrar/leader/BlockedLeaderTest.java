@@ -1,0 +1,106 @@
+package io.registrar.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import io.registrar.Registrar;
+import io.registrar.RegistryEdit;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
+
+/** What becomes of an elector while an operation does not return. */
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class BlockedLeaderTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration SHORT = Duration.ofSeconds(1);
+
+  @TempDir Path work;
+  private final Semaphore release = new Semaphore(0);
+
+  @AfterEach
+  void release() {
+    release.release();
+  }
+
+  @Test
+  void itShowsInHealthAndInTheLogUntilItReturns() throws Exception {
+    List<String> stacks = new CopyOnWriteArrayList<>();
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            stacks.add(ThrowableProxyUtil.asString(event.getThrowableProxy()));
+          }
+        };
+    Logger log = (Logger) LoggerFactory.getLogger("io.registrar.internal.commit");
+    appender.start();
+    log.addAppender(appender);
+    try (var elector = inMemory().options(it -> it.storeTimeout(SHORT)).start()) {
+      Registrar registrar = elector.awaitLead(PATIENCE);
+      var caller = new FutureTask<>(() -> registrar.applyAndWait(this::blockForACaller));
+      new Thread(caller, "caller").start();
+      await().atMost(PATIENCE).until(() -> !elector.health().explanation().isEmpty());
+      String explanation = elector.health().explanation();
+      release.release();
+
+      assertThat(explanation).contains("an operation has not returned for more than 1secs");
+      assertThat(stacks.toString()).contains("blockForACaller");
+      assertThat(caller.get().result()).isTrue();
+      await().atMost(PATIENCE).until(() -> elector.health().explanation().isEmpty());
+    } finally {
+      log.detachAppender(appender);
+    }
+  }
+
+  @Test
+  void afterTheLimitTheMasterStandsByAndCanLeadAgain() throws Exception {
+    try (var elector = inMemory().options(it -> it.operationLimit(SHORT)).start()) {
+      Registrar first = elector.awaitLead(PATIENCE);
+      first.apply(this::block);
+      await().atMost(PATIENCE).until(() -> elector.registrar().orElse(first) != first);
+      assertThat(elector.awaitLead(PATIENCE).applyAndWait(edit -> true).result()).isTrue();
+    }
+  }
+
+  @Test
+  void afterTheLimitTheElectorEndsIfItIsToldTo() throws Exception {
+    var builder = inMemory().afterLostLead(AfterLostLead.EXIT);
+    try (var elector = builder.options(it -> it.operationLimit(SHORT)).start()) {
+      elector.awaitLead(PATIENCE).apply(this::block);
+      LeaderEnd end = elector.ended().join();
+      assertThat(end.reason()).isEqualTo(LeaderEnd.Reason.RESIGNED);
+      assertThat(end.next()).isEqualTo(LeaderEnd.Next.START_AGAIN);
+      assertThat(end.explanation()).contains("operation limit");
+    }
+  }
+
+  private ElectorBuilder inMemory() {
+    return LeaderElector.on("in_memory", work, Map.of());
+  }
+
+  private boolean blockForACaller(RegistryEdit edit) {
+    return block(edit);
+  }
+
+  private boolean block(RegistryEdit edit) {
+    release.acquireUninterruptibly();
+    return true;
+  }
+}
