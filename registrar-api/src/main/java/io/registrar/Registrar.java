@@ -257,9 +257,17 @@ public final class Registrar implements AutoCloseable {
   /**
    * Completes, with the reason, when the registrar has ended; never exceptionally. That is after
    * all outcomes, unless a callback has been blocking for five seconds.
+   *
+   * <p>Each call gives a future of the caller's own. One that was only polled is not kept, so give
+   * {@code allOf} and {@code anyOf} a new one.
    */
   public CompletableFuture<Termination> terminated() {
     return inner.terminated();
+  }
+
+  /** Whether the registrar has ended; true by the time that {@link #terminated} completes. */
+  public boolean hasTerminated() {
+    return inner.hasTerminated();
   }
 
   /** How many operations wait for a commit now. */

@@ -11,6 +11,7 @@ import io.registrar.spi.OptionSpelling;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * [For embedders] Gives a master what its operators need, on an HTTP port of its own: the {@code
@@ -37,6 +38,7 @@ public final class AdminServer implements AutoCloseable {
   private final AdminPort port;
   private final URI address;
   private final Runnable unfollow;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private AdminServer(LeaderElector elector, AdminPort port, URI address) {
     this.port = port;
@@ -73,7 +75,9 @@ public final class AdminServer implements AutoCloseable {
     try {
       URI listening = port.server(Extension.NONE).start();
       AdminServer server = new AdminServer(elector, port, listen.advertised(listening));
-      ElectorView.of(elector).closing().thenRun(server::close);
+      // anyOf lets go of a server that is closed before its elector.
+      CompletableFuture.anyOf(ElectorView.of(elector).closing(), server.closed)
+          .thenRun(server::close);
       return server;
     } catch (IOException e) {
       port.close();
@@ -98,5 +102,6 @@ public final class AdminServer implements AutoCloseable {
   public void close() {
     unfollow.run();
     port.close();
+    closed.complete(null);
   }
 }

@@ -5,6 +5,7 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistryMove;
+import io.registrar.internal.outcome.SharedFuture;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
@@ -50,10 +51,12 @@ import java.util.function.Consumer;
 public class LeaderElector implements AutoCloseable {
   private final ElectorState state;
   private final ElectorLoop loop;
+  private final SharedFuture<LeaderEnd> ended;
 
   private LeaderElector(ElectorState state, ElectorLoop loop) {
     this.state = state;
     this.loop = loop;
+    this.ended = new SharedFuture<>(loop.ended());
   }
 
   /**
@@ -262,10 +265,10 @@ public class LeaderElector implements AutoCloseable {
 
   /**
    * Completes with the reason once the elector has ended and released everything but the storage.
-   * Never completes exceptionally.
+   * Never completes exceptionally. It may be polled, as {@link Registrar#terminated} may.
    */
   public CompletableFuture<LeaderEnd> ended() {
-    return loop.ended().copy();
+    return ended.copy();
   }
 
   /** As {@link #standDown}, and closes the storage. Required even after the elector has ended. */

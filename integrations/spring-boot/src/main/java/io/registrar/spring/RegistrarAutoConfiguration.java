@@ -2,10 +2,12 @@ package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.registrar.admin.AdminServer;
+import io.registrar.internal.standing.Standing;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import io.registrar.leader.internal.ElectorView;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
@@ -135,7 +137,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
 
   @Override
   public boolean isRunning() {
-    return address.isDone() && !elector().ended().isDone();
+    return address.isDone() && ElectorView.of(elector()).standing().phase() != Standing.Phase.ENDED;
   }
 
   @Override // from Spring 7 on

@@ -192,7 +192,11 @@ public final class LeadingRegistrar {
   }
 
   public CompletableFuture<Termination> terminated() {
-    return status.terminated.copy();
+    return status.forCallers.copy();
+  }
+
+  public boolean hasTerminated() {
+    return status.terminated.isDone();
   }
 
   /** Whether a registrar ended at its operation limit, after which another may follow. */

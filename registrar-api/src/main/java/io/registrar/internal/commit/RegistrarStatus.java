@@ -6,6 +6,7 @@ import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.outcome.Callbacks;
 import io.registrar.internal.outcome.OutcomeFuture;
+import io.registrar.internal.outcome.SharedFuture;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.standing.StandingEvent;
@@ -35,6 +36,7 @@ final class RegistrarStatus implements Committer.Owner {
   final LatestRegistry latest = new LatestRegistry();
   final CountDownLatch ended = new CountDownLatch(1);
   final OutcomeFuture<Termination> terminated = new OutcomeFuture<>(waiting);
+  final SharedFuture<Termination> forCallers = new SharedFuture<>(terminated);
 
   private final CountDownLatch endDelivered = new CountDownLatch(1);
   private final WitnessUpdater witness;
@@ -104,6 +106,7 @@ final class RegistrarStatus implements Committer.Owner {
   private void deliverEnd(Termination why) {
     settleEnd(why);
     terminated.deliver();
+    forCallers.deliver();
     endDelivered.countDown();
   }
 

@@ -129,7 +129,7 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new OutcomeStage<>(this);
+    return new OutcomeStage<>(this::beforeWaitForStage);
   }
 
   /** The current thread is about to wait for a stage that depends on this future. */

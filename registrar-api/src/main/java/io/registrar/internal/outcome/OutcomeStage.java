@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A future that depends on an outcome, and tells that outcome when a thread is about to wait. */
-final class OutcomeStage<T> extends CompletableFuture<T> {
-  private final OutcomeFuture<?> outcome;
+class OutcomeStage<T> extends CompletableFuture<T> {
+  private final Runnable tell;
 
-  OutcomeStage(OutcomeFuture<?> outcome) {
-    this.outcome = outcome;
+  OutcomeStage(Runnable tell) {
+    this.tell = tell;
   }
 
   @Override
@@ -34,12 +34,12 @@ final class OutcomeStage<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new OutcomeStage<>(outcome);
+    return new OutcomeStage<>(tell);
   }
 
   private void beforeWait() {
     if (!isDone()) {
-      outcome.beforeWaitForStage();
+      tell.run();
     }
   }
 }

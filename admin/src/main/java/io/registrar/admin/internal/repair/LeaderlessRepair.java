@@ -8,6 +8,7 @@ import io.registrar.RegistrarException;
 import io.registrar.admin.internal.http.NotLeadingException;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.state.Leader;
+import io.registrar.internal.standing.Standing;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.record.Records;
@@ -37,7 +38,8 @@ record LeaderlessRepair(LeaderElector elector) {
             .elector()
             .filter(
                 it ->
-                    !it.ended().isDone() && ElectorView.of(it).standing().unreadable().isPresent())
+                    ElectorView.of(it).standing().phase() != Standing.Phase.ENDED
+                        && ElectorView.of(it).standing().unreadable().isPresent())
             .orElseThrow(NotLeadingException::new);
     try {
       if (leader.another().isPresent()) {

@@ -34,7 +34,7 @@ record HealthResource(Leader leader) implements Resource {
           503, "this master is a standby; " + LeaderRedirect.PATH + " redirects to the leader");
     }
     Registrar registrar = Changes.registrar(leader);
-    if (registrar.terminated().isDone()) {
+    if (registrar.hasTerminated()) {
       throw RequestException.plain(
           503, "this master is no longer the leader; ask the current leader");
     }

@@ -47,7 +47,7 @@ final class MasterResource implements Resource {
 
   private void show(Context ctx) {
     Query.of(ctx, List.of());
-    boolean leads = leader.registrar().filter(one -> !one.terminated().isDone()).isPresent();
+    boolean leads = leader.registrar().filter(one -> !one.hasTerminated()).isPresent();
     Optional<Identity> who = Caller.known(ctx);
     JsonResponses.send(
         ctx,

@@ -53,7 +53,7 @@ record AdminAddress(String master, String address) {
         .apply(put, Principal.MASTER)
         .whenCompleteAsync(
             (outcome, failure) -> {
-              if (failure != null && !registrar.terminated().isDone()) {
+              if (failure != null && !registrar.hasTerminated()) {
                 LOG.warn(
                     "cannot record the admin port's address; retrying: {}", failure.toString());
                 publish(registrar, address);

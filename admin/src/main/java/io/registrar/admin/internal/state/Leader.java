@@ -55,7 +55,7 @@ public final class Leader implements AutoCloseable {
 
   /** Serves as leader, and records changes of access until the registrar ends. Idempotent. */
   public synchronized void leads(Registrar registrar) {
-    if (closed || serving.get() == registrar || registrar.terminated().isDone()) {
+    if (closed || serving.get() == registrar || registrar.hasTerminated()) {
       return;
     }
     serving.set(registrar);
@@ -70,9 +70,9 @@ public final class Leader implements AutoCloseable {
     nextTerm = new CompletableFuture<>();
   }
 
-  /** Completes when this master next begins to lead. */
+  /** Completes when this master next begins to lead. All callers share it; none completes it. */
   public synchronized CompletableFuture<Void> nextTerm() {
-    return nextTerm.copy();
+    return nextTerm;
   }
 
   /** The registrar, if this master is in the leader role. It may already have terminated. */

@@ -75,7 +75,7 @@ final class OpenPorts {
         .flatMap(it -> it.backups().stream())
         .findFirst()
         .ifPresent(backups -> BackupInterval.of(elector).set(backups.interval()));
-    Optional<Registrar> leads = elector.registrar().filter(it -> !it.terminated().isDone());
+    Optional<Registrar> leads = elector.registrar().filter(it -> !it.hasTerminated());
     if (leads.isPresent()) {
       if (recorded) {
         AdminAddress.publish(leads.get(), () -> newest);

@@ -106,7 +106,8 @@ final class Retention {
       CompletableFuture<Void> over = new CompletableFuture<>();
       running.put(work, over);
       over.thenRun(() -> running.remove(work));
-      term.terminated().thenRun(() -> over.complete(null));
+      // anyOf lets go of work that ends before the term.
+      CompletableFuture.anyOf(term.terminated(), over).thenRun(() -> over.complete(null));
       start.accept(what, over);
     }
   }
@@ -116,7 +117,7 @@ final class Retention {
     over.thenRun(
         () -> {
           // Closing waits for a running backup, which the thread that ends a registrar must not.
-          if (!term.terminated().isDone()) {
+          if (!term.hasTerminated()) {
             schedule.close();
           }
         });
