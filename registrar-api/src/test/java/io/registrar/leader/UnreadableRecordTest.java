@@ -154,14 +154,13 @@ class UnreadableRecordTest {
   @Test
   void awaitLeadDoesNotReportARecordThatAnotherMasterHasJustRepaired() throws Exception {
     writeTwoBadJobs();
-    Semaphore feedGoesOn = new Semaphore(0);
+    Semaphore feedGoesOn = new Semaphore(1); // for the feed that is opened during the first read
     StorageSource lagging =
         () ->
             new ForwardingStorage(memory.open()) {
               @Override
               public ChangeFeed changes(long afterVersion) throws StorageException {
                 feedGoesOn.acquireUninterruptibly();
-                feedGoesOn.release();
                 return super.changes(afterVersion);
               }
             };
@@ -175,7 +174,7 @@ class UnreadableRecordTest {
         leader.standDown();
         assertThatThrownBy(() -> standby.awaitLead(Duration.ofMillis(100)))
             .hasMessageContaining("does not lead after");
-        feedGoesOn.release();
+        feedGoesOn.release(1_000);
         assertThat(standby.awaitLead(LONG).registry().count(NEW)).isEqualTo(3);
       }
     }
