@@ -64,6 +64,7 @@ public final class Registrar implements AutoCloseable {
             storage,
             setup,
             known,
+            trusted,
             led -> new LeadingRegistrar(led, storage, setup, trusted),
             LeadingRegistrar::close);
   }

@@ -2,6 +2,7 @@ package io.registrar;
 
 import io.registrar.internal.commit.LeadingRegistrar;
 import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -19,6 +20,11 @@ final class TopPackageAccess extends TopPackage {
   @Override
   public LeadingRegistrar behind(Registrar registrar) {
     return registrar.inner;
+  }
+
+  @Override
+  public <R> DraftOperation<R> onDraft(Operation<R> operation) {
+    return draft -> operation.perform(new RegistryEdit(draft));
   }
 
   @Override

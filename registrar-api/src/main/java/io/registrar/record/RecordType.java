@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.Operation;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,11 +24,14 @@ public final class RecordType<V> {
     BYTES_AND_VALUE
   }
 
+  private record Expiring<V>(
+      Expiry<V> when, Duration grace, Optional<Function<V, Operation<?>>> operation) {}
+
   private final String kind;
   private final Codec<V> codec;
   private final Function<V, String> id;
   private final Retained retained;
-  private final @Nullable Expiry<V> expiry;
+  private final @Nullable Expiring<V> expiring;
 
   // The first value always gets a full round trip; see isKnownToRoundTrip.
   private volatile boolean roundTripVerified;
@@ -37,8 +41,8 @@ public final class RecordType<V> {
       Codec<V> codec,
       Function<V, String> id,
       Retained retained,
-      @Nullable Expiry<V> expiry) {
-    this.expiry = expiry;
+      @Nullable Expiring<V> expiring) {
+    this.expiring = expiring;
     this.kind = RecordKey.requireKind(kind);
     this.codec = codec;
     this.id = id;
@@ -83,12 +87,61 @@ public final class RecordType<V> {
    * @throws IllegalArgumentException unless the retention is positive
    */
   public RecordType<V> expiring(Function<V, Optional<Instant>> stamp, Duration retention) {
-    return new RecordType<>(kind, codec, id, retained, new Expiry<>(stamp, retention));
+    return with(new Expiring<>(new Expiry<>(stamp, retention), grace(), operationOnExpiry()));
+  }
+
+  /**
+   * This expiring type, with no record removed until a leader has led for so long. After an outage,
+   * whoever renews the records then has time to reach the new leader. If every term is shorter,
+   * nothing is removed.
+   *
+   * @throws IllegalArgumentException if it is negative
+   * @throws IllegalStateException unless {@link #expiring} came first
+   */
+  public RecordType<V> withGrace(Duration afterTakeover) {
+    if (afterTakeover.isNegative()) {
+      throw new IllegalArgumentException("a grace must be zero or more; got " + afterTakeover);
+    }
+    return with(new Expiring<>(requireExpiry("withGrace"), afterTakeover, operationOnExpiry()));
+  }
+
+  /**
+   * This expiring type, with an operation for each record that expires. It runs in the commit that
+   * removes the record, and sees it gone. It may put it back with a new stamp, or with none. If it
+   * refuses or fails, that record alone stays, and is tried again after a pause.
+   *
+   * @param operation is given the expired value
+   * @throws IllegalStateException unless {@link #expiring} came first
+   */
+  public RecordType<V> onExpiry(Function<V, Operation<?>> operation) {
+    return with(new Expiring<>(requireExpiry("onExpiry"), grace(), Optional.of(operation)));
+  }
+
+  private Expiry<V> requireExpiry(String call) {
+    return expiry()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "the type " + kind + " does not expire; call expiring before " + call));
+  }
+
+  private RecordType<V> with(Expiring<V> how) {
+    return new RecordType<>(kind, codec, id, retained, how);
   }
 
   /** What {@link #expiring} was given; empty if records of this type do not expire. */
   public Optional<Expiry<V>> expiry() {
-    return Optional.ofNullable(expiry);
+    return Optional.ofNullable(expiring).map(Expiring::when);
+  }
+
+  /** What {@link #withGrace} was given; zero by default. */
+  public Duration grace() {
+    return expiring == null ? Duration.ZERO : expiring.grace;
+  }
+
+  /** What {@link #onExpiry} was given, if anything. */
+  public Optional<Function<V, Operation<?>>> operationOnExpiry() {
+    return Optional.ofNullable(expiring).flatMap(Expiring::operation);
   }
 
   /**

@@ -70,9 +70,9 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("io.registrar.record")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.registrar", "io.registrar.operation..", "io.registrar.failover..");
+          .dependOnClassesThat(
+              resideInAnyPackage("io.registrar", "io.registrar.operation..", "io.registrar.failover..")
+                  .and(not(simpleName("Operation")))); // a type may carry one for its expiry
 
   @ArchTest
   static final ArchRule theRegistrarKnowsNoOperation =

@@ -10,16 +10,23 @@ import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.expiry.Expirer;
+import io.registrar.internal.expiry.ExpiryRule;
+import io.registrar.internal.expiry.Overdue;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.FormatUpgrader;
 import io.registrar.internal.recovery.Recovered;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.time.ClockLags;
 import io.registrar.internal.time.ClockReader;
+import io.registrar.internal.time.MeasuringClock;
+import io.registrar.internal.time.TermClock;
+import io.registrar.internal.time.TimeLedger;
 import io.registrar.internal.time.TwoClocks;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.RecordType;
+import io.registrar.record.Records;
 import io.registrar.record.Registry;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;
@@ -28,11 +35,13 @@ import io.registrar.watch.Watch;
 import io.registrar.watch.internal.WatchLoop;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What stands behind a {@code Registrar}, whose methods document these. Thread-safe. */
 public final class LeadingRegistrar {
@@ -50,7 +59,8 @@ public final class LeadingRegistrar {
   private final PendingOperations pending;
   private final CommitLoop loop;
   private final WitnessUpdater witness;
-  private final Ages ages;
+  private final TermClock clock;
+  private final Expirer expirer;
   private final RegistrarStatus status;
 
   private volatile boolean closing;
@@ -67,10 +77,19 @@ public final class LeadingRegistrar {
     status = new RegistrarStatus(recovered.registry(), witness, setup);
     waiting = status.waiting;
     queue = new SubmissionQueue(options.queueCapacity());
-    ClockLags lags = ClockLags.of(registry().records(), save -> apply(save, Principal.MASTER));
-    TwoClocks clocks = new TwoClocks(options.clock(), System::nanoTime, lags);
-    ages = clockTrusted ? Ages.by(options.clock()) : clocks;
-    state = new CommittedState(recovered, storage, options, ages);
+    List<ExpiryRule<?>> rules = ExpiryRules.rulesOf(setup.types());
+    Records records = registry().records();
+    clock =
+        clockTrusted
+            ? TermClock.trusting(options.clock())
+            : new MeasuringClock(
+                options.clock(),
+                System::nanoTime,
+                ClockLags.of(records, System::nanoTime, this::applyOwn),
+                records,
+                TimeLedger.termOf(recovered.header().history().newest(), records),
+                ExpiryRules.kindsOf(rules));
+    state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
     var session =
         new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
@@ -82,14 +101,9 @@ public final class LeadingRegistrar {
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);
-    new Expirer(
-            setup.types(),
-            storage.usualBatch(),
-            this::registry,
-            ages,
-            removal -> apply(removal, Principal.MASTER))
-        .runUntil(status.terminated);
-    if (ages == clocks) {
+    expirer = new Expirer(rules, storage.usualBatch(), clock, new ExpiryWriter());
+    expirer.runUntil(status.terminated);
+    if (clock.ages() instanceof TwoClocks clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
       status.terminated.thenRun(reader::end);
       status.timer.scheduleWithFixedDelay(clocks::saveLags, 1, 1, TimeUnit.SECONDS);
@@ -97,8 +111,7 @@ public final class LeadingRegistrar {
   }
 
   public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
-    Submission.OfOperation<R> submission =
-        new Submission.OfOperation<>(operation, principal, waiting);
+    Submission.OfOperation<R> submission = submissionOf(operation, principal);
     waiting.callbacks().mayAwait(submission.promise());
     submit(submission);
     return submission.promise();
@@ -110,12 +123,59 @@ public final class LeadingRegistrar {
       throw new InterruptedException("interrupted before the operation was submitted");
     }
     waiting.requirePossible();
-    Submission.OfOperation<R> submission =
-        new Submission.OfOperation<>(operation, principal, waiting);
+    Submission.OfOperation<R> submission = submissionOf(operation, principal);
     if (closing || !loop.tryCommitOnCallerThread(submission)) {
       submit(submission);
     }
     return await(submission.promise());
+  }
+
+  /** A move's last commit must change no record. */
+  private <R> Submission.OfOperation<R> submissionOf(
+      DraftOperation<R> operation, Principal principal) {
+    DraftOperation<R> timed =
+        edit -> {
+          R result = operation.perform(edit);
+          clock.afterOperation(edit);
+          return result;
+        };
+    return new Submission.OfOperation<>(
+        operation instanceof SoleOperation ? operation : timed, principal, waiting);
+  }
+
+  /** Nobody waits for it, so it is no failure of a caller's if the registrar has ended. */
+  private <R> CompletableFuture<Outcome<R>> applyOwn(DraftOperation<R> operation) {
+    Submission.OfOperation<R> submission = submissionOf(operation, Principal.MASTER);
+    Termination reason = whyNoMore();
+    if (reason != null) {
+      submission.promise().completeExceptionally(TopPackage.access().ended(reason));
+    } else {
+      queue.add(submission);
+      refuseLate();
+    }
+    return submission.promise();
+  }
+
+  private final class ExpiryWriter implements Expirer.Writer {
+    @Override
+    public Records records() {
+      return registry().records();
+    }
+
+    @Override
+    public <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
+      return applyOwn(operation);
+    }
+
+    @Override
+    public int capacity() {
+      return options.queueCapacity();
+    }
+  }
+
+  /** The records that are past their retention, and why they are still there. Does not block. */
+  public List<Overdue> overdue() {
+    return expirer.overdue();
   }
 
   /** Waits for an outcome, and throws its failure unwrapped. */
@@ -152,7 +212,7 @@ public final class LeadingRegistrar {
   }
 
   public Ages ages() {
-    return ages;
+    return clock.ages();
   }
 
   public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
@@ -210,6 +270,7 @@ public final class LeadingRegistrar {
 
   public void close() {
     waiting.requirePossible();
+    clock.atEnd().ifPresent(this::applyOwn);
     closing = true;
     queue.close();
     boolean interrupted = false;
@@ -238,9 +299,9 @@ public final class LeadingRegistrar {
   }
 
   private void submit(Submission submission) {
-    Termination reason = status.termination();
-    if (reason != null || closing) {
-      refuse(submission, reason != null ? reason : SessionFailure.CLOSED);
+    Termination reason = whyNoMore();
+    if (reason != null) {
+      refuse(submission, reason);
     } else if (!queue.offer(submission)) {
       setup.observer().failed(Failure.BUSY, submission.operations());
       submission
@@ -252,11 +313,22 @@ public final class LeadingRegistrar {
                           + options.queueCapacity()
                           + " operations"));
     } else {
-      reason = status.termination();
-      if (reason != null) { // terminated concurrently, possibly after its final drain
-        for (Submission late : queue.drain()) {
-          refuse(late, reason);
-        }
+      refuseLate();
+    }
+  }
+
+  /** Null while submissions are accepted. */
+  private @Nullable Termination whyNoMore() {
+    Termination reason = status.termination();
+    return reason == null && closing ? SessionFailure.CLOSED : reason;
+  }
+
+  /** It may have terminated concurrently, and after its final drain. */
+  private void refuseLate() {
+    Termination reason = status.termination();
+    if (reason != null) {
+      for (Submission late : queue.drain()) {
+        refuse(late, reason);
       }
     }
   }

@@ -36,6 +36,13 @@ final class SubmissionQueue {
     return true;
   }
 
+  /** Appends a submission of the registrar's own, which a full queue must not starve. */
+  void add(Submission submission) {
+    size.incrementAndGet();
+    waiting.add(submission);
+    wake();
+  }
+
   /** The number of queued submissions. */
   int size() {
     return size.get();

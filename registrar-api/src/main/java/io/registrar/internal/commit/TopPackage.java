@@ -1,9 +1,11 @@
 package io.registrar.internal.commit;
 
+import io.registrar.Operation;
 import io.registrar.RecoveryException;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -38,6 +40,8 @@ public abstract class TopPackage {
       throws UnfitRegistryException;
 
   public abstract LeadingRegistrar behind(Registrar registrar);
+
+  public abstract <R> DraftOperation<R> onDraft(Operation<R> operation);
 
   public abstract RecoveryException notRecovered(UnfitRegistryException why);
 

@@ -1,30 +1,40 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.Ages;
 import io.registrar.Outcome;
 import io.registrar.Refusal;
 import io.registrar.RegistrarException;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.edit.DraftOperation;
-import io.registrar.record.RecordType;
-import io.registrar.record.Registry;
+import io.registrar.internal.expiry.ExpiryQueue.Stamped;
+import io.registrar.internal.time.TermClock;
+import io.registrar.internal.time.TimeLedger;
+import io.registrar.record.Records;
 import io.registrar.spi.BatchSize;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes what has expired, each second of a term, on a thread of its own. */
+/**
+ * Removes what has expired, each second of a term, on a thread of its own.
+ *
+ * <p>It works in trips through the writer's queue. Each trip serves every kind, so that none waits
+ * for another, and takes twice as many records as were written during the last, so that it keeps up
+ * with any load. Without load a trip is small, and no caller waits long behind it.
+ */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
 
@@ -32,90 +42,169 @@ public final class Expirer {
   private static final int MOST_AT_ONCE = 500;
 
   private static final int BYTES_OF_LONGEST_KEY = 600;
+  private static final long FIRST_ROUND_MILLIS = 200;
 
-  private final Map<String, ExpiryQueue<?>> queues = new LinkedHashMap<>();
-  private final Supplier<Registry> registry;
-  private final Ages ages;
-  private final Function<DraftOperation<Boolean>, CompletableFuture<Outcome<Boolean>>> submit;
-  private final ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
-  private int most; // confined to that thread
+  /** Counting may take this part of the thread's time. */
+  private static final int PARTS_PER_COUNT = 50;
 
-  public Expirer(
-      List<RecordType<?>> types,
-      BatchSize usual,
-      Supplier<Registry> registry,
-      Ages ages,
-      Function<DraftOperation<Boolean>, CompletableFuture<Outcome<Boolean>>> submit) {
-    this.registry = registry;
-    this.ages = ages;
-    this.submit = submit;
-    most =
-        (int)
-            Math.max(
-                1,
-                Math.min(
-                    MOST_AT_ONCE, Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY)));
-    types.forEach(this::add);
+  /** The registrar, as expiry needs it. */
+  public interface Writer {
+    /** The committed records. */
+    Records records();
+
+    /** Queues an operation, even if callers have filled the queue. Does not block. */
+    <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation);
+
+    /** How many operations callers may queue. */
+    int capacity();
   }
 
-  private <V> void add(RecordType<V> type) {
-    type.expiry()
-        .ifPresent(
-            it ->
-                queues.put(
-                    type.kind(), new ExpiryQueue<>(type, it.stamp(), any -> it.retention())));
+  private final TermClock clock;
+  private final Writer writer;
+  private volatile List<Overdue> overdue = List.of();
+
+  // Confined to the thread of the rounds.
+  private final Map<String, ExpiryQueue<?>> queues = new LinkedHashMap<>();
+  private final Map<String, Deadline> quietUntil = new HashMap<>();
+  private int most;
+  private long countAgainAt = System.nanoTime();
+
+  private record Sent(Removal<?> removal, CompletableFuture<Outcome<List<Stamped>>> outcome) {}
+
+  public Expirer(List<ExpiryRule<?>> rules, BatchSize usual, TermClock clock, Writer writer) {
+    this.clock = clock;
+    this.writer = writer;
+    long fitting = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
+    most = (int) Math.max(1, Math.min(MOST_AT_ONCE, fitting));
+    rules.forEach(rule -> queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock)));
   }
 
   /** Runs until the registrar has ended. */
   public void runUntil(CompletableFuture<?> end) {
+    ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
     thread.scheduleWithFixedDelay(
-        OutOfMemory.retrying(this::removeWhatIsDue), 1, 1, TimeUnit.SECONDS);
+        OutOfMemory.retrying(this::round), FIRST_ROUND_MILLIS, 1_000, TimeUnit.MILLISECONDS);
     end.thenRun(thread::shutdown);
   }
 
-  private void removeWhatIsDue() {
-    if (registry.get().records().count(Receipt.KIND) > 0) {
-      queues.computeIfAbsent(
-          Receipt.KIND,
-          kind ->
-              new ExpiryQueue<>(
-                  Receipt.TYPE,
-                  it -> Optional.ofNullable(it.at()),
-                  it -> Duration.ofSeconds(it.keptSeconds())));
-    }
-    List<ExpiryQueue<?>> busy = new ArrayList<>(queues.values());
-    while (!busy.isEmpty()) { // in turns, so that one type's backlog does not hold up the others
-      busy.removeIf(queue -> !removeSome(queue));
-    }
+  /** As it was last counted. Does not block. */
+  public List<Overdue> overdue() {
+    return overdue;
   }
 
-  /** Returns whether to go on at once. One type's fault must not hold up the others. */
-  private boolean removeSome(ExpiryQueue<?> queue) {
+  /** Makes trips until one has had room for all that was due. */
+  void round() {
+    look();
+    Map<String, Integer> arrived = Map.of();
     try {
-      queue.catchUp(registry.get().records());
-      Optional<DraftOperation<Boolean>> removal = queue.removal(ages, most);
-      return removal.isPresent() && goesOnAfter(submit.apply(removal.get()).join(), queue);
-    } catch (RuntimeException | LinkageError | AssertionError e) {
-      if (e.getCause() instanceof RegistrarException) {
-        LOG.debug("nothing has expired this time; the writer reports why", e);
-      } else {
-        queue.warn(e.toString());
+      while (trip(arrived)) {
+        arrived = look();
+        count();
       }
-      return false;
+      look();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof RegistrarException)) {
+        throw e;
+      }
+      LOG.debug("nothing has expired this time; the writer reports why", e);
+    }
+    count();
+  }
+
+  /** Catches up with the records, and returns how many of each kind have arrived. */
+  private Map<String, Integer> look() {
+    Records records = writer.records();
+    if (records.count(Receipt.KIND) > 0) {
+      queues.computeIfAbsent(
+          Receipt.KIND, kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock));
+    }
+    Map<String, Integer> arrived = new HashMap<>();
+    queues.forEach((kind, queue) -> arrived.put(kind, queue.catchUp(records)));
+    return arrived;
+  }
+
+  /** Returns whether more may be due. */
+  private boolean trip(Map<String, Integer> arrived) {
+    SortedSet<Duration> retentions = new TreeSet<>();
+    queues.values().forEach(queue -> retentions.addAll(queue.retentions()));
+    var note = clock.tick(writer.records(), retentions).map(writer::submit);
+    List<Sent> sent = new ArrayList<>();
+    boolean more = false;
+    for (Map.Entry<String, ExpiryQueue<?>> each : queues.entrySet()) {
+      more |= send(each.getValue(), arrived.getOrDefault(each.getKey(), 0), sent);
+    }
+    boolean advanced = false;
+    for (Sent one : sent) {
+      advanced |= settle(one);
+    }
+    if (note.map(CompletableFuture::join).orElse(null) instanceof Outcome.Refused<?> refused) {
+      if (mayWarn(TimeLedger.KEY.kind())) {
+        LOG.warn("the time that this master has led cannot be saved: {}", refused.reason());
+      }
+    }
+    return more && advanced;
+  }
+
+  /** A type's operation may fail, so each of its records gets a removal of its own. */
+  private boolean send(ExpiryQueue<?> queue, int arrived, List<Sent> sent) {
+    boolean singly = queue.rule.operation().isPresent();
+    int usual = singly ? Math.max(1, Math.min(most, writer.capacity() / 4)) : most;
+    int room = Math.max(usual, 2 * arrived);
+    int size = singly ? 1 : most;
+    List<Stamped> due = queue.due(room);
+    for (int from = 0; from < due.size(); from += size) {
+      var removal = new Removal<>(queue, due.subList(from, Math.min(due.size(), from + size)));
+      sent.add(new Sent(removal, writer.submit(removal)));
+    }
+    return due.size() == room;
+  }
+
+  /** Returns whether the next trip would be another one. */
+  private boolean settle(Sent sent) {
+    Removal<?> removal = sent.removal;
+    try {
+      List<Stamped> changed = sent.outcome.join().result();
+      changed.forEach(removal.queue()::lookAgain);
+      return changed.size() < removal.due().size();
+    } catch (Refusal refusal) {
+      // A storage may refuse a batch within its stated limits.
+      if (refusal.cause() == Refusal.Cause.LIMIT && removal.due().size() > 1) {
+        most = Math.min(most, removal.due().size() / 2);
+      } else {
+        failed(removal, refusal);
+      }
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof RegistrarException) {
+        throw e;
+      }
+      failed(removal, e);
+    }
+    return true;
+  }
+
+  private void failed(Removal<?> removal, Throwable why) {
+    removal.due().forEach(removal.queue()::failed);
+    RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());
+    if (mayWarn(first.kind())) {
+      LOG.warn("the expired record {} cannot be removed; it is tried again", first, why);
     }
   }
 
-  private boolean goesOnAfter(Outcome<Boolean> outcome, ExpiryQueue<?> queue) {
-    if (outcome instanceof Outcome.Refused<Boolean> refused) {
-      // A storage may refuse a batch within its stated limits.
-      if (refused.cause() == Refusal.Cause.LIMIT && most > 1) {
-        most /= 2;
-        return true;
-      }
-      queue.warn(refused.reason());
-    } else if (outcome instanceof Outcome.Unchanged<Boolean>) {
-      queue.dropStale();
+  /** Once a minute for each kind, however many records fail. */
+  private boolean mayWarn(String kind) {
+    Deadline quiet = quietUntil.get(kind);
+    boolean may = quiet == null || quiet.hasPassed();
+    if (may) {
+      quietUntil.put(kind, Deadline.after(Duration.ofMinutes(1)));
     }
-    return outcome instanceof Outcome.Applied<Boolean>;
+    return may;
+  }
+
+  private void count() {
+    long begun = System.nanoTime();
+    if (begun - countAgainAt >= 0) {
+      overdue = queues.values().stream().flatMap(queue -> queue.overdue().stream()).toList();
+      countAgainAt = begun + PARTS_PER_COUNT * (System.nanoTime() - begun);
+    }
   }
 }

@@ -1,129 +1,248 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.Ages;
-import io.registrar.Refusal;
-import io.registrar.internal.DeduplicatedWarning;
-import io.registrar.internal.edit.Draft;
-import io.registrar.internal.edit.DraftOperation;
-import io.registrar.record.RecordType;
+import io.registrar.internal.expiry.Overdue.Why;
+import io.registrar.internal.time.Millis;
+import io.registrar.internal.time.TermClock;
+import io.registrar.internal.time.TwoClocks;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The records of one type, in the order in which they expire. It reads them all once, and later
- * only those that have changed. Used by one thread, but its operations may run on any.
+ * only those that have changed. Used by one thread, except for {@link #stampIn}.
  *
  * @param <V> the type of the values
  */
 final class ExpiryQueue<V> {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryQueue.class);
-  private static final Comparator<Stamped> OLDEST_FIRST =
-      Comparator.comparing(Stamped::stamp).thenComparing(Stamped::id);
+  private static final Comparator<Entry> OLDEST_FIRST =
+      Comparator.<Entry, Instant>comparing(it -> it.stamp).thenComparing(it -> it.id);
 
-  private final RecordType<V> type;
-  private final Function<V, Optional<Instant>> stamp;
-  private final Function<V, Duration> retention;
-  private final Map<Duration, NavigableSet<Stamped>> byRetention = new HashMap<>();
+  /** More than a removal takes when nothing is wrong. */
+  private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
+
+  private static final Duration CLOCKS_AGREE = Duration.ofSeconds(2);
+  private static final long LONGEST_RETRY_MILLIS = 60_000;
+
+  final ExpiryRule<V> rule;
+  private final TermClock clock;
+  private final Map<Duration, NavigableSet<Entry>> byRetention = new TreeMap<>();
+  private final Set<String> unreadable = new HashSet<>();
   private final AtomicBoolean warned = new AtomicBoolean();
-  private final DeduplicatedWarning trouble = new DeduplicatedWarning(LOG);
+  private long unreadableSince;
   private Records seen = Records.EMPTY;
-  private List<Stamped> lastDue = List.of();
 
-  private record Stamped(String id, Instant stamp, Duration retention) {}
+  /** One for each record, so it is small. */
+  private static final class Entry {
+    final String id;
+    final Instant stamp;
+    long heldUntil; // in the term's milliseconds
+    int failures;
 
-  ExpiryQueue(
-      RecordType<V> type, Function<V, Optional<Instant>> stamp, Function<V, Duration> retention) {
-    this.type = type;
-    this.stamp = stamp;
-    this.retention = retention;
+    Entry(String id, Instant stamp) {
+      this.id = id;
+      this.stamp = stamp;
+    }
   }
 
-  void catchUp(Records now) {
-    for (Iterator<RecordKey> changed = now.differences(seen, type.kind()); changed.hasNext(); ) {
+  /** A record as it was when it was looked at. */
+  record Stamped(String id, Instant stamp, Duration retention) {}
+
+  ExpiryQueue(ExpiryRule<V> rule, TermClock clock) {
+    this.rule = rule;
+    this.clock = clock;
+  }
+
+  /** Returns how many records have got a new place in the queue. */
+  int catchUp(Records now) {
+    int arrived = 0;
+    Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
+    while (changed.hasNext()) {
       String id = changed.next().id();
-      stamped(seen, id).ifPresent(old -> queueOf(old).remove(old));
-      stamped(now, id).ifPresent(one -> queueOf(one).add(one));
+      stampIn(seen, id).ifPresent(this::drop);
+      arrived += add(now, id) ? 1 : 0;
     }
     byRetention.values().removeIf(Set::isEmpty);
     seen = now;
+    return arrived;
   }
 
-  /** An operation that removes the oldest of those that are due; empty if none is. */
-  Optional<DraftOperation<Boolean>> removal(Ages ages, int most) {
+  private boolean add(Records records, String id) {
+    unreadable.remove(id);
+    try {
+      Optional<Stamped> found = read(records, id);
+      found.ifPresent(this::add);
+      return found.isPresent();
+    } catch (RuntimeException | LinkageError | AssertionError e) {
+      warnOnce(id, e);
+      unreadableSince = unreadable.isEmpty() ? clock.led() : unreadableSince;
+      unreadable.add(id);
+      return false;
+    }
+  }
+
+  private void add(Stamped one) {
+    Entry entry = new Entry(one.id, one.stamp);
+    Duration ahead = clock.untilReached(one.stamp);
+    if (!ahead.isZero()) {
+      entry.heldUntil = clock.led() + Millis.of(ahead) + Millis.of(one.retention);
+    }
+    lineOf(one).add(entry);
+  }
+
+  private void drop(Stamped one) {
+    lineOf(one).remove(new Entry(one.id, one.stamp));
+  }
+
+  /** The oldest of those that are due, taken in turns from each retention. */
+  List<Stamped> due(int most) {
     List<Stamped> due = new ArrayList<>();
-    for (Map.Entry<Duration, NavigableSet<Stamped>> queue : byRetention.entrySet()) {
-      Instant cutoff = ages.oldBefore(queue.getKey());
-      queue.getValue().stream()
-          .takeWhile(it -> it.stamp().isBefore(cutoff))
-          .limit(most - due.size())
-          .forEachOrdered(due::add);
-      if (due.size() == most) {
-        break;
+    if (isInGrace()) {
+      return due;
+    }
+    long led = clock.led();
+    boolean secondClock = clock.ages().ahead().isPresent();
+    Deque<Iterator<Stamped>> lines = new ArrayDeque<>();
+    byRetention.forEach(
+        (kept, line) ->
+            lines.add(
+                before(clock.ages().oldBefore(kept), line).stream()
+                    .filter(it -> !isHeld(it, led, secondClock))
+                    .map(it -> new Stamped(it.id, it.stamp, kept))
+                    .iterator()));
+    while (due.size() < most && !lines.isEmpty()) {
+      Iterator<Stamped> line = lines.remove();
+      if (line.hasNext()) {
+        due.add(line.next());
+        lines.add(line);
       }
     }
-    lastDue = due;
-    return due.isEmpty() ? Optional.empty() : Optional.of(edit -> remove(edit, due));
+    return due;
   }
 
   /**
-   * For when the last removal changed nothing. Entries that no record matches would otherwise block
-   * the queue for good; a stamp that is not pure leaves them, and so does a full heap.
+   * For a record that was not as it had been queued. An entry that no record matches would block
+   * the queue for good; a stamp that is not pure leaves one, and so does a full heap.
    */
-  void dropStale() {
-    for (Stamped one : lastDue) {
-      queueOf(one).remove(one);
-      stamped(seen, one.id()).ifPresent(now -> queueOf(now).add(now));
+  void lookAgain(Stamped one) {
+    drop(one);
+    add(seen, one.id);
+  }
+
+  /** Leaves a record alone for a while, and longer after each failure, unless it changes. */
+  void failed(Stamped one) {
+    Entry wanted = new Entry(one.id, one.stamp);
+    for (Entry entry : lineOf(one).subSet(wanted, true, wanted, true)) {
+      long pause = 1_000L << Math.min(entry.failures++, Byte.SIZE);
+      entry.heldUntil = clock.led() + Math.min(pause, LONGEST_RETRY_MILLIS);
     }
   }
 
-  /** A record whose stamp has changed meanwhile stays, and is queued anew. */
-  private boolean remove(Draft edit, List<Stamped> due) throws Refusal {
-    for (Stamped one : due) {
-      if (stamped(edit.records(), one.id()).equals(Optional.of(one))) {
-        edit.remove(type, one.id());
-      }
+  Set<Duration> retentions() {
+    return byRetention.keySet();
+  }
+
+  /** Costs one step for each record that is past its retention. */
+  Collection<Overdue> overdue() {
+    Map<Why, Overdue> found = new EnumMap<>(Why.class);
+    long led = clock.led();
+    Instant now = clock.latest();
+    Optional<Duration> ahead = clock.ages().ahead();
+    Why byClocks =
+        ahead
+            .map(
+                it ->
+                    it.abs().compareTo(CLOCKS_AGREE) < 0
+                        ? Why.STAMPS_IN_DOUBT
+                        : Why.CLOCKS_DISAGREE)
+            .orElse(Why.NO_SECOND_CLOCK);
+    Why ifDue = isInGrace() ? Why.GRACE : Why.BACKLOG;
+    byRetention.forEach(
+        (kept, line) -> {
+          Instant cutoff = clock.ages().oldBefore(kept);
+          Instant past = TwoClocks.shift(now, kept.negated());
+          Instant late = TwoClocks.shift(past, USUAL_DELAY.negated());
+          for (Entry entry : before(past, line)) {
+            boolean due = entry.stamp.isBefore(cutoff) && !isHeld(entry, led, ahead.isPresent());
+            if (entry.failures > 0 || entry.stamp.isBefore(late)) {
+              Why why = entry.failures > 0 ? Why.REMOVAL_FAILS : due ? ifDue : byClocks;
+              Duration by =
+                  Duration.ofSeconds(past.getEpochSecond() - entry.stamp.getEpochSecond());
+              found.merge(why, new Overdue(rule.type().kind(), why, 1, by), Overdue::and);
+            }
+          }
+        });
+    if (!unreadable.isEmpty()) {
+      Duration since = Duration.ofMillis(led - unreadableSince);
+      Why why = Why.STAMP_UNREADABLE;
+      found.put(why, new Overdue(rule.type().kind(), why, unreadable.size(), since));
     }
-    return true;
+    return found.values();
   }
 
-  private NavigableSet<Stamped> queueOf(Stamped one) {
-    return byRetention.computeIfAbsent(one.retention(), any -> new TreeSet<>(OLDEST_FIRST));
-  }
-
-  private Optional<Stamped> stamped(Records records, String id) {
+  /** Empty if the record is gone, has no stamp, or has one that cannot be read. */
+  Optional<Stamped> stampIn(Records records, String id) {
     try {
-      return records
-          .get(type, id)
-          .flatMap(
-              value -> stamp.apply(value).map(at -> new Stamped(id, at, retention.apply(value))));
-    } catch (RuntimeException e) {
-      if (!warned.getAndSet(true)) {
-        LOG.warn(
-            "the stamp of {} cannot be read, so it and others like it do not expire",
-            type.key(id),
-            e);
-      }
+      return read(records, id);
+    } catch (RuntimeException | LinkageError | AssertionError e) {
+      warnOnce(id, e);
       return Optional.empty();
     }
   }
 
-  void warn(String reason) {
-    trouble.warn("expired records of the kind " + type.kind() + " cannot be removed", reason);
+  private Optional<Stamped> read(Records records, String id) {
+    return records
+        .get(rule.type(), id)
+        .flatMap(
+            value ->
+                rule.stamp()
+                    .apply(value)
+                    .map(at -> new Stamped(id, at, rule.retention().apply(value))));
+  }
+
+  private void warnOnce(String id, Throwable fault) {
+    if (!warned.getAndSet(true)) {
+      LOG.warn(
+          "the stamp of {} cannot be read, so it and others like it do not expire",
+          rule.type().key(id),
+          fault);
+    }
+  }
+
+  private boolean isInGrace() {
+    return clock.led() < Millis.of(rule.grace());
+  }
+
+  /** Only a failure holds a record whose deadline a second clock can confirm. */
+  private static boolean isHeld(Entry entry, long led, boolean secondClock) {
+    return entry.heldUntil > led && (entry.failures > 0 || !secondClock);
+  }
+
+  private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> line) {
+    return line.headSet(new Entry("", cutoff), false);
+  }
+
+  private NavigableSet<Entry> lineOf(Stamped one) {
+    return byRetention.computeIfAbsent(one.retention, any -> new TreeSet<>(OLDEST_FIRST));
   }
 }

@@ -6,6 +6,7 @@ import io.registrar.internal.HangGuard;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
+import io.registrar.internal.time.TimeLedger;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.WitnessUpdater;
 import io.registrar.record.MasterInfo;
@@ -25,6 +26,8 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -47,9 +50,11 @@ public final class Recovery {
   private final RegistrarOptions options;
   private final Setup setup;
   private final KnownRecords warm;
+  private final boolean clockTrusted;
   private final HangGuard<UnfitRegistryException> guard = new HangGuard<>();
 
-  private Recovery(Storage storage, Setup setup, KnownRecords warm) {
+  private Recovery(Storage storage, Setup setup, KnownRecords warm, boolean clockTrusted) {
+    this.clockTrusted = clockTrusted;
     this.storage = storage;
     this.options = setup.options();
     this.setup = setup;
@@ -57,6 +62,7 @@ public final class Recovery {
   }
 
   /**
+   * @param clockTrusted whether the registrar will decide expiry without measuring time
    * @param start makes a registrar of the result
    * @param release closes one that was made after this call had given up
    * @throws UnfitRegistryException if the registry may not or cannot be led; no session is left
@@ -66,11 +72,12 @@ public final class Recovery {
       Storage storage,
       Setup setup,
       KnownRecords warm,
+      boolean clockTrusted,
       Function<Recovered, T> start,
       Consumer<T> release)
       throws UnfitRegistryException {
     warm.prepare();
-    Recovery recovery = new Recovery(storage, setup, warm);
+    Recovery recovery = new Recovery(storage, setup, warm, clockTrusted);
     return recovery.guard.run("registrar-recovery", () -> recovery.recover(start), release);
   }
 
@@ -169,11 +176,21 @@ public final class Recovery {
   private Recovered lead(StorageSession session, FetchedRegistry fetched, RegistryHeader taken)
       throws StorageException, UnfitRegistryException {
     LossEntries losses = LossEntries.addTo(setUnreadAside(session, fetched, taken), taken, options);
-    Records led = losses.records().with(MasterInfo.TYPE, options.master());
+    Records named = losses.records().with(MasterInfo.TYPE, options.master());
+    Records led =
+        TimeLedger.handedOn(
+            named,
+            TimeLedger.termOf(fetched.header().history().newest(), fetched.records()),
+            Optional.of(TimeLedger.termOf(taken.history().newest(), named))
+                .filter(term -> !clockTrusted));
     RecordKey key = MasterInfo.TYPE.keyOf(options.master());
     RegistryHeader noted = taken.withLossesNoted();
     Batch.Builder first = Batch.of(noted.describing(led).write(fetched.unknownFields()));
-    for (RecordKey entry : losses.changed()) {
+    List<RecordKey> changed = new ArrayList<>(losses.changed());
+    if (TimeLedger.isIn(named)) {
+      changed.add(TimeLedger.KEY);
+    }
+    for (RecordKey entry : changed) {
       led.bytes(entry).ifPresentOrElse(value -> first.put(entry, value), () -> first.delete(entry));
     }
     Batch batch = first.put(key, led.bytes(key).orElseThrow()).build();

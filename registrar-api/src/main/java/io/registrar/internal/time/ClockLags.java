@@ -63,7 +63,9 @@ public final class ClockLags {
 
   /** The lags that earlier leaders found. New ones are saved through the registrar. */
   public static ClockLags of(
-      Records records, Function<DraftOperation<Boolean>, CompletableFuture<?>> submit) {
+      Records records,
+      LongSupplier nanoTime,
+      Function<DraftOperation<Boolean>, CompletableFuture<?>> submit) {
     List<Lag> stored = List.of();
     try {
       // Without any, recovery need not wait for the type's codec to load.
@@ -71,7 +73,7 @@ public final class ClockLags {
     } catch (IllegalArgumentException e) {
       LOG.warn("{}; expiry does not allow for clocks that were behind", e.getMessage());
     }
-    return new ClockLags(stored, System::nanoTime, submit);
+    return new ClockLags(stored, nanoTime, submit);
   }
 
   /** Notes what the slowest clock that has stamped in this term would show now. */

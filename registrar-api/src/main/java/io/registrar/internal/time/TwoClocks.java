@@ -1,6 +1,7 @@
 package io.registrar.internal.time;
 
 import io.registrar.Ages;
+import io.registrar.internal.time.Stretch.Trust;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Stamps by the later of the local clock and a reference clock, and decides expiry by the earlier.
  * Either may be stepped at any time, so readings are extrapolated with the local monotonic clock.
+ * Without a reference, the second clock is the {@link MeasuredTime} of this term and earlier ones.
  */
 public final class TwoClocks implements Ages {
   private static final Logger LOG = LoggerFactory.getLogger(TwoClocks.class);
@@ -25,6 +28,9 @@ public final class TwoClocks implements Ages {
 
   /** A smaller lag leaves stamps as they are, so that they match this machine's log. */
   private static final Duration MIN_CORRECTED = Duration.ofSeconds(2);
+
+  /** That lag, and the age of a reading when it arrives. It is added to each retention. */
+  private static final Duration UNCORRECTED = MIN_CORRECTED.plusSeconds(1);
 
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
@@ -37,16 +43,28 @@ public final class TwoClocks implements Ages {
   private volatile @Nullable Reading operatorReading;
   private Duration loggedSkew = Duration.ZERO; // guarded by this
   private @Nullable Reading slowestStamp; // guarded by this
+  private final MeasuredTime measured; // guarded by this
+  private long highestStamp; // guarded by this
 
   public TwoClocks(Clock local, LongSupplier nanoTime) {
-    this(local, nanoTime, new ClockLags(List.of(), nanoTime, CompletableFuture::completedFuture));
+    this(
+        local,
+        nanoTime,
+        new ClockLags(List.of(), nanoTime, CompletableFuture::completedFuture),
+        List.of());
   }
 
-  public TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags) {
+  /**
+   * @param earlier what earlier terms have measured
+   */
+  TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags, List<Stretch> earlier) {
     this.lags = lags;
     this.local = local;
     this.nanoTime = nanoTime;
     this.begin = new Reading(local.instant(), nanoTime.getAsLong());
+    highestStamp = Millis.of(begin.time());
+    measured = new MeasuredTime(earlier, highestStamp);
+    earlier.forEach(one -> highestStamp = Math.max(highestStamp, one.from() + one.millis()));
   }
 
   /** A wall-clock reading and the monotonic time at which it was taken. */
@@ -57,8 +75,11 @@ public final class TwoClocks implements Ages {
   }
 
   /** Records a reading of another machine's clock. */
-  void read(Instant time) {
+  public void read(Instant time) {
     storageReading = reference(time);
+    synchronized (this) {
+      measured.vouch(led(), leastStamp());
+    }
     saveLags();
     if (operatorReading == null) {
       logSkew("the storage reported");
@@ -116,15 +137,96 @@ public final class TwoClocks implements Ages {
   }
 
   @Override
-  public Instant oldBefore(Duration kept) {
+  public synchronized Instant oldBefore(Duration kept) {
     Instant now = local.instant();
     Optional<Instant> other = other();
-    if (other.isEmpty() && begin.since(nanoTime.getAsLong()).compareTo(kept) < 0) {
-      return Instant.MIN;
+    long at = led();
+    long millis = Millis.of(kept);
+    Instant proven =
+        measured.total(at) < millis
+            ? Instant.MIN
+            : Millis.toInstant(measured.lowestStamp(at, millis, (stretch, own) -> true));
+    if (other.isEmpty()) {
+      return earlier(shift(now, kept.negated()), proven);
     }
-    Instant second = other.orElseGet(() -> extrapolate(begin));
     noteLag();
-    return lags.allowFor(shift(second.isBefore(now) ? second : now, kept.negated()), kept);
+    // Both clocks can only speak for stamps that were not behind. An operator vouches for those of
+    // earlier terms, unless one was seen to be.
+    boolean confirmed = operatorReading != null;
+    long doubted =
+        measured.lowestStamp(
+            at,
+            millis,
+            (stretch, own) ->
+                stretch.trust() == Trust.BEHIND
+                    || (stretch.trust() == Trust.UNCHECKED && (own || !confirmed)));
+    Instant byBoth = shift(earlier(other.get(), now), kept.negated());
+    Instant allowed =
+        lags.allowFor(confirmed ? byBoth : shift(byBoth, UNCORRECTED.negated()), kept);
+    return earlier(byBoth, later(proven, earlier(allowed, Millis.toInstant(doubted))));
+  }
+
+  /** Notes a stamp that is about to be committed, and returns how far it can be trusted. */
+  synchronized Trust stamped(Instant stamp) {
+    long millis = Millis.of(stamp);
+    Trust trust = trustOf(millis);
+    measured.stamped(led(), millis, trust);
+    highestStamp = Math.max(highestStamp, millis);
+    return trust;
+  }
+
+  private Trust trustOf(long stamp) {
+    if (stamp <= leastStamp()) {
+      return Trust.BEHIND;
+    }
+    return storageReading == null ? Trust.UNCHECKED : Trust.SURE;
+  }
+
+  /** A stamp of this moment that is no higher is behind by more than is allowed for. */
+  private long leastStamp() {
+    Instant second = other().orElseGet(() -> extrapolate(begin));
+    return Millis.of(later(second, local.instant())) - UNCORRECTED.toMillis();
+  }
+
+  synchronized void tick(long shortestRetention) {
+    boolean sure = storageReading != null || slowestStamp == null;
+    measured.tick(
+        led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
+  }
+
+  /** Whether a later term could need this one's measured time for records that are kept so long. */
+  synchronized boolean needsLedger(Duration kept) {
+    return storageReading == null
+        || measured.lowestStamp(led(), Millis.of(kept), (it, own) -> it.trust() != Trust.SURE)
+            != Long.MAX_VALUE;
+  }
+
+  /** The stretches until now, and one that promises no later stamp below this. */
+  synchronized List<Stretch> toStore(Instant stamp) {
+    List<Stretch> all = measured.toStore(led(), leastStamp());
+    all.add(new Stretch(0, Millis.of(stamp), trustOf(Millis.of(stamp))));
+    return all;
+  }
+
+  synchronized Duration untilReached(Instant stamp) {
+    return Duration.ofMillis(Math.max(0, Millis.of(stamp) - highestStamp));
+  }
+
+  Instant latest() {
+    Instant now = local.instant();
+    return other().map(time -> later(time, now)).orElse(now);
+  }
+
+  long led() {
+    return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - begin.at());
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return one.isBefore(other) ? one : other;
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
   }
 
   @Override

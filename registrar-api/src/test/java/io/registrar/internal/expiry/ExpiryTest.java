@@ -12,7 +12,8 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.time.ClockLags;
-import io.registrar.internal.time.TwoClocks;
+import io.registrar.internal.time.MeasuringClock;
+import io.registrar.internal.time.TermClock;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -97,10 +99,10 @@ class ExpiryTest {
     Records records = with(with(Records.EMPTY, "a", START), "b", START);
     Instant later = START.plus(HOUR).plusSeconds(1);
     Ages ages = Ages.by(new SettableClock(later));
-    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    ExpiryQueue<Lease> queue = queueAt(later, any -> HOUR);
     queue.catchUp(records);
     Draft edit = new Draft(with(records, "a", later), Principal.MASTER, later, ages);
-    queue.removal(ages, 10).orElseThrow().perform(edit);
+    new Removal<>(queue, queue.due(10)).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("a");
   }
 
@@ -110,29 +112,26 @@ class ExpiryTest {
     for (int i = 0; i < 1000; i++) {
       records = with(records, "n" + i, START);
     }
-    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    ExpiryQueue<Lease> queue = queueAt(START.plus(HOUR), any -> HOUR);
     queue.catchUp(records);
     stampsRead.set(0);
     queue.catchUp(with(records, "n5", START.plusSeconds(1)));
-    assertThat(queue.removal(Ages.by(new SettableClock(START.plus(HOUR))), 10)).isEmpty();
+    assertThat(queue.due(10)).isEmpty();
     assertThat(stampsRead).hasValue(2);
   }
 
   @Test
   void oneClockThatIsAheadExpiresNothing() {
     SettableClock wrong = new SettableClock(START.plus(Duration.ofDays(365)));
-    ExpiryQueue<Lease> queue = new ExpiryQueue<>(type, this::stamp, any -> HOUR);
+    TermClock clock = measuring(wrong);
+    Ages ages = clock.ages();
+    ExpiryQueue<Lease> queue = queueOf(clock, any -> HOUR);
     queue.catchUp(with(Records.EMPTY, "a", START));
-    Ages ages =
-        new TwoClocks(
-            wrong,
-            System::nanoTime,
-            ClockLags.of(Records.EMPTY, CompletableFuture::completedFuture));
-    assertThat(queue.removal(ages, 10)).as("without a second clock").isEmpty();
+    assertThat(queue.due(10)).as("without a second clock").isEmpty();
     ages.confirm(START);
-    assertThat(queue.removal(ages, 10)).as("against a second clock").isEmpty();
+    assertThat(queue.due(10)).as("against a second clock").isEmpty();
     ages.confirm(wrong.instant());
-    assertThat(queue.removal(ages, 10)).isPresent();
+    assertThat(queue.due(10)).hasSize(1);
   }
 
   @Test
@@ -194,19 +193,19 @@ class ExpiryTest {
   void recordsOfSeveralRetentionsGoInOneCommitAndOneForEverStays() throws Refusal {
     Records records = with(with(with(Records.EMPTY, "1", START), "2", START), "ever", START);
     SettableClock later = new SettableClock(START.plus(HOUR));
-    Ages ages = new TwoClocks(later, System::nanoTime);
+    TermClock clock = measuring(later);
+    Ages ages = clock.ages();
     ages.confirm(later.instant());
     ExpiryQueue<Lease> queue =
-        new ExpiryQueue<>(
-            type,
-            this::stamp,
+        queueOf(
+            clock,
             it ->
                 it.id().equals("ever")
                     ? ChronoUnit.FOREVER.getDuration()
                     : Duration.ofSeconds(Long.parseLong(it.id())));
     queue.catchUp(records);
     Draft edit = new Draft(records, Principal.MASTER, later.instant(), ages);
-    queue.removal(ages, 10).orElseThrow().perform(edit);
+    new Removal<>(queue, queue.due(10)).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("ever");
   }
 
@@ -214,6 +213,20 @@ class ExpiryTest {
   void aRetentionMustBePositive() {
     assertThatThrownBy(() -> type.expiring(this::stamp, Duration.ZERO))
         .hasMessageContaining("must be positive");
+  }
+
+  private ExpiryQueue<Lease> queueAt(Instant now, Function<Lease, Duration> retention) {
+    return queueOf(TermClock.trusting(new SettableClock(now)), retention);
+  }
+
+  private ExpiryQueue<Lease> queueOf(TermClock clock, Function<Lease, Duration> retention) {
+    return new ExpiryQueue<>(
+        new ExpiryRule<>(type, this::stamp, retention, Duration.ZERO, Optional.empty()), clock);
+  }
+
+  private static TermClock measuring(SettableClock local) {
+    var lags = ClockLags.of(Records.EMPTY, System::nanoTime, CompletableFuture::completedFuture);
+    return new MeasuringClock(local, System::nanoTime, lags, Records.EMPTY, "term", List.of());
   }
 
   private Records with(Records records, String id, Instant at) {

@@ -36,7 +36,9 @@ class TwoClocksTest {
   @Test
   void earlierOfTwoClocksCounts() {
     clocks.read(BEGIN.minus(MONTH));
-    assertThat(clocks.oldBefore(WEEK)).isEqualTo(BEGIN.minus(MONTH).minus(WEEK));
+    assertThat(clocks.oldBefore(WEEK))
+        .as("a stamp may have been up to three seconds behind")
+        .isEqualTo(BEGIN.minus(MONTH).minus(WEEK).minusSeconds(3));
     assertThat(clocks.ahead()).contains(MONTH);
     pass(WEEK);
     assertThat(clocks.oldBefore(WEEK)).isEqualTo(BEGIN.minus(MONTH));

@@ -1,0 +1,38 @@
+package io.registrar.internal.expiry;
+
+import java.time.Duration;
+
+/**
+ * Records of one kind that are past their retention by at least one clock, and still there.
+ *
+ * @param longest by how much the oldest of them is past it
+ */
+public record Overdue(String kind, Why why, long records, Duration longest) {
+  /** The words quote no record, so that every reader may have them. */
+  public enum Why {
+    NO_SECOND_CLOCK(
+        "there is no second clock, so only the time for which a master has led counts; wait, or"
+            + " confirm the time"),
+    CLOCKS_DISAGREE("the leader's clock and the second one disagree; correct the wrong one"),
+    STAMPS_IN_DOUBT("a clock that stamped records may have been behind, so they get more time"),
+    GRACE("their type has a grace after each takeover"),
+    REMOVAL_FAILS("their type's operation or their removal fails; the leader's log says why"),
+    STAMP_UNREADABLE("their stamp cannot be read; the leader's log says why"),
+    BACKLOG("the leader has not got to them yet");
+
+    private final String words;
+
+    Why(String words) {
+      this.words = words;
+    }
+
+    public String words() {
+      return words;
+    }
+  }
+
+  Overdue and(Overdue more) {
+    Duration longer = longest.compareTo(more.longest) >= 0 ? longest : more.longest;
+    return new Overdue(kind, why, records + more.records, longer);
+  }
+}

@@ -1,0 +1,151 @@
+package io.registrar.internal.time;
+
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.record.Records;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.LongSupplier;
+
+/**
+ * {@link TwoClocks}, with a {@link TimeLedger} for as long as some record can expire and another
+ * machine's clock has not vouched for the stamps.
+ *
+ * <p>Safety needs the ledger to change in the same commit as a stamp that it does not allow. All
+ * other writes of it only save the time that a kill would lose.
+ */
+public final class MeasuringClock implements TermClock {
+  private static final long SOONEST_SAVE_MILLIS = 1_000;
+  private static final long LATEST_FIRST_SAVE_MILLIS = 60_000;
+  private static final long WORTH_A_LAST_SAVE_MILLIS = 100;
+
+  /** A kill loses at most this part of a retention, and of a busy term. */
+  private static final int PARTS = 8;
+
+  private final TwoClocks clocks;
+  private final String term;
+  private final List<String> kinds;
+  private final long ledBefore;
+  private final long firstSave;
+
+  private volatile boolean wanted;
+  private volatile boolean busy;
+  private volatile long savedAt;
+
+  /**
+   * @param term as {@link TimeLedger#termOf} names it
+   * @param kinds those whose records can expire
+   */
+  public MeasuringClock(
+      Clock local,
+      LongSupplier nanoTime,
+      ClockLags lags,
+      Records recovered,
+      String term,
+      List<String> kinds) {
+    Optional<TimeLedger> ledger = TimeLedger.in(recovered);
+    this.clocks =
+        new TwoClocks(local, nanoTime, lags, ledger.map(TimeLedger::stretches).orElse(List.of()));
+    this.term = term;
+    this.kinds = kinds;
+    ledBefore = ledger.map(TimeLedger::ledBeforeMillis).orElse(0L);
+    wanted = canExpire(recovered);
+    // After short terms this one may be short too, and must save early to count at all.
+    firstSave =
+        wanted ? Math.min(ledBefore / 2, LATEST_FIRST_SAVE_MILLIS) : LATEST_FIRST_SAVE_MILLIS;
+  }
+
+  @Override
+  public TwoClocks ages() {
+    return clocks;
+  }
+
+  @Override
+  public Instant latest() {
+    return clocks.latest();
+  }
+
+  @Override
+  public long led() {
+    return clocks.led();
+  }
+
+  @Override
+  public Duration untilReached(Instant stamp) {
+    return clocks.untilReached(stamp);
+  }
+
+  @Override
+  public void afterOperation(Draft edit) throws Refusal {
+    if (!edit.isChanged()) {
+      return;
+    }
+    Trust trust = clocks.stamped(edit.now());
+    Records records = edit.records();
+    if (!TimeLedger.isIn(records)) {
+      if (trust != Trust.SURE && canExpire(records)) {
+        wanted = true;
+        save(edit);
+      }
+    } else if (TimeLedger.in(records).filter(it -> it.allows(edit.now(), trust)).isEmpty()) {
+      save(edit);
+    } else if (!busy) {
+      busy = !edit.changed().contains(TimeLedger.KEY);
+    }
+  }
+
+  @Override
+  public Optional<DraftOperation<Boolean>> tick(Records records, SortedSet<Duration> retentions) {
+    long shortest = retentions.isEmpty() ? SOONEST_SAVE_MILLIS : Millis.of(retentions.first());
+    clocks.tick(shortest);
+    wanted = !retentions.isEmpty() && clocks.needsLedger(retentions.last());
+    if (wanted) {
+      return isSaveDue(shortest) ? Optional.of(this::save) : Optional.empty();
+    }
+    boolean needless = TimeLedger.isIn(records) && (!retentions.isEmpty() || !canExpire(records));
+    return needless ? Optional.of(MeasuringClock::remove) : Optional.empty();
+  }
+
+  /** An idle leader doubles its pauses. */
+  private boolean isSaveDue(long shortest) {
+    long led = led();
+    long pause = Math.min(Math.max(firstSave, busy ? led / PARTS : savedAt), shortest / PARTS);
+    return led - savedAt >= Math.max(SOONEST_SAVE_MILLIS, pause);
+  }
+
+  @Override
+  public Optional<DraftOperation<Boolean>> atEnd() {
+    return wanted && led() - savedAt >= WORTH_A_LAST_SAVE_MILLIS
+        ? Optional.of(this::save)
+        : Optional.empty();
+  }
+
+  private boolean save(Draft edit) throws Refusal {
+    List<Stretch> stretches = clocks.toStore(edit.now());
+    savedAt = led();
+    busy = false;
+    remove(edit); // one that cannot be read must not get the operation refused
+    edit.put(TimeLedger.Stored.TYPE, new TimeLedger(term, stretches, savedAt, ledBefore));
+    return true;
+  }
+
+  private static boolean remove(Draft edit) throws Refusal {
+    edit.remove(TimeLedger.Stored.TYPE, TimeLedger.KEY.id());
+    return true;
+  }
+
+  private boolean canExpire(Records records) {
+    for (String kind : kinds) {
+      if (records.count(kind) > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,71 @@
+package io.registrar.internal.time;
+
+import io.registrar.Ages;
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.record.Records;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** All that expiry knows of time during one term. Thread-safe; no method blocks. */
+public interface TermClock {
+  Ages ages();
+
+  /** The time of day by the clock that is ahead. */
+  Instant latest();
+
+  /** For how many milliseconds this term has lasted. */
+  long led();
+
+  /**
+   * How far a stamp lies ahead of all that operations were given, as a deadline does. Without a
+   * second clock, only waiting that long shows that it has been reached.
+   */
+  default Duration untilReached(Instant stamp) {
+    return Duration.ZERO;
+  }
+
+  /** To be called as the last step of each operation. It may add to the edit. */
+  default void afterOperation(Draft edit) throws Refusal {}
+
+  /**
+   * To be called about once a second, by one thread.
+   *
+   * @param retentions those of the records that have a stamp
+   * @return what to commit for the sake of later terms
+   */
+  default Optional<DraftOperation<Boolean>> tick(Records records, SortedSet<Duration> retentions) {
+    return Optional.empty();
+  }
+
+  /** What to commit as the term ends in good order. */
+  default Optional<DraftOperation<Boolean>> atEnd() {
+    return Optional.empty();
+  }
+
+  /** A clock that decides alone. */
+  static TermClock trusting(Clock clock) {
+    Ages ages = Ages.by(clock);
+    long begun = Millis.of(clock.instant());
+    return new TermClock() {
+      @Override
+      public Ages ages() {
+        return ages;
+      }
+
+      @Override
+      public Instant latest() {
+        return clock.instant();
+      }
+
+      @Override
+      public long led() {
+        return Math.max(0, Millis.of(clock.instant()) - begun);
+      }
+    };
+  }
+}

@@ -1,0 +1,98 @@
+package io.registrar.internal.time;
+
+import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The record in which a leader leaves its {@link MeasuredTime} to the next. A stored format: never
+ * rename a component.
+ *
+ * @param term names the term that keeps it true. Any other, as that of an older release, may have
+ *     issued stamps that it does not know of
+ * @param stretches the last has no length, and holds for all stamps since this was written
+ * @param ledMillis how long that term had lasted then
+ * @param ledBeforeMillis the same of the term before
+ */
+public record TimeLedger(
+    String term, List<Stretch> stretches, long ledMillis, long ledBeforeMillis) {
+  private static final Logger LOG = LoggerFactory.getLogger(TimeLedger.class);
+
+  /** Naming it loads no codec. */
+  public static final RecordKey KEY = new RecordKey("registrar-measured-time", "1");
+
+  /** Loaded only where there is a ledger, because that takes long in a new process. */
+  static final class Stored {
+    static final RecordType<TimeLedger> TYPE =
+        RecordType.json(KEY.kind(), TimeLedger.class, ledger -> KEY.id());
+
+    private Stored() {}
+  }
+
+  public TimeLedger {
+    if (term == null || stretches == null || stretches.isEmpty()) {
+      throw new IllegalArgumentException("a ledger needs a term and a stretch");
+    }
+    stretches = List.copyOf(stretches);
+  }
+
+  /**
+   * Names the term that has last led these records. Releases that note no takeover in the header
+   * still write who leads.
+   */
+  public static String termOf(@Nullable String takeover, Records records) {
+    byte[] leader = records.bytes(MasterInfo.TYPE.key(MasterInfo.LEADING)).orElse(null);
+    return takeover + "/" + Integer.toHexString(Arrays.hashCode(leader));
+  }
+
+  /**
+   * The records for a new term's first commit: with the ledger as its own, or without one that the
+   * last term did not keep.
+   *
+   * @param next empty if the new term will not keep it
+   */
+  public static Records handedOn(Records records, String last, Optional<String> next) {
+    if (!isIn(records)) {
+      return records;
+    }
+    Optional<TimeLedger> kept =
+        next.flatMap(
+            term ->
+                in(records)
+                    .filter(it -> it.term.equals(last))
+                    .map(it -> new TimeLedger(term, it.stretches, 0, it.ledMillis)));
+    if (kept.isEmpty()) {
+      LOG.info("the time that earlier leaders have measured no longer counts for expiry");
+    }
+    Records without = records.without(KEY);
+    return kept.isPresent() ? without.with(Stored.TYPE, kept.get()) : without;
+  }
+
+  public static boolean isIn(Records records) {
+    return records.valueBytes(KEY) >= 0;
+  }
+
+  static Optional<TimeLedger> in(Records records) {
+    try {
+      return isIn(records) ? records.get(Stored.TYPE, KEY.id()) : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      LOG.warn("{}; expiry does not count the time that it holds", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Whether it stays true if this stamp is issued. */
+  boolean allows(Instant stamp, Trust trust) {
+    Stretch since = stretches.get(stretches.size() - 1);
+    return Millis.of(stamp) >= since.from() && trust.compareTo(since.trust()) <= 0;
+  }
+}
