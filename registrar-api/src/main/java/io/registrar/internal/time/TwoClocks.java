@@ -185,7 +185,7 @@ public final class TwoClocks implements Ages {
   /** A stamp of this moment that is no higher is behind by more than is allowed for. */
   private long leastStamp() {
     Instant second = other().orElseGet(() -> extrapolate(begin));
-    return Millis.of(later(second, local.instant())) - UNCORRECTED.toMillis();
+    return Millis.of(later(second, local.instant())) - MIN_CORRECTED.toMillis();
   }
 
   synchronized void tick(long shortestRetention) {

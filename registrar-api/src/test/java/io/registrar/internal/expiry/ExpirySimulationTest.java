@@ -1,0 +1,135 @@
+package io.registrar.internal.expiry;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.registrar.internal.expiry.ExpirySimulation.Clocks;
+import io.registrar.internal.expiry.ExpirySimulation.End;
+import io.registrar.internal.expiry.ExpirySimulation.Term;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The rules of expiry, over seeded histories; {@code -Dexpiry.seed} and {@code -Dexpiry.count}
+ * choose them. {@link ExpiryOracle} checks at each removal that nothing goes early.
+ */
+class ExpirySimulationTest {
+  private static final long FIRST = Long.getLong("expiry.seed", 1);
+  private static final long COUNT = Long.getLong("expiry.count", 40);
+  private static final Logger CLOCKS =
+      (Logger) LoggerFactory.getLogger("io.registrar.internal.time");
+
+  /** Each list holds for a whole history, because a stamp outlasts its term. */
+  private static final List<List<Clocks>> FAULTS =
+      List.of(
+          List.of(Clocks.ONE_RIGHT, Clocks.WALL_WRONG),
+          List.of(Clocks.ONE_RIGHT, Clocks.MONOTONIC_WRONG),
+          List.of(Clocks.TWO_RIGHT, Clocks.WALL_WRONG_OF_TWO, Clocks.OTHER_WRONG),
+          List.of(Clocks.TWO_RIGHT, Clocks.WALL_WRONG_OF_TWO, Clocks.WALL_WRONG));
+
+  @BeforeAll
+  static void quiet() {
+    CLOCKS.setLevel(Level.ERROR);
+  }
+
+  @AfterAll
+  static void loudAgain() {
+    CLOCKS.setLevel(null);
+  }
+
+  @Test
+  void nothingGoesEarlyWhileOneOfTwoClocksIsRight() {
+    forEachSeed(random -> misbehave(simulation(random), pick(random, FAULTS), 12));
+  }
+
+  @Test
+  void whatIsDueGoesAlsoWhenTermsAreShort() {
+    forEachSeed(
+        random -> {
+          ExpirySimulation world = simulation(random);
+          List<Clocks> faults = pick(random, FAULTS);
+          misbehave(world, faults, 3);
+          boolean kills = random.nextBoolean();
+          Clocks right = faults.get(0);
+          // A kill loses what was not saved. A lag that a clock noted while ahead lasts a minute.
+          LongUnaryOperator allowed =
+              kept ->
+                  (kills ? 4 * kept + 15_000 : kept + kept / 8 + 5_000)
+                      + (right.hasOther ? 60_000 : 0);
+          long since = world.led();
+          while (world.led() - since < allowed.applyAsLong(25_000)) {
+            End end = kills ? pick(random, List.of(End.values())) : End.CLOSED;
+            world.lead(
+                new Term(random.nextLong(kills ? 2_000 : 400, 10_000), right, end, 5, 0, () -> {}));
+            world.oracle.requireGone("rule 1", ".*", since, world.led(), allowed);
+            world.pause(downtime(random));
+          }
+        });
+  }
+
+  @Test
+  void noKindWaitsForAnother() {
+    underLoad("rule 2", "lease|session");
+  }
+
+  @Test
+  void removalKeepsUpWithAnyRateOfWriting() {
+    underLoad("rule 3", Receipt.KIND);
+  }
+
+  private static void underLoad(String rule, String kinds) {
+    forEachSeed(
+        random -> {
+          ExpirySimulation world = new ExpirySimulation(random, 2, random.nextLong(1, 6));
+          long commit = random.nextLong(200, 500);
+          LongUnaryOperator allowed = kept -> kept + 3_000 + 12 * commit;
+          Runnable check = () -> world.oracle.requireGone(rule, kinds, 0, world.led(), allowed);
+          Clocks right = pick(random, List.of(Clocks.ONE_RIGHT, Clocks.TWO_RIGHT));
+          world.lead(new Term(20_000, right, End.KILLED, commit, random.nextInt(1, 16), check));
+        });
+  }
+
+  private static ExpirySimulation simulation(Random random) {
+    return new ExpirySimulation(random, random.nextLong(1, 8), random.nextLong(8, 21));
+  }
+
+  private static void misbehave(ExpirySimulation world, List<Clocks> faults, int mostTerms) {
+    Random random = world.random;
+    for (int terms = random.nextInt(mostTerms + 1); terms > 0; terms--) {
+      long millis = random.nextLong(1, pick(random, List.of(100, 3_000, 15_000, 60_000)));
+      Clocks clocks = pick(random, faults);
+      if (!faults.get(0).hasOther && random.nextInt(6) == 0) {
+        world.leadAsEarlierRelease(millis, clocks);
+      } else {
+        End end = pick(random, List.of(End.values()));
+        world.lead(new Term(millis, clocks, end, random.nextLong(1, 50), 0, () -> {}));
+      }
+      world.pause(downtime(random));
+    }
+  }
+
+  private static long downtime(Random random) {
+    return random.nextLong(pick(random, List.of(50L, 50L, 5_000L, Duration.ofDays(1).toMillis())));
+  }
+
+  private static void forEachSeed(Consumer<Random> history) {
+    for (long seed = FIRST; seed < FIRST + COUNT; seed++) {
+      try {
+        history.accept(new Random(new Random(seed).nextLong()));
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError(
+            "-Dexpiry.count=1 -Dexpiry.seed=" + seed + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private static <T> T pick(Random random, List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

@@ -1,0 +1,141 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.Outcome;
+import io.registrar.Refusal;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.expiry.ExpiryOracle.Change;
+import io.registrar.record.Records;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/** One term's queue and group commit, in the time of a simulation. */
+final class SimulatedWriter {
+  /** What happens around each operation. */
+  interface Around {
+    Draft begin(Records records);
+
+    /** Returns what the operation has done to records that expire. */
+    List<Change> end(Draft edit) throws Refusal;
+  }
+
+  private final Timeline time;
+  private final ExpiryOracle oracle;
+  private final long commitMillis;
+  private final List<Queued<?>> unanswered = new ArrayList<>();
+  private Around around;
+  private Records records;
+  private Runnable inFlight;
+  private boolean ended;
+
+  /** Whoever waits for it lets the simulation go on meanwhile. */
+  private final class Queued<R> extends CompletableFuture<Outcome<R>> {
+    final DraftOperation<R> operation;
+
+    Queued(DraftOperation<R> operation) {
+      this.operation = operation;
+    }
+
+    Runnable decide(Draft edit) throws Refusal {
+      R result = operation.perform(edit);
+      boolean changed = edit.isChanged();
+      return () ->
+          complete(changed ? new Outcome.Applied<>(result, 1) : new Outcome.Unchanged<>(result, 1));
+    }
+
+    @Override
+    public Outcome<R> join() {
+      time.runUntil(this::isDone);
+      return super.join();
+    }
+  }
+
+  SimulatedWriter(Timeline time, ExpiryOracle oracle, Records records, long commitMillis) {
+    this.time = time;
+    this.oracle = oracle;
+    this.records = records;
+    this.commitMillis = commitMillis;
+  }
+
+  void takeOver(UnaryOperator<Records> firstCommit) {
+    records = firstCommit.apply(records);
+  }
+
+  void surround(Around each) {
+    around = each;
+  }
+
+  Records records() {
+    return records;
+  }
+
+  boolean isIdle() {
+    return unanswered.isEmpty();
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
+    Queued<R> queued = new Queued<>(operation);
+    unanswered.add(queued);
+    if (ended) {
+      end();
+    } else if (unanswered.size() == 1) {
+      time.after(0, this::decide);
+    }
+    return queued;
+  }
+
+  private void decide() {
+    Records after = records;
+    List<Change> changes = new ArrayList<>();
+    List<Runnable> answers = new ArrayList<>();
+    for (Queued<?> queued : unanswered) {
+      Draft edit = around.begin(after);
+      try {
+        answers.add(queued.decide(edit));
+        changes.addAll(around.end(edit));
+      } catch (Refusal e) {
+        throw new AssertionError("no operation of the simulation may be refused", e);
+      }
+      after = edit.records();
+    }
+    Records decided = after;
+    inFlight =
+        () -> {
+          inFlight = null;
+          records = decided;
+          oracle.committed(changes);
+        };
+    time.after(commitMillis, () -> commit(answers));
+  }
+
+  private void commit(List<Runnable> answers) {
+    inFlight.run();
+    unanswered.subList(0, answers.size()).clear();
+    if (!unanswered.isEmpty()) {
+      time.after(0, this::decide);
+    }
+    answers.forEach(Runnable::run);
+  }
+
+  /** The commit in flight takes effect all the same, and nobody learns of it. */
+  void endAfterCommit() {
+    if (inFlight != null) {
+      inFlight.run();
+    }
+    end();
+  }
+
+  void end() {
+    ended = true;
+    List<Queued<?>> failed = List.copyOf(unanswered);
+    unanswered.clear();
+    failed.forEach(it -> it.completeExceptionally(TopPackage.access().unknown("killed", null)));
+  }
+}

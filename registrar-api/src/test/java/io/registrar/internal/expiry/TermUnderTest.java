@@ -1,0 +1,98 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.Ages;
+import io.registrar.Outcome;
+import io.registrar.Refusal;
+import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
+import io.registrar.internal.time.ClockLags;
+import io.registrar.internal.time.MeasuringClock;
+import io.registrar.internal.time.TimeLedger;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.BatchSize;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/** The library's part in a simulated term, put together as a registrar does it. */
+final class TermUnderTest {
+  private final MeasuringClock clock;
+  private final Expirer expirer;
+  private final SimulatedWriter writer;
+
+  TermUnderTest(
+      List<RecordType<?>> types,
+      BatchSize usual,
+      Clock wall,
+      LongSupplier nanoTime,
+      SimulatedWriter writer,
+      int number) {
+    this.writer = writer;
+    writer.takeOver(it -> TimeLedger.handedOn(it, "" + (number - 1), Optional.of("" + number)));
+    List<String> kinds = new ArrayList<>(List.of(Receipt.KIND));
+    List<ExpiryRule<?>> rules = new ArrayList<>();
+    for (RecordType<?> type : types) {
+      kinds.add(type.kind());
+      rules.add(ruleOf(type));
+    }
+    ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
+    clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
+    expirer =
+        new Expirer(
+            rules,
+            usual,
+            clock,
+            new Expirer.Writer() {
+              @Override
+              public Records records() {
+                return writer.records();
+              }
+
+              @Override
+              public <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
+                return writer.submit(operation);
+              }
+
+              @Override
+              public int capacity() {
+                return Integer.MAX_VALUE;
+              }
+            });
+  }
+
+  private static <V> ExpiryRule<V> ruleOf(RecordType<V> type) {
+    RecordType.Expiry<V> when = type.expiry().orElseThrow();
+    return new ExpiryRule<>(
+        type, when.stamp(), any -> when.retention(), Duration.ZERO, Optional.empty());
+  }
+
+  Ages ages() {
+    return clock.ages();
+  }
+
+  void afterOperation(Draft edit) throws Refusal {
+    clock.afterOperation(edit);
+  }
+
+  void read(Instant otherMachine) {
+    clock.ages().read(otherMachine);
+  }
+
+  void eachSecond() {
+    clock.ages().saveLags();
+  }
+
+  void round() {
+    expirer.round();
+  }
+
+  void close() {
+    clock.atEnd().ifPresent(writer::submit);
+  }
+}
