@@ -27,6 +27,9 @@ public final class ClockLags {
   private static final String KIND = "registrar-clock-lag";
   private static final long TOLERATED_SECONDS = 60;
 
+  /** A smaller lag gets no record. */
+  static final Duration UNNOTED = Duration.ofSeconds(TOLERATED_SECONDS + 1);
+
   private final LongSupplier nanoTime;
   private final Function<DraftOperation<Boolean>, CompletableFuture<?>> submit;
   private final Map<Long, Known> bySeconds = new TreeMap<>();

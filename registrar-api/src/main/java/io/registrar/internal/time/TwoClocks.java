@@ -151,7 +151,7 @@ public final class TwoClocks implements Ages {
     }
     noteLag();
     // Both clocks can only speak for stamps that were not behind. An operator vouches for those of
-    // earlier terms, unless one was seen to be.
+    // earlier terms, and for all others apart from a lag that is too small to be noted.
     boolean confirmed = operatorReading != null;
     long doubted =
         measured.lowestStamp(
@@ -163,7 +163,9 @@ public final class TwoClocks implements Ages {
     Instant byBoth = shift(earlier(other.get(), now), kept.negated());
     Instant allowed =
         lags.allowFor(confirmed ? byBoth : shift(byBoth, UNCORRECTED.negated()), kept);
-    return earlier(byBoth, later(proven, earlier(allowed, Millis.toInstant(doubted))));
+    Instant ifDoubted = confirmed ? shift(allowed, ClockLags.UNNOTED.negated()) : Instant.MIN;
+    Instant safe = earlier(allowed, later(Millis.toInstant(doubted), ifDoubted));
+    return earlier(byBoth, later(proven, safe));
   }
 
   /** Notes a stamp that is about to be committed, and returns how far it can be trusted. */

@@ -1,0 +1,141 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.Principal;
+import io.registrar.spi.StoredRecord;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.Operation;
+import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.time.TimeLedger;
+import io.registrar.memory.InMemoryStorage;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.testing.SettableClock;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Real registrars hand on their measured time as the simulation takes for granted. */
+@Execution(ExecutionMode.CONCURRENT)
+class ShortTermsTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration KEPT = Duration.ofSeconds(3);
+  private static final RecordType<Session> TYPE =
+      RecordType.json("session", Session.class, Session::id)
+          .expiring(it -> Optional.of(it.at()), KEPT);
+  private static final Operation<Boolean> PUT =
+      edit -> {
+        edit.put(TYPE, new Session("a", edit.now()));
+        return true;
+      };
+
+  record Session(String id, Instant at) {}
+
+  private final InMemoryStorage storage = new InMemoryStorage();
+
+  private static RegistrarOptions.Builder options(RecordType<?>... types) {
+    return RegistrarOptions.leading(new MasterInfo("m", "", "", "")).types(List.of(types));
+  }
+
+  private Registrar lead(RegistrarOptions.Builder options) throws Exception {
+    return Registrar.recover(storage, options.build());
+  }
+
+  @Test
+  void aRecordGoesAfterManyTermsThatAreShorterThanItsRetention() throws Exception {
+    long written = System.nanoTime();
+    try (Registrar first = lead(options(TYPE))) {
+      first.applyAndWait(PUT);
+    }
+    // Each poll is one term, and each term lasts as long as the pause between two polls.
+    Registrar[] leader = {lead(options(TYPE))};
+    await()
+        .atMost(LONG)
+        .pollInterval(KEPT.dividedBy(5))
+        .until(
+            () -> {
+              leader[0].close();
+              leader[0] = lead(options(TYPE));
+              return leader[0].registry().count(TYPE) == 0;
+            });
+    assertThat(Duration.ofNanos(System.nanoTime() - written)).isGreaterThan(KEPT);
+    await().atMost(LONG).until(() -> !TimeLedger.isIn(leader[0].registry().records()));
+    leader[0].close();
+  }
+
+  @Test
+  void aTermThatKeepsNoLedgerEndsIt() throws Exception {
+    try (Registrar first = lead(options(TYPE))) {
+      first.applyAndWait(PUT);
+      assertThat(TimeLedger.isIn(first.registry().records())).isTrue();
+    }
+    try (Registrar trusting = lead(options(TYPE).trustedClock(Clock.systemUTC()))) {
+      assertThat(TimeLedger.isIn(trusting.registry().records())).isFalse();
+    }
+  }
+
+  @Test
+  void aLedgerThatCannotBeReadRefusesNoOperation() throws Exception {
+    var damaged = new StoredRecord(TimeLedger.KEY, "nonsense".getBytes(UTF_8));
+    try (Registrar registrar = lead(options(TYPE))) {
+      registrar.applyAndWait(PUT);
+      TopPackage.access().behind(registrar).applyAndWait(edit -> { edit.putStored(damaged); return true; }, Principal.MASTER).result();
+      assertThat(
+              new String(registrar.registry().records().bytes(TimeLedger.KEY).orElseThrow(), UTF_8))
+          .contains("stretches");
+    }
+  }
+
+  @Test
+  void theWaitForASecondClockShows() throws Exception {
+    RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
+    SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
+    try (Registrar first = lead(options(daily).clock(clock))) {
+      first.applyAndWait(PUT);
+    }
+    clock.advance(Duration.ofDays(3));
+    try (Registrar second = lead(options(daily).clock(clock))) {
+      var expected = new Overdue("session", Overdue.Why.NO_SECOND_CLOCK, 1, Duration.ofDays(2));
+      await()
+          .atMost(LONG)
+          .until(() -> TopPackage.access().behind(second).overdue(), List.of(expected)::equals);
+      second.ages().confirm(clock.instant());
+      await().atMost(LONG).until(() -> second.registry().count(daily) == 0);
+    }
+  }
+
+  @Test
+  void aQueueThatCallersKeepFullDoesNotStarveExpiry() throws Exception {
+    SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
+    try (Registrar registrar = lead(options(TYPE).trustedClock(clock).queueCapacity(1))) {
+      registrar.applyAndWait(PUT);
+      CountDownLatch running = new CountDownLatch(1);
+      CompletableFuture<Boolean> goOn = new CompletableFuture<>();
+      registrar.apply(
+          edit -> {
+            running.countDown();
+            return goOn.join();
+          });
+      try {
+        running.await();
+        registrar.apply(edit -> true);
+        clock.advance(KEPT.multipliedBy(2));
+        await().atMost(LONG).until(() -> registrar.queued() == 2);
+      } finally {
+        goOn.complete(true);
+      }
+      await().atMost(LONG).until(() -> registrar.registry().count(TYPE) == 0);
+    }
+  }
+}
