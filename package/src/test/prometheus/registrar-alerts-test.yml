@@ -214,3 +214,36 @@ tests:
             exp_annotations: {summary: "No standby of down could take over. Do not stop the leader; 'registrar status' says why."}
           - exp_labels: {severity: critical, job: dropped}
             exp_annotations: {summary: "No standby of dropped could take over. Do not stop the leader; 'registrar status' says why."}
+
+  - name: overdue records count by how late they are, or by a failure, whoever leads
+    interval: 1m
+    input_series:
+      # Redeployed daily without a second clock: always late by its downtime.
+      - {series: 'registrar_overdue_records{job="daily", instance="a", reason="no_second_clock"}', values: '5000x60'}
+      - {series: 'registrar_overdue_seconds{job="daily", instance="a", reason="no_second_clock"}', values: '600x60'}
+      # Very late after an outage, but only until the leader has caught up.
+      - {series: 'registrar_overdue_seconds{job="outage", instance="a", reason="backlog"}', values: '0x29 90000x4 0x25'}
+      - {series: 'registrar_overdue_records{job="once", instance="a", reason="removal_fails"}', values: '0x34 1 0x24'}
+      - {series: 'registrar_overdue_seconds{job="late", instance="a", reason="clocks_disagree"}', values: '4000+60x60'}
+      - {series: 'registrar_overdue_seconds{job="late", instance="b", reason="clocks_disagree"}', values: '_x42 NaN NaN NaN NaN'}
+      # Few scrapes find a leader that has counted, and never the same one twice in a row.
+      - {series: 'registrar_overdue_seconds{job="short", instance="a", reason="grace"}', values: '5000 stale _x8 NaN 0 NaN stale _x6 6200 stale _x8 NaN 0 NaN stale _x6 7400 stale _x18 8600'}
+      - {series: 'registrar_overdue_seconds{job="short", instance="b", reason="grace"}', values: 'NaN stale _x8 5600 stale _x17 0 6800 stale _x17 NaN 8000 stale'}
+      - {series: 'registrar_overdue_records{job="fails", instance="a", reason="removal_fails"}', values: '1x60'}
+      - {series: 'registrar_overdue_records{job="unreadable", instance="a", reason="stamp_unreadable"}', values: '1x19 stale _x4 1x19 NaN stale _x3 1x10'}
+      - {series: 'registrar_overdue_seconds{job="unreadable", instance="a", reason="stamp_unreadable"}', values: '0+60x19 stale _x4 0+60x19 NaN stale _x3 0+60x10'}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RegistrarRecordsOverdue
+        exp_alerts: []
+      - eval_time: 45m
+        alertname: RegistrarRecordsOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, job: late, reason: clocks_disagree}
+            exp_annotations: {summary: "Records of late do not expire: clocks_disagree. 'registrar status' says which."}
+          - exp_labels: {severity: warning, job: short, reason: grace}
+            exp_annotations: {summary: "Records of short do not expire: grace. 'registrar status' says which."}
+          - exp_labels: {severity: warning, job: fails, reason: removal_fails}
+            exp_annotations: {summary: "Records of fails do not expire: removal_fails. 'registrar status' says which."}
+          - exp_labels: {severity: warning, job: unreadable, reason: stamp_unreadable}
+            exp_annotations: {summary: "Records of unreadable do not expire: stamp_unreadable. 'registrar status' says which."}

@@ -107,3 +107,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Backups of {{ $labels.job }} are scheduled, but none has succeeded."
+
+      - alert: RegistrarRecordsOverdue
+        # Without a second clock some records are always late by the downtime, so lateness counts, not their number.
+        # The windows bridge restarts and changes of leader, each of which would begin the 30 minutes anew.
+        expr: max by (job, reason) (max_over_time(registrar_overdue_seconds[15m])) > 3600
+          or max by (job, reason) (max_over_time(registrar_overdue_records{reason=~"removal_fails|stamp_unreadable"}[15m])) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Records of {{ $labels.job }} do not expire: {{ $labels.reason }}. 'registrar status' says which."

@@ -30,6 +30,7 @@ class EmbedderAlertsTest {
           "master_(elected|in_order).*", "0x180",
           "master_(lead_begun|start_timestamp).*|registrar_failures_total.*busy.*", "0+1x180",
           "registrar_commit_seconds_bucket.*\"(20.0|[+]Inf)\".*", "9+60x180",
+          "registrar_overdue_seconds.*no_second_clock.*", "0+60x180",
           "registrar_(disk_free_bytes|last_backup_secs).*", "0x180",
           ".*(certificate_expiry|last_backup)_timestamp.*", "999999x180");
 

@@ -3,6 +3,7 @@ package io.registrar.cli.member;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.registrar.cli.inspect.Cells;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +60,9 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
     out.println();
     storage(out);
     cluster.masters().stream()
+        .flatMap(master -> master.status().path("overdue").valueStream())
+        .forEach(some -> out.println(Cells.printable(overdue(some))));
+    cluster.masters().stream()
         .flatMap(master -> master.status().path("warnings").valueStream())
         .map(JsonNode::asText)
         .distinct()
@@ -104,6 +108,25 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
                 : backup.has("intervalSeconds")
                     ? "none yet"
                     : "none; set backup_dir to enable backups"));
+  }
+
+  private static String overdue(JsonNode some) {
+    long records = some.path("records").asLong();
+    return String.format(
+        Locale.ROOT,
+        "overdue: %d %s of the kind %s, by up to %s: %s",
+        records,
+        records == 1 ? "record" : "records",
+        some.path("kind").asText(),
+        roughly(Duration.ofSeconds(some.path("longestSeconds").asLong())),
+        some.path("explanation").asText());
+  }
+
+  private static String roughly(Duration time) {
+    if (time.toHours() >= 2) {
+      return time.toDays() >= 2 ? time.toDays() + " days" : time.toHours() + " h";
+    }
+    return time.toMinutes() >= 2 ? time.toMinutes() + " min" : time.toSeconds() + " s";
   }
 
   private static String diskLeft(MasterReport master) {

@@ -57,6 +57,22 @@ class StatusVerbTest {
   }
 
   @Test
+  void overdueRecordsAreShownAsTextAndLeaveTheExitStatus() throws Exception {
+    String first = masters.start(leader);
+    String second = masters.start(standby);
+    String overdue =
+        "'id':'a','overdue':[{'kind':'job','records':12,'longestSeconds':7300,'explanation':'why\\u001b[2J'}],'disks'";
+    leader.to(
+        "GET /status",
+        leading(first, second, "healthy", 88, 50, Duration.ZERO).replace("'disks'", overdue));
+    standby.to("GET /status", standingBy(first, second, Instant.now()));
+    assertThat(masters.run(new StatusVerb(), "--master=" + first)).isZero();
+    assertThat(masters.printed())
+        .contains("overdue: 12 records of the kind job, by up to 2 h: why\\u001b[2J");
+    assertThat(masters.run(new StatusVerb(), "--expect=2", "--master=" + first)).isZero();
+  }
+
+  @Test
   void problemsAreListedAndSetTheExitStatus() throws Exception {
     String first = masters.start(leader);
     String second = masters.start(standby);

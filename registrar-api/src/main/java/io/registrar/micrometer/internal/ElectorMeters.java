@@ -7,6 +7,8 @@ import io.micrometer.core.instrument.Tags;
 import io.registrar.Registrar;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.expiry.Overdue;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.RegistryCopy;
@@ -21,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The meters that are read from an elector: its role, records, storage, disk and backups. */
 public final class ElectorMeters {
@@ -51,6 +54,7 @@ public final class ElectorMeters {
     role();
     terms();
     registrar();
+    overdue();
     backups();
     disk();
     MultiGauge program =
@@ -121,6 +125,32 @@ public final class ElectorMeters {
         "registrar.clock_ahead_ms",
         "How far the leader's clock is ahead of the reference clock; 0 without one.",
         now -> now.ages().ahead().orElse(Duration.ZERO).toMillis());
+  }
+
+  private void overdue() {
+    for (Overdue.Why why : Overdue.Why.values()) {
+      Tags reason = Tags.of("reason", why.name().toLowerCase(Locale.ROOT));
+      gauges.add(
+          "registrar.overdue.records",
+          reason,
+          "Records that are past their retention and still there, by reason.",
+          () -> overdue(why).map(all -> all.mapToLong(Overdue::records).sum()));
+      gauges.add(
+          "registrar.overdue.seconds",
+          reason,
+          "By how much the oldest overdue record is past its retention, by reason.",
+          () ->
+              overdue(why)
+                  .map(all -> all.mapToLong(it -> it.longest().toSeconds()).max().orElse(0)));
+    }
+  }
+
+  private Optional<Stream<Overdue>> overdue(Overdue.Why why) {
+    return elector
+        .registrar()
+        .map(
+            now ->
+                TopPackage.access().behind(now).overdue().stream().filter(it -> it.why() == why));
   }
 
   private void backups() {

@@ -2,6 +2,7 @@ package io.registrar.micrometer.internal;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.registrar.spi.Storage;
 import java.time.Instant;
 import java.util.Map;
@@ -14,9 +15,14 @@ public record Gauges(MeterRegistry meters) {
   public interface Value extends Supplier<Optional<? extends Number>> {}
 
   public void add(String name, String help, Value value) {
-    if (meters.find(name).gauge() == null) {
+    add(name, Tags.empty(), help, value);
+  }
+
+  void add(String name, Tags tags, String help, Value value) {
+    if (meters.find(name).tags(tags).gauge() == null) {
       Gauge.builder(name, () -> value.get().map(Number::doubleValue).orElse(Double.NaN))
           .description(help)
+          .tags(tags)
           .register(meters);
     }
   }

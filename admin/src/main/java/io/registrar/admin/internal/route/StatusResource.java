@@ -2,6 +2,7 @@ package io.registrar.admin.internal.route;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.javalin.http.Context;
+import io.registrar.Registrar;
 import io.registrar.admin.internal.access.Permission;
 import io.registrar.admin.internal.config.AdminSettings;
 import io.registrar.admin.internal.http.JsonResponses;
@@ -12,6 +13,8 @@ import io.registrar.admin.internal.http.Routes;
 import io.registrar.admin.internal.state.Leader;
 import io.registrar.admin.internal.state.StorageInfo;
 import io.registrar.internal.LibraryVersion;
+import io.registrar.internal.commit.TopPackage;
+import io.registrar.internal.expiry.Overdue;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.internal.BackupInterval;
@@ -31,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,6 +70,7 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
           if (storageInfo.members().isPresent()) {
             MemberFields.write(json, storageInfo.members().map(MembershipAdmin::members).get());
           }
+          overdue(json);
           warnings(json);
           certificates(json);
           disks(json);
@@ -156,6 +161,27 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
       }
       json.writeEndObject();
     }
+  }
+
+  /**
+   * Only the leader counts. It names no record and quotes no value, so every reader may have it.
+   */
+  private void overdue(JsonGenerator json) throws IOException {
+    Optional<Registrar> registrar = leader.registrar();
+    if (registrar.isEmpty()) {
+      return;
+    }
+    json.writeArrayFieldStart("overdue");
+    for (Overdue some : TopPackage.access().behind(registrar.get()).overdue()) {
+      json.writeStartObject();
+      json.writeStringField("kind", some.kind());
+      json.writeStringField("reason", some.why().name().toLowerCase(Locale.ROOT));
+      json.writeStringField("explanation", some.why().words());
+      json.writeNumberField("records", some.records());
+      json.writeNumberField("longestSeconds", some.longest().toSeconds());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
   }
 
   private void warnings(JsonGenerator json) throws IOException {

@@ -2,8 +2,8 @@
 import {element} from "./element.js";
 import {tryGet} from "./http.js";
 import {link} from "./router.js";
-import {orError, section, tiles} from "./components.js";
-import {bytes, number} from "./format.js";
+import {orError, section, table, tiles} from "./components.js";
+import {bytes, elapsed, number, sentence} from "./format.js";
 import {plot} from "./plot.js";
 import {membership} from "./members.js";
 import {ownOverview} from "./pages.js";
@@ -19,6 +19,7 @@ export async function overview(route, {master, summary, status}) {
     content: [
       own.first,
       section("Records by kind", orError(summary, kindTiles)),
+      status.overdue?.length > 0 ? section("Overdue records", overdue(status.overdue)) : null,
       section("Last hour", orError(hour, plots)),
       section("Cluster members", membership(master, status)),
       status instanceof Error ? null : section("This master", masterStatus(status)),
@@ -27,6 +28,12 @@ export async function overview(route, {master, summary, status}) {
         element("p", null, element("a", {href: link("history")}, "Full history"))),
     ],
   };
+}
+
+/** Records that are past their retention and still there. Only the leader counts them. */
+function overdue(groups) {
+  return table("overdue records", ["Kind", "Records", "Late by up to", "Why"], groups.map(group =>
+    [`${group.kind} ${group.reason}`, group.kind, number(group.records), elapsed(group.longestSeconds), sentence(group.explanation)]));
 }
 
 /** Only plots that have data; a standby has little. */
