@@ -93,7 +93,12 @@ public final class RegistryEdit {
   /**
    * Restores a record that was set aside as unreadable.
    *
-   * @param type the record's type
+   * <p>If it is past its retention, or will be within a day, a copy stays set aside, unless this
+   * operation goes on to remove the record or to put it with a stamp that lasts longer. The copy's
+   * id ends in {@code ~DIGEST} instead of {@code #DIGEST}. It is for an operator: given such an id,
+   * this method does nothing, because the value has been taken back already.
+   *
+   * @param type the record's type, as the registrar was given it
    * @param id its id among those of the kind {@link SetAside#KIND}
    * @throws Refusal if there is no such record, its original key is in use, or it is still
    *     unreadable

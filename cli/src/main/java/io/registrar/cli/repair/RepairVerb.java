@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.registrar.cli.CannotRunException;
 import io.registrar.cli.ExitStatus;
 import io.registrar.cli.HelpFlag;
+import io.registrar.cli.inspect.Cells;
 import io.registrar.cli.member.ConnectionFlags;
 import io.registrar.cli.member.MasterClient;
 import io.registrar.record.Digest;
@@ -68,7 +69,13 @@ abstract class RepairVerb implements Callable<Integer> {
             + (dryRun ? "&dry_run=true" : "");
     MasterClient client = master.client(spec.commandLine(), "registrar get", ANSWERED_WITHIN);
     try {
-      print(key, client.ask(method, path + query, body), done);
+      JsonNode answer = client.ask(method, path + query, body);
+      print(key, answer, done);
+      if (answer.has("warning")) {
+        spec.commandLine()
+            .getErr()
+            .println("warning: " + Cells.printable(answer.get("warning").asText()));
+      }
     } catch (CannotRunException e) {
       if (String.valueOf(e.getMessage()).startsWith("no route for ")) {
         throw new CannotRunException(

@@ -12,13 +12,18 @@ import io.registrar.spi.StoredRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One run of an operation: the records as it has left them, and its notes for the history. */
 public final class Draft {
+  private static final Logger LOG = LoggerFactory.getLogger(Draft.class);
   private static final int MAX_SUBJECTS_LENGTH = 16 * 1024; // characters in one entry
 
   private final Principal principal;
@@ -28,6 +33,10 @@ public final class Draft {
   private final List<AuditNote> notes = new ArrayList<>();
   private final List<AuditNote> decided = new ArrayList<>();
   private Records records;
+
+  /** By the key of each record that this operation has taken back; null spares others the map. */
+  private @Nullable Map<RecordKey, RecordKey> spareCopies;
+
   private boolean forceAudit;
   private volatile boolean ended;
   private int level;
@@ -66,6 +75,9 @@ public final class Draft {
       if (with != records) {
         records = with;
         changed.add(type.keyOf(value));
+        if (spareCopies != null && SpareCopy.needed(type, value, now).isEmpty()) {
+          dropSpareCopy(type.keyOf(value));
+        }
       }
     } catch (IllegalArgumentException e) {
       throw new Refusal(
@@ -81,6 +93,7 @@ public final class Draft {
       if (without != records) {
         records = without;
         changed.add(key);
+        dropSpareCopy(key);
       }
     } catch (IllegalArgumentException e) {
       throw new Refusal(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
@@ -107,16 +120,41 @@ public final class Draft {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException("no record of this type and id was set aside"));
-      RecordKey place = type.keyOf(type.codec().decode(value));
+      if (SpareCopy.isId(id)) {
+        // A program that takes back all it finds must neither fail nor revive what has gone since.
+        return;
+      }
+      V decoded = type.codec().decode(value);
+      RecordKey place = type.keyOf(decoded);
       if (records.bytes(place).isPresent()) {
         throw new IllegalArgumentException("there is a record " + place + " already");
       }
       records = records.withMoved(aside, place);
       changed.add(aside);
       changed.add(place);
+      if (SpareCopy.needed(type, decoded, now).isPresent()) {
+        keepSpareCopy(place, value);
+      }
     } catch (IllegalArgumentException e) {
       throw new Refusal(
           Refusal.Cause.INVALID, "the " + type + " cannot be taken back: " + e.getMessage());
+    }
+  }
+
+  private void keepSpareCopy(RecordKey place, byte[] value) {
+    RecordKey copy = SpareCopy.keyOf(place, value);
+    putStored(new StoredRecord(copy, value));
+    if (spareCopies == null) {
+      spareCopies = new LinkedHashMap<>();
+    }
+    spareCopies.put(place, copy);
+  }
+
+  /** The operation has itself renewed or removed what it took back, so expiry undoes nothing. */
+  private void dropSpareCopy(RecordKey place) {
+    RecordKey copy = spareCopies == null ? null : spareCopies.remove(place);
+    if (copy != null) {
+      records = records.without(copy);
     }
   }
 
@@ -150,6 +188,13 @@ public final class Draft {
 
   public void end() {
     ended = true;
+    if (spareCopies != null && !spareCopies.isEmpty()) {
+      LOG.warn(
+          "an operation takes back {} records that may expire within a day, such as {}, so their"
+              + " values also stay set aside; to keep such a record, put it with a newer stamp",
+          spareCopies.size(),
+          spareCopies.keySet().iterator().next());
+    }
   }
 
   private void requireRunning() {

@@ -1,6 +1,7 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
+import io.registrar.internal.edit.SpareCopy;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Digest;
 import io.registrar.record.MasterInfo;
@@ -11,6 +12,7 @@ import io.registrar.spi.StoredRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * What an administrator asks for. Repeating a request that has taken effect changes nothing, so
@@ -41,7 +43,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
     Optional<byte[]> before = records.bytes(key());
     boolean same = Arrays.equals(before.orElse(null), sent) && check.fault(sent).isEmpty();
     byte[] after = same ? sent : check.accepted(sent);
-    return expected(new Replacement(key(), before, Optional.of(after), Optional.empty()));
+    return expected(storing(before, after, Optional.empty()));
   }
 
   Replacement delete(Records records) throws Refusal {
@@ -60,7 +62,7 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
     requireNotOurs();
     Optional<byte[]> before = records.bytes(key());
     if (which.isPresent() && which.equals(before.map(this::digest))) {
-      return new Replacement(key(), before, before, Optional.empty());
+      return storing(before, before.orElseThrow(), Optional.empty());
     }
     List<StoredRecord> kept = kept(records, which);
     if (kept.isEmpty()) {
@@ -83,8 +85,11 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
     }
     StoredRecord chosen = kept.get(0);
     check.requireReadable(chosen.value());
-    return expected(
-        new Replacement(key(), before, Optional.of(chosen.value()), Optional.of(chosen.key())));
+    return expected(storing(before, chosen.value(), Optional.of(chosen.key())));
+  }
+
+  private Replacement storing(Optional<byte[]> before, byte[] after, Optional<RecordKey> taken) {
+    return new Replacement(key(), before, Optional.of(after), taken, check.expiry(after));
   }
 
   private Replacement remove(Records records) throws Refusal {
@@ -92,14 +97,22 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
     if (before.isEmpty() && (replaces.isEmpty() || kept(records, replaces).isEmpty())) {
       throw new Refusal(Refusal.Cause.UNKNOWN, "there is no record " + key());
     }
-    return expected(new Replacement(key(), before, Optional.empty(), Optional.empty()));
+    return expected(
+        new Replacement(key(), before, Optional.empty(), Optional.empty(), Optional.empty()));
+  }
+
+  /** A spare copy comes last, so that it never makes the choice of a value ambiguous. */
+  private List<StoredRecord> kept(Records records, Optional<Digest> which) {
+    List<StoredRecord> waiting = kept(records, which, SetAside::keyOf);
+    return waiting.isEmpty() ? kept(records, which, SpareCopy::keyOf) : waiting;
   }
 
   /** A long id is cut where it is set aside, so only the digest tells whose value it is. */
-  private List<StoredRecord> kept(Records records, Optional<Digest> which) {
+  private List<StoredRecord> kept(
+      Records records, Optional<Digest> which, BiFunction<RecordKey, byte[], RecordKey> place) {
     return records
         .stored(SetAside.KIND)
-        .filter(it -> it.key().equals(SetAside.keyOf(key(), it.value())))
+        .filter(it -> it.key().equals(place.apply(key(), it.value())))
         .filter(it -> which.isEmpty() || which.get().equals(digest(it.value())))
         .toList();
   }

@@ -101,7 +101,7 @@ public record RepairResource(AdminSettings settings, Leader leader) implements R
         };
     RecordKey key = new RecordKey(named.kind().get(), named.id().get());
     return new RepairRequest(
-        ValueCheck.of(key, view().placement().options().types()), digest(query, "replaces"), run);
+        ValueCheck.of(key, view().placement().options()), digest(query, "replaces"), run);
   }
 
   private static Optional<Digest> digest(Query query, String name) {

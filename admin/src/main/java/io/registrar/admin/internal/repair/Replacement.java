@@ -3,6 +3,7 @@ package io.registrar.admin.internal.repair;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.registrar.Refusal;
 import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.SpareCopy;
 import io.registrar.internal.edit.Verbatim;
 import io.registrar.record.Digest;
 import io.registrar.record.RecordType;
@@ -20,9 +21,14 @@ import java.util.Optional;
  * @param before empty if there is no such record
  * @param after empty if the record goes
  * @param taken the record that was set aside, if {@code after} comes from there
+ * @param expiry how expiry threatens {@code after}, if it does
  */
 record Replacement(
-    RecordKey key, Optional<byte[]> before, Optional<byte[]> after, Optional<RecordKey> taken) {
+    RecordKey key,
+    Optional<byte[]> before,
+    Optional<byte[]> after,
+    Optional<RecordKey> taken,
+    Optional<String> expiry) {
   boolean changes() {
     return !Arrays.equals(before.orElse(null), after.orElse(null));
   }
@@ -32,6 +38,22 @@ record Replacement(
     return before
         .filter(old -> changes() && !key.kind().equals(SetAside.KIND))
         .map(old -> SetAside.keyOf(key, old));
+  }
+
+  /** Where the new value stays too, because expiry would undo the repair. */
+  private Optional<RecordKey> spare() {
+    return after.filter(any -> changes() && expiry.isPresent()).map(it -> SpareCopy.keyOf(key, it));
+  }
+
+  private String warning(String threat) {
+    return "with this value, "
+        + key
+        + " "
+        + threat
+        + "; to keep the record, put it with a newer stamp"
+        + spare()
+            .map(it -> "; the repair leaves a copy in " + it.kind() + ", as " + it.id())
+            .orElse("");
   }
 
   /** Makes the change, with its entry in the history. */
@@ -44,7 +66,12 @@ record Replacement(
     if (taken.isPresent()) {
       edit.remove(Verbatim.typeOf(taken.get()), taken.get().id());
     }
-    kept().ifPresent(aside -> edit.putStored(new StoredRecord(aside, before.orElseThrow())));
+    if (kept().isPresent()) {
+      RecordKey superfluous = SpareCopy.keyOf(key, before.orElseThrow());
+      edit.remove(Verbatim.typeOf(superfluous), superfluous.id());
+      edit.putStored(new StoredRecord(kept().get(), before.orElseThrow()));
+    }
+    spare().ifPresent(copy -> edit.putStored(new StoredRecord(copy, after.orElseThrow())));
     after.ifPresent(value -> edit.putStored(new StoredRecord(key, value)));
     edit.decisions(action, type, List.of(key.id()), "from " + name(before) + " to " + name(after));
   }
@@ -55,6 +82,9 @@ record Replacement(
     write(json, "after", after);
     if (kept().isPresent()) {
       json.writeStringField("keptAs", kept().get().id());
+    }
+    if (expiry.isPresent()) {
+      json.writeStringField("warning", warning(expiry.get()));
     }
   }
 

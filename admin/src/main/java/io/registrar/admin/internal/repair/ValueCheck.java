@@ -1,12 +1,14 @@
 package io.registrar.admin.internal.repair;
 
 import io.registrar.Refusal;
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.edit.SpareCopy;
 import io.registrar.internal.witness.Unreadable;
 import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
-import java.util.List;
+import java.time.Clock;
 import java.util.Optional;
 
 /**
@@ -15,9 +17,12 @@ import java.util.Optional;
  *
  * @param type empty if this master has none for the kind
  */
-record ValueCheck(RecordKey key, Optional<RecordType<?>> type) {
-  static ValueCheck of(RecordKey key, List<RecordType<?>> types) {
-    return new ValueCheck(key, types.stream().filter(it -> it.kind().equals(key.kind())).findAny());
+record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
+  static ValueCheck of(RecordKey key, RegistrarOptions options) {
+    return new ValueCheck(
+        key,
+        options.types().stream().filter(it -> it.kind().equals(key.kind())).findAny(),
+        options.clock());
   }
 
   /** Why a recovery would fail on these bytes; empty if it would not. */
@@ -32,6 +37,15 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type) {
     } catch (RuntimeException e) {
       return Optional.of(e.getMessage() + " (" + Unreadable.causeOf(e) + ")");
     }
+  }
+
+  /** How expiry threatens this value; empty if not soon, or if the value cannot be read. */
+  Optional<String> expiry(byte[] value) {
+    return fault(value).isPresent() ? Optional.empty() : type.flatMap(it -> expiry(it, value));
+  }
+
+  private <V> Optional<String> expiry(RecordType<V> known, byte[] value) {
+    return SpareCopy.needed(known, known.codec().decode(value.clone()), clock.instant());
   }
 
   void requireReadable(byte[] value) throws Refusal {

@@ -48,7 +48,7 @@ async function allKinds({kinds}) {
 function setAside({records, more}) {
   return [
     records.length === 0 ? element("p", {class: "soft"}, "Nothing is set aside.") : table("records set aside", ["Record", "Value"], records.map(record =>
-      [record.id, element("a", {class: "id", href: recordLink(SET_ASIDE, record.id)}, record.id.replace(/#[^#]*$/, "")), preview(record)])),
+      [record.id, element("a", {class: "id", href: recordLink(SET_ASIDE, record.id)}, record.id.replace(/#[^#~]*$|(~)[^#~]*$/, (all, copy) => copy ? " (copy)" : "")), preview(record)])),
     more && element("p", null, element("a", {href: link("records", SET_ASIDE)}, "All that are set aside")),
   ];
 }
