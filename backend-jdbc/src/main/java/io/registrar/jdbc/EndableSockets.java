@@ -1,9 +1,11 @@
 package io.registrar.jdbc;
 
+import io.registrar.jdbc.internal.postgres.LoginSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.Properties;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -17,18 +19,27 @@ import org.jspecify.annotations.Nullable;
 public final class EndableSockets extends SocketFactory {
   private static final int LINGER_SECONDS = 1;
 
+  private final Properties login;
+
   /** For the driver. */
-  public EndableSockets() {}
+  public EndableSockets(Properties login) {
+    this.login = login;
+  }
 
   @Override
   public Socket createSocket() {
-    return new Socket() {
-      /** Read by the TLS layer. Not set in the kernel, where close would also wait for the peer. */
-      @Override
-      public int getSoLinger() {
-        return LINGER_SECONDS;
-      }
-    };
+    Socket socket =
+        new Socket() {
+          /**
+           * Read by the TLS layer. Not set in the kernel, where close would also wait for the peer.
+           */
+          @Override
+          public int getSoLinger() {
+            return LINGER_SECONDS;
+          }
+        };
+    LoginSockets.note(login, socket);
+    return socket;
   }
 
   @Override

@@ -221,10 +221,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
     requireOpen();
     Deadline deadline = Deadline.after(timeout);
     try (BoundedConnection connection = database.borrow(deadline)) {
-      String sql = database.dialect().sql(Sql.READ_CLOCK);
-      return connection
-          .query(deadline, handle -> handle.select(sql).mapTo(Long.class).findOne())
-          .map(Instant::ofEpochMilli);
+      return connection.query(deadline, database.dialect()::clockElsewhere);
     } catch (SQLException e) {
       throw failed("read the server's clock", deadline, e);
     }

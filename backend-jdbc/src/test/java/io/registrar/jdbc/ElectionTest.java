@@ -84,6 +84,20 @@ class ElectionTest {
     assertThat(clock(database, elsewhere).orElseThrow()).isBetween(before, Instant.now());
   }
 
+  @Test
+  void theClockOfAServerBehindItsOwnPoolerIsReadOnlyFromElsewhere() throws Exception {
+    TestDatabase database = TestDatabase.fresh();
+    try (DelayingProxy pooler = new DelayingProxy(database.server().address())) {
+      String url = PostgresServer.url(pooler.address(), database.name());
+      try (Storage here = database.open(Map.of("jdbc_url", url))) {
+        assertThat(here.clockElsewhere(SOON)).isEmpty();
+      }
+      Instant before = Instant.now().minusMillis(1);
+      assertThat(clock(database, Map.of("jdbc_url", url + "?localSocketAddress=127.0.0.2")))
+          .hasValueSatisfying(time -> assertThat(time).isBetween(before, Instant.now()));
+    }
+  }
+
   private static Optional<Instant> clock(TestDatabase database, Map<String, String> from) {
     try (Storage storage = database.open(from)) {
       return storage.clockElsewhere(SOON);

@@ -6,6 +6,7 @@ import static io.registrar.jdbc.TestDatabase.put;
 import static io.registrar.jdbc.TestDatabase.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.Sql;
@@ -14,6 +15,7 @@ import io.registrar.spi.Floor;
 import io.registrar.spi.Header;
 import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
@@ -29,6 +31,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +44,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -220,6 +224,40 @@ class MariaDbTest {
     } finally {
       starts.shutdown();
     }
+  }
+
+  @Test
+  void theServersClockCountsIfOnlyTheServerSeesTwoMachines() throws Exception {
+    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
+    // Another address of the loopback interface stands for a proxy beside the master.
+    try (Handle proxied = logIn("&localSocketAddress=127.0.0.2");
+        Handle direct = logIn("")) {
+      assertThat(dialect.clockElsewhere(proxied)).as("a server of this name").isEmpty();
+      proxied.execute("set @machine = 'another'");
+      direct.execute("set @machine = 'another'");
+      assertThat(dialect.clockElsewhere(direct)).as("both ends see one machine").isEmpty();
+      assertThat(dialect.clockElsewhere(proxied)).isPresent();
+    }
+  }
+
+  @Test
+  void theServersClockDoesNotCountIfADetourLeadsBackHere() throws Exception {
+    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database)).dialect();
+    try (Handle handle = logIn("")) {
+      handle.execute("set @elsewhere = true");
+      assertThat(dialect.clockElsewhere(handle)).isEmpty();
+    }
+  }
+
+  private Handle logIn(String parameters) throws SQLException {
+    assumeTrue(OS.LINUX.isCurrentOs(), "the machine's name is known only on Linux");
+    Dialect dialect = JdbcStorageProvider.readUrl(server.url(database) + parameters).dialect();
+    Properties login = new Properties();
+    login.setProperty("user", "registrar");
+    login.setProperty("password", MySqlServer.PASSWORD);
+    var deadline = io.registrar.spi.support.Deadline.after(TIMEOUT);
+    return Jdbi.open(
+        dialect.logIn(dialect.hosts().get(0), login, new RegistryName("clock"), deadline));
   }
 
   @Test

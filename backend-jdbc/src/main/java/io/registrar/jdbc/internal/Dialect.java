@@ -7,6 +7,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -102,6 +103,15 @@ public interface Dialect {
 
   /** Whether a commit that threw this has had no effect and never will. If in doubt, false. */
   boolean isRolledBack(SQLException e);
+
+  /** The server's time, unless it runs on this machine. */
+  default Optional<Instant> clockElsewhere(Handle handle) throws SQLException {
+    return handle
+        .select(sql(Sql.READ_CLOCK))
+        .mapTo(Long.class)
+        .findOne()
+        .map(Instant::ofEpochMilli);
+  }
 
   /** The statement that gives a user the rights to the tables; without a user, for any. */
   String grant(Optional<String> user);

@@ -42,6 +42,6 @@ public enum Sql {
   TRY_RIGHTS,
   /** Begins a read-only transaction that sees one state, until the statement {@code commit}. */
   BEGIN_SNAPSHOT,
-  /** Gives the server's time in milliseconds since 1970, unless it runs on the client's machine. */
+  /** Gives the server's time in milliseconds since 1970, for {@link Dialect#clockElsewhere}. */
   READ_CLOCK
 }

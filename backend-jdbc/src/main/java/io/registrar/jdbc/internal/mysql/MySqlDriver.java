@@ -8,7 +8,6 @@ import io.registrar.jdbc.internal.Watchdog;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
@@ -135,12 +134,11 @@ record MySqlDriver(Driver driver, String scheme, Map<String, String> understood)
       DatabaseAddress host, Properties properties, CompletableFuture<Connection> login) {
     try {
       InetAddress server = InetAddress.getByName(host.shown().replaceFirst(":\\d+$", ""));
-      boolean here =
-          server.isLoopbackAddress() || NetworkInterface.getByInetAddress(server) != null;
+      String view = MySqlClock.clientsView(server);
       Connection connection =
           AbortableConnection.of(driver.connect(host.url(), properties), NotedSockets.last());
       try (Statement statement = connection.createStatement()) {
-        statement.execute("set @elsewhere = " + !here); // for the second clock
+        statement.execute(view);
       } catch (SQLException e) {
         Watchdog.abort(connection);
         throw e;

@@ -101,7 +101,7 @@ final class MySqlStatements {
           explain delete from registrar_journal where false""";
       case BEGIN_SNAPSHOT ->
           "set transaction isolation level repeatable read; start transaction read only";
-      case READ_CLOCK -> "select floor(unix_timestamp(now(3)) * 1000) from dual where @elsewhere";
+      case READ_CLOCK -> MySqlClock.READ;
     };
   }
 }

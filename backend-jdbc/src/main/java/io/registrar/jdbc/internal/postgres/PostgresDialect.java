@@ -15,6 +15,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.support.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class PostgresDialect implements Dialect {
   private final PostgresUrl url;
   private final DatabaseAddress address;
   private final List<TableVersion> tables;
+  private final ServerClock clock = new ServerClock();
   private final Set<String> warnedOfReadOnly = ConcurrentHashMap.newKeySet();
 
   /**
@@ -73,8 +75,10 @@ public final class PostgresDialect implements Dialect {
     PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, "12");
     PGProperty.APPLICATION_NAME.set(properties, "registrar " + registry);
     Connection connection;
-    try {
+    Optional<Route> route;
+    try (LoginSockets sockets = LoginSockets.of(properties)) {
       connection = DRIVER.connect(host.url(), properties);
+      route = sockets.route();
     } catch (SQLException e) {
       // The driver always sends the JVM's zone, which overrides any that the URL's options give.
       if ("22023".equals(e.getSQLState()) && SqlFailures.reason(e).contains("TimeZone")) {
@@ -88,7 +92,15 @@ public final class PostgresDialect implements Dialect {
     if (connection == null) {
       throw new SQLException("the driver does not accept " + host, "08001");
     }
+    if (route.isPresent()) {
+      clock.loggedIn(connection, route.get());
+    }
     return connection;
+  }
+
+  @Override
+  public Optional<Instant> clockElsewhere(Handle handle) throws SQLException {
+    return clock.elsewhere(handle);
   }
 
   @Override

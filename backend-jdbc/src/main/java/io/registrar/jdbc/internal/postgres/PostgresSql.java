@@ -81,8 +81,8 @@ final class PostgresSql {
       // Over a Unix domain socket neither end has an address.
       case READ_CLOCK ->
           """
-          select floor(extract(epoch from clock_timestamp()) * 1000)::bigint
-          where inet_client_addr() is distinct from inet_server_addr()
+          select floor(extract(epoch from clock_timestamp()) * 1000)::bigint,
+            host(inet_client_addr()), host(inet_server_addr())
           """;
     };
   }
