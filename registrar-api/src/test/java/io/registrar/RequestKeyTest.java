@@ -9,6 +9,8 @@ import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,24 @@ class RequestKeyTest {
     await().until(() -> registry.registry().records().count(Receipt.KIND) < 2);
     assertThat(add(usual)).isEqualTo(1);
     assertThat(add(brief)).isEqualTo(3);
+  }
+
+  /** The expected texts are what release 1.0.0 stores. */
+  @Test
+  void unusualResultsAreStoredAsBefore() {
+    Instant at = Instant.parse("2030-01-01T00:00:00.120Z");
+    Map.of(
+            "\"ok\"", "\\\"ok\\\"",
+            "\"a\\n/\"", "\\\"a\\\\n/\\\"",
+            "\"\u00e4\"", "\\\"\u00e4\\\"")
+        .forEach(
+            (result, stored) ->
+                assertThat(Receipt.TYPE.codec().encode(new Receipt("a", "b", result, at, 1), null))
+                    .asString(UTF_8)
+                    .isEqualTo(
+                        "{\"id\":\"a\",\"fingerprint\":\"b\",\"result\":\""
+                            + stored
+                            + "\",\"at\":\"2030-01-01T00:00:00.120Z\",\"keptSeconds\":1}"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,16 +21,17 @@ final class EntryDecoder {
    */
   RecordEntry decode(StoredRecord record) {
     RecordType<?> type = types.get(record.key().kind());
-    if (type == null) {
-      return RecordEntry.of(record);
-    }
     // Records of a kind share one kind string. A key that already has it is reused, as the storage
     // may share it.
-    boolean sharesKind = record.key().kind() == type.kind();
+    RecordKey key = record.key();
+    String kind = type == null ? key.kind().intern() : type.kind();
+    boolean sharesKind = key.kind() == kind;
     RecordEntry entry =
         RecordEntry.of(
-            sharesKind ? record : new StoredRecord(type.key(record.key().id()), record.value()));
-    Records.valueOf(entry, type);
+            sharesKind ? record : new StoredRecord(new RecordKey(kind, key.id()), record.value()));
+    if (type != null) {
+      Records.valueOf(entry, type);
+    }
     return entry;
   }
 }

@@ -21,6 +21,8 @@ public final class RecordType<V> {
   /** What is held in memory of a record. */
   private enum Retained {
     BYTES,
+    /** Only bytes, of a class whose constructor keeps all that the fast decoder gives it. */
+    BYTES_READ_WHOLE,
     BYTES_AND_VALUE
   }
 
@@ -72,7 +74,18 @@ public final class RecordType<V> {
    * arguments.
    */
   static <V> RecordType<V> compactJson(String kind, Class<V> type, Function<V, String> id) {
-    return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES, null);
+    return new RecordType<>(kind, JsonCodec.of(type), id, Retained.BYTES_READ_WHOLE, null);
+  }
+
+  /**
+   * This type, with records that are held in memory only as their stored bytes. That saves the heap
+   * of the values, and costs a decoding at each read, so it suits records that are many and seldom
+   * read. A reader gets what the bytes decode to.
+   *
+   * <p>It works with any codec and changes nothing that is stored, so masters may differ in it.
+   */
+  public RecordType<V> heldAsBytes() {
+    return retainsValues() ? new RecordType<>(kind, codec, id, Retained.BYTES, expiring) : this;
   }
 
   /**
@@ -168,12 +181,14 @@ public final class RecordType<V> {
   /** Whether all readers may get this very object. Otherwise each decodes its own. */
   boolean isShareable(V value) {
     return (codec instanceof JsonCodec<V> json && json.isBuiltIn())
-        || Immutability.isCertain(value, 0);
+        || (retainsValues() && Immutability.isCertain(value, 0));
   }
 
   /** The value, if the bytes certainly have no unknown fields; otherwise null. */
   @Nullable V decodeIfAllKnown(byte[] bytes) {
-    return !retainsValues() && codec instanceof JsonCodec<V> json ? json.decodeFast(bytes) : null;
+    return retained == Retained.BYTES_READ_WHOLE && codec instanceof JsonCodec<V> json
+        ? json.decodeFast(bytes)
+        : null;
   }
 
   V decode(byte[] bytes) {

@@ -15,5 +15,6 @@ public record Receipt(String id, String fingerprint, String result, Instant at, 
   /** A constant, so that naming it loads no codec. */
   public static final String KIND = "registrar-receipt";
 
-  public static final RecordType<Receipt> TYPE = RecordType.json(KIND, Receipt.class, Receipt::id);
+  public static final RecordType<Receipt> TYPE =
+      RecordType.json(KIND, Receipt.class, Receipt::id).heldAsBytes();
 }

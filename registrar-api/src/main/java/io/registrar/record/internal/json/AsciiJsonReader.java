@@ -1,5 +1,6 @@
 package io.registrar.record.internal.json;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -10,6 +11,9 @@ final class AsciiJsonReader {
   private static final int MAX_DIGITS = 18;
 
   private static final int NANO_DIGITS = 9;
+
+  /** What malformed UTF-8 is decoded to. */
+  private static final int REPLACEMENT = 0xfffd;
 
   private final byte[] bytes;
   private int at;
@@ -62,6 +66,27 @@ final class AsciiJsonReader {
     at = end;
     expect('"');
     return text(from, end);
+  }
+
+  /** Unlike the other methods, takes UTF-8, and escaped quotes and backslashes. */
+  String readEscapedString() throws UnusualJsonException {
+    expect('"');
+    byte[] plain = new byte[bytes.length - at];
+    int size = 0;
+    while (at < bytes.length && bytes[at] != '"') {
+      boolean escaped = accept('\\');
+      byte next = at < bytes.length ? bytes[at++] : 0;
+      if (escaped ? next != '"' && next != '\\' : next >= 0 && next < ' ') {
+        throw new UnusualJsonException();
+      }
+      plain[size++] = next;
+    }
+    expect('"');
+    String text = new String(plain, 0, size, StandardCharsets.UTF_8);
+    if (text.indexOf(REPLACEMENT) >= 0) {
+      throw new UnusualJsonException();
+    }
+    return text;
   }
 
   long readLong() throws UnusualJsonException {

@@ -2,7 +2,7 @@ package io.registrar.record.internal.json;
 
 import java.util.Arrays;
 
-/** A buffer for JSON whose text is ASCII and needs no escapes. */
+/** A buffer for JSON whose text is printable ASCII. */
 final class AsciiJsonWriter {
   private static final int INITIAL_BYTES = 384;
 
@@ -26,6 +26,21 @@ final class AsciiJsonWriter {
   void writeString(String text) throws UnusualJsonException {
     write('"');
     writeUnquoted(text);
+    write('"');
+  }
+
+  /** As {@link #writeString}, but escapes quotes and backslashes instead of declining them. */
+  void writeEscapedString(String text) throws UnusualJsonException {
+    write('"');
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c > '~') {
+        throw new UnusualJsonException();
+      } else if (c == '"' || c == '\\') {
+        write('\\');
+      }
+      write(c);
+    }
     write('"');
   }
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jackson defines the format. This class gives exactly Jackson's result or none: it declines
  * white space, escapes, text outside ASCII, unknown or reordered fields, and every invalid value.
+ * Only a {@link NestedJsonBinding} takes some escapes and other text.
  */
 public final class FastJson<V> {
   /**
@@ -18,6 +19,7 @@ public final class FastJson<V> {
    */
   public static final Set<String> CLASSES =
       Set.of(
+          "io.registrar.internal.expiry.Receipt",
           "io.registrar.internal.header.RegistryHeader",
           "io.registrar.internal.witness.LastSeen",
           "io.registrar.record.Agent",

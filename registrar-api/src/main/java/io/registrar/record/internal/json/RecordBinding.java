@@ -93,7 +93,8 @@ final class RecordBinding implements JsonBinding {
       omittedIfEmpty = include != null && include.value() == JsonInclude.Include.NON_EMPTY;
       Type type = field.getGenericType();
       Type content = optional ? ((ParameterizedType) type).getActualTypeArguments()[0] : type;
-      binding = JsonBinding.of(content, text);
+      binding =
+          NestedJsonBinding.isFor(field) ? new NestedJsonBinding() : JsonBinding.of(content, text);
     }
 
     /** Null if it is left out. */

@@ -2,11 +2,13 @@ package io.registrar.record.internal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
 import io.registrar.record.Digest;
 import io.registrar.record.JsonCodec;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -85,6 +87,29 @@ class FastJsonTest {
     for (Map<?, ?> polluted : List.of(Map.of("rack", 1), Map.of(1, "rack"))) {
       AgentInfo info = new AgentInfo("host", 1, (Map<String, String>) polluted, Map.of());
       assertThat(new FastJson<>(Agent.class, DIGEST).encode(Agent.registered("a", info))).isNull();
+    }
+  }
+
+  @Test
+  void takesAReceiptWhoseResultIsFullOfQuotes() {
+    FastJson<Receipt> fast = new FastJson<>(Receipt.class, DIGEST);
+    JacksonCodec<Receipt> jackson = new JacksonCodec<>(Receipt.class);
+    JsonCodec<Receipt> codec = JsonCodec.of(Receipt.class);
+    String alphabet = "\"\"\\\\/{}:nu0 \u00e9\u20ac";
+    for (int i = 0; i < VALUES; i++) {
+      StringBuilder result = new StringBuilder();
+      random.ints(i % 12, 0, alphabet.length()).forEach(at -> result.append(alphabet.charAt(at)));
+      Receipt receipt = new Receipt("a", "b", result.toString(), Instant.EPOCH, 1);
+      byte[] stored = jackson.encode(receipt, null);
+      assertThat(fast.decode(stored)).isEqualTo(receipt);
+      assertThat(fast.encode(receipt))
+          .isEqualTo(result.chars().allMatch(c -> c <= '~') ? stored : null);
+      for (int m = 0; m < MUTATIONS; m++) {
+        byte[] mutant = mutate(text(stored)).getBytes(StandardCharsets.ISO_8859_1);
+        if (fast.decode(mutant) != null) {
+          assertSameResult(text(mutant), () -> codec.decode(mutant), () -> jackson.decode(mutant));
+        }
+      }
     }
   }
 
