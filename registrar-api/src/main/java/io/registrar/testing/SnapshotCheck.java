@@ -35,6 +35,11 @@ import java.util.TreeSet;
  * assertThat(check.unreadable()).isEmpty();
  * }</pre>
  *
+ * <p>It does not check the results in the receipts of {@link io.registrar.RequestKey}, since a
+ * receipt does not name its result's type. If a changed type cannot read an earlier result, the
+ * repeat of that request is refused. To test that, decode a result of the running version with
+ * {@link JsonCodec#of} the new type.
+ *
  * <p>Its texts quote no value, since they end up in the logs of builds. Immutable.
  */
 public final class SnapshotCheck {
