@@ -1,6 +1,9 @@
 package io.registrar.zookeeper;
 
 import io.registrar.spi.support.Deadline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -9,12 +12,16 @@ import java.util.UUID;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The clock of the ensemble's leader, which timestamps every change. It is read from a temporary
  * node that is created and deleted in one transaction.
  */
 final class EnsembleClock {
+  private static final Logger LOG = LoggerFactory.getLogger(EnsembleClock.class);
+
   private final EnsembleClient ensemble;
   private final Layout layout;
 
@@ -42,6 +49,17 @@ final class EnsembleClock {
   /** Whether all servers run on this machine, and so share its clock. */
   boolean isLocal() {
     return Arrays.stream(ensemble.connection().address().servers().split(","))
-        .allMatch(server -> server.matches("(localhost|127[.][0-9.]+|\\[::1\\])(:\\d+)?"));
+        .allMatch(EnsembleClock::isLocal);
+  }
+
+  /** A name that cannot be resolved now is not known to be this machine's. */
+  static boolean isLocal(String server) {
+    try {
+      InetAddress host = InetAddress.getByName(server.replaceFirst(":\\d+$", ""));
+      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+    } catch (IOException e) {
+      LOG.debug("cannot tell whether {} is on this machine", server, e);
+      return false;
+    }
   }
 }
