@@ -1,12 +1,11 @@
 package io.registrar.internal.expiry;
 
-import io.registrar.Principal;
-import io.registrar.spi.StoredRecord;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.registrar.Operation;
+import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.commit.TopPackage;
@@ -14,6 +13,7 @@ import io.registrar.internal.time.TimeLedger;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.spi.StoredRecord;
 import io.registrar.testing.SettableClock;
 import java.time.Clock;
 import java.time.Duration;
@@ -90,7 +90,15 @@ class ShortTermsTest {
     var damaged = new StoredRecord(TimeLedger.KEY, "nonsense".getBytes(UTF_8));
     try (Registrar registrar = lead(options(TYPE))) {
       registrar.applyAndWait(PUT);
-      TopPackage.access().behind(registrar).applyAndWait(edit -> { edit.putStored(damaged); return true; }, Principal.MASTER).result();
+      TopPackage.access()
+          .behind(registrar)
+          .applyAndWait(
+              edit -> {
+                edit.putStored(damaged);
+                return true;
+              },
+              Principal.MASTER)
+          .result();
       assertThat(
               new String(registrar.registry().records().bytes(TimeLedger.KEY).orElseThrow(), UTF_8))
           .contains("stretches");

@@ -63,7 +63,57 @@ class PatternsTest {
   record Lease(String id, Instant renewed) {
     static final RecordType<Lease> TYPE =
         RecordType.json("lease", Lease.class, Lease::id)
-            .expiring(lease -> Optional.of(lease.renewed()), Duration.ofMinutes(10));
+            .expiring(lease -> Optional.of(lease.renewed()), Duration.ofMinutes(10))
+            .withGrace(Duration.ofMinutes(2));
+  }
+
+  record Worker(String id, Instant seen) {}
+
+  record Task(String id, Optional<String> worker) {
+    static final RecordType<Task> TYPE = RecordType.json("task", Task.class, Task::id);
+  }
+
+  static final RecordType<Worker> WORKERS =
+      RecordType.json("worker", Worker.class, Worker::id)
+          .expiring(worker -> Optional.of(worker.seen()), Duration.ofMinutes(1))
+          .onExpiry(worker -> requeueJobsOf(worker.id()));
+
+  private static Operation<Boolean> requeueJobsOf(String worker) {
+    return edit -> {
+      for (Task task : edit.all(Task.TYPE).toList()) {
+        if (task.worker().equals(Optional.of(worker))) {
+          edit.put(Task.TYPE, new Task(task.id(), Optional.empty()));
+        }
+      }
+      return true;
+    };
+  }
+
+  @Test
+  void aSilentWorkersJobsAreQueuedAgain() {
+    try (TestRegistrar master = TestRegistrar.of(WORKERS, Task.TYPE)) {
+      master.apply(
+          edit -> {
+            edit.put(WORKERS, new Worker("w", edit.now()));
+            edit.put(Task.TYPE, new Task("t", Optional.of("w")));
+            return true;
+          });
+      CompletableFuture<Registry> gone = new CompletableFuture<>();
+      master
+          .registrar()
+          .watch(
+              WORKERS,
+              update -> {
+                if (update.registry().count(WORKERS) == 0) {
+                  gone.complete(update.registry());
+                }
+              });
+      master.clock().advance(Duration.ofMinutes(2));
+      assertThat(gone)
+          .succeedsWithin(Duration.ofSeconds(30))
+          .extracting(registry -> registry.all(Task.TYPE).toList())
+          .isEqualTo(List.of(new Task("t", Optional.empty())));
+    }
   }
 
   @Test
