@@ -51,6 +51,7 @@ final class Campaign implements AutoCloseable {
    * In the lists, what is named twice comes twice as often.
    *
    * @param pace multiplies the clients' bursts and the operator's commands
+   * @param renewals of leases, in a second
    */
   record Plan(
       Engine engine,
@@ -58,7 +59,8 @@ final class Campaign implements AutoCloseable {
       Duration length,
       List<Fault> faults,
       List<Operator.Act> acts,
-      int pace) {}
+      int pace,
+      int renewals) {}
 
   Campaign(Plan plan, Path home) throws IOException, SQLException {
     this.plan = plan;
@@ -84,6 +86,9 @@ final class Campaign implements AutoCloseable {
       moves.configure(moves.registry());
       schedule.every(100, cluster::supervise);
       schedule.every(20, clients::tick);
+      if (plan.renewals() > 0) {
+        schedule.every(1_000 / plan.renewals(), clients::renew);
+      }
       settle();
       int rounds = rounds();
       requireNoGrowth();
@@ -100,7 +105,9 @@ final class Campaign implements AutoCloseable {
           + " rounds, the longest wait for a leader "
           + longestWait.toSeconds()
           + " s, "
-          + history.summary();
+          + history.summary()
+          + ", "
+          + cluster.expiry().summary();
     } catch (Exception | AssertionError e) {
       history.save(home.resolve("history.log"));
       throw new AssertionError(

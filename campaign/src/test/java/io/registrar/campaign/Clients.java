@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Write, compare and set, repeat and read at all masters: steadily, and in bursts that overlap
- * batches.
+ * Write, compare and set, repeat, renew and read at all masters: steadily, and in bursts that
+ * overlap batches.
  */
 final class Clients {
   /** Few enough that compare-and-set meets contention. */
   private static final int CELLS = 400;
+
+  /** So many that some are renewed in time, and some are not. */
+  private static final int LEASES = 64;
 
   private static final int MOST_UNANSWERED = 1_000;
   private static final int BURST = 700;
@@ -56,6 +59,15 @@ final class Clients {
         burst(master);
       } else if (!resting && (master.leads() || random.nextInt(20) == 0)) {
         send(master, 1, 100);
+      }
+    }
+  }
+
+  /** At each master that believes that it leads. */
+  synchronized void renew() {
+    for (Master master : cluster.masters()) {
+      if (!resting && master.leads()) {
+        master.conversation().ifPresent(to -> to.renew(random.nextInt(LEASES)));
       }
     }
   }

@@ -99,7 +99,10 @@ enum Fault {
     @Override
     void strike(Blow blow) throws Exception {
       int most = blow.random().nextBoolean() ? 30 : 365 * 86_400;
-      blow.with(Hardware.Knob.CLOCK_SECONDS, blow.random().nextInt(-most, most), blow::last);
+      int seconds = blow.random().nextInt(-most, most);
+      Runnable rightAgain = blow.cluster().announceStep(blow.victims(), seconds);
+      blow.with(Hardware.Knob.CLOCK_SECONDS, seconds, blow::last);
+      rightAgain.run();
     }
   },
   RESETS(Aim.LINKS) {

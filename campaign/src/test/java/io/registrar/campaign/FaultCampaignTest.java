@@ -35,7 +35,8 @@ class FaultCampaignTest {
             Duration.ofSeconds(Long.getLong("campaign.seconds", 60)),
             chosen("campaign.faults", Fault.class),
             chosen("campaign.acts", Operator.Act.class),
-            Integer.getInteger("campaign.pace", 1));
+            Integer.getInteger("campaign.pace", 1),
+            Integer.getInteger("campaign.renewals", 5));
     Path home = Files.createTempDirectory("registrar-campaign-").toRealPath();
     // A server may run as another user.
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));

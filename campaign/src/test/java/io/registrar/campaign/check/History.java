@@ -3,6 +3,8 @@ package io.registrar.campaign.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 /** All that the clients and listeners have seen. Thread-safe. */
 public final class History {
   private final long start = System.nanoTime();
+  private final Instant startOfWallClock = Instant.now();
   private final List<Call> calls = new ArrayList<>();
   private final List<Sighting> sightings = new ArrayList<>();
   private final List<CurrentRead> reads = new ArrayList<>();
@@ -30,7 +33,17 @@ public final class History {
 
   /** In microseconds since the start. */
   public long now() {
-    return TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
+    return at(System.nanoTime());
+  }
+
+  /** A reading of the monotonic clock, by any process, on the scale of {@link #now}. */
+  public long at(long nanoTime) {
+    return TimeUnit.NANOSECONDS.toMicros(nanoTime - start);
+  }
+
+  /** When a clock that is right shows this time, on the scale of {@link #now}. */
+  public long at(Instant time) {
+    return TimeUnit.MICROSECONDS.convert(Duration.between(startOfWallClock, time));
   }
 
   public synchronized void add(Call call) {

@@ -1,5 +1,6 @@
 package io.registrar.campaign.cluster;
 
+import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The masters and servers of one campaign. */
 public final class Cluster implements AutoCloseable {
   private final Engine engine;
+  private final History history;
+  private final ExpiryRules expiry;
   private final Site site;
   private final List<Master> masters = new ArrayList<>();
   private final Thread atExit = new Thread(this::killAll);
@@ -27,8 +31,10 @@ public final class Cluster implements AutoCloseable {
   public Cluster(Engine engine, Path home, History history, Consumer<String> events)
       throws IOException, SQLException {
     this.engine = engine;
+    this.history = history;
+    expiry = new ExpiryRules(engine.secondClock(), history::add);
     for (int id = 1; id <= engine.masters(); id++) {
-      masters.add(new Master(id, home, history, events));
+      masters.add(new Master(id, home, history, expiry, events));
     }
     site = engine.site(home, masters);
     Runtime.getRuntime().addShutdownHook(atExit); // a paused process would not notice the end
@@ -36,6 +42,17 @@ public final class Cluster implements AutoCloseable {
 
   public Engine engine() {
     return engine;
+  }
+
+  public ExpiryRules expiry() {
+    return expiry;
+  }
+
+  /** Tells the checker that clocks are about to be stepped. The result says that they are right. */
+  public Runnable announceStep(List<Machine> machines, int seconds) {
+    List<LongConsumer> ends =
+        machines.stream().map(it -> expiry.step(it.toString(), seconds, history.now())).toList();
+    return () -> ends.forEach(end -> end.accept(history.now()));
   }
 
   public Site site() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.registrar.campaign.check.Answer;
 import io.registrar.campaign.check.Call;
 import io.registrar.campaign.check.CurrentRead;
+import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
 import io.registrar.campaign.check.Sighting;
 import io.registrar.campaign.check.State;
@@ -34,6 +35,8 @@ public final class Conversation {
 
   private final String master;
   private final History history;
+  private final ExpiryRules expiry;
+  private final LeaseReports leases;
   private final Consumer<String> events;
   private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
   private final Map<Long, Call> unanswered = new HashMap<>();
@@ -49,9 +52,16 @@ public final class Conversation {
   /**
    * @param events gets what is worth a line of the schedule, beginning with the master's name
    */
-  Conversation(String master, Process process, History history, Consumer<String> events) {
+  Conversation(
+      String master,
+      Process process,
+      History history,
+      ExpiryRules expiry,
+      Consumer<String> events) {
     this.master = master;
     this.history = history;
+    this.expiry = expiry;
+    leases = new LeaseReports(history);
     this.events = events;
     Thread writer = new Thread(() -> send(process), master + "-requests");
     writer.start();
@@ -74,6 +84,11 @@ public final class Conversation {
               + write.bytes());
     }
     return !ended;
+  }
+
+  /** Takes or renews a lease, if the master leads. */
+  public void renew(int slot) {
+    requests.add("renew " + slot);
   }
 
   /** Reads the master's copy, unless it is still busy with the last read. */
@@ -192,6 +207,8 @@ public final class Conversation {
       }
       case "current" -> current(run, words, Optional.of(state(words, 4)));
       case "uncurrent" -> current(run, words, Optional.empty());
+      case "renewed" -> expiry.add(leases.renewal(run, words));
+      case "lapsed" -> expiry.add(leases.lapse(words));
       case "unread" -> reading.set(false);
       case "usage" -> usage.add(new Usage(number(words, 2), number(words, 3), number(words, 4)));
       case "wrong" -> history.add(new Violation(run + ": " + rest));

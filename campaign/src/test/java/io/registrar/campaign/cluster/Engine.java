@@ -1,5 +1,6 @@
 package io.registrar.campaign.cluster;
 
+import io.registrar.campaign.check.ExpiryRules.SecondClock;
 import io.registrar.jdbc.MySqlServer;
 import io.registrar.jdbc.PostgresServer;
 import java.io.IOException;
@@ -27,6 +28,11 @@ public enum Engine {
 
   int masters() {
     return masters;
+  }
+
+  /** The servers are on the masters' own address, so their clocks do not count. */
+  SecondClock secondClock() {
+    return this == LOG ? SecondClock.ANOTHER_MASTER : SecondClock.MONOTONIC;
   }
 
   /** The slowest sync under which a master must still lead. */

@@ -1,5 +1,6 @@
 package io.registrar.campaign.cluster;
 
+import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
 import io.registrar.campaign.embedder.Embedder;
 import io.registrar.tck.fault.FileDamage;
@@ -20,7 +21,8 @@ public final class Master {
   private final Machine machine;
   private final List<Conversation> conversations = new CopyOnWriteArrayList<>();
 
-  Master(int id, Path home, History history, Consumer<String> events) throws IOException {
+  Master(int id, Path home, History history, ExpiryRules expiry, Consumer<String> events)
+      throws IOException {
     this.id = id;
     work = Files.createDirectory(home.resolve("master" + id + "-work"));
     settings = home.resolve("master" + id + ".settings");
@@ -29,9 +31,10 @@ public final class Master {
             "master" + id,
             home,
             work,
-            Machine.java(Embedder.class, work.toString(), settings.toString()));
+            Machine.java(Embedder.class, work.toString(), settings.toString(), toString()));
     machine.talkTo(
-        process -> conversations.add(0, new Conversation(toString(), process, history, events)));
+        process ->
+            conversations.add(0, new Conversation(toString(), process, history, expiry, events)));
   }
 
   /** From 1. */

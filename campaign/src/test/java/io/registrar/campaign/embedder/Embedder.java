@@ -39,9 +39,10 @@ import java.util.stream.Stream;
 /**
  * A master that takes requests on its standard input, and reports on its standard output.
  *
- * <p>Its arguments are its work directory and a file of settings, one {@code name=value} a line.
- * New settings make it start another elector, unless this one has moved the registry there. It
- * waits for them when the registry has moved, and exits after any other end of its elector.
+ * <p>Its arguments are its work directory, a file of settings, one {@code name=value} a line, and
+ * its name. New settings make it start another elector, unless this one has moved the registry
+ * there. It waits for them when the registry has moved, and exits after any other end of its
+ * elector.
  */
 public final class Embedder implements LeaderListener {
   /** Longer than any step of the clocks, since a fault may make all of them wrong at once. */
@@ -51,10 +52,12 @@ public final class Embedder implements LeaderListener {
 
   private final String run = UUID.randomUUID().toString().substring(0, 8);
   private final LeaderElector elector;
+  private final Leases leases;
   private volatile List<String> lines;
   private volatile boolean movedItself;
 
-  private Embedder(Path work, List<String> lines) {
+  private Embedder(Path work, List<String> lines, String name) {
+    leases = new Leases(name, this::say);
     this.lines = lines;
     Map<String, String> settings = settings(lines);
     String storage = settings.remove("registry");
@@ -64,7 +67,8 @@ public final class Embedder implements LeaderListener {
             .name(registry)
             .types(Entry.TYPE)
             .options(
-                options -> options.witness(Witness.in(work, storage))) // one file through all moves
+                // One witness file through all moves.
+                options -> options.types(leases.types()).witness(Witness.in(work, storage)))
             .listener(this)
             .start();
   }
@@ -77,7 +81,7 @@ public final class Embedder implements LeaderListener {
         .addShutdownHook(new Thread(() -> current.ifPresent(it -> it.elector.close())));
     Path file = Path.of(arguments[1]);
     while (true) {
-      Embedder master = new Embedder(Path.of(arguments[0]), Files.readAllLines(file));
+      Embedder master = new Embedder(Path.of(arguments[0]), Files.readAllLines(file), arguments[2]);
       master.runUntilReconfigured(file);
       master.elector.close();
     }
@@ -87,6 +91,7 @@ public final class Embedder implements LeaderListener {
     current = Optional.of(this);
     say("started " + AdminServer.start(elector, Map.of("port", "0")).address());
     elector.watch(Entry.TYPE, new Mirror(this::say));
+    leases.expiring().forEach(type -> elector.watch(type, leases::hear));
     while (true) {
       LeaderEnd end = elector.ended().getNow(null);
       List<String> now = Files.readAllLines(file);
@@ -144,6 +149,7 @@ public final class Embedder implements LeaderListener {
                             Integer.parseInt(words[2]),
                             Long.parseLong(words[3]),
                             Integer.parseInt(words[4])));
+                case "renew" -> master.renew(Integer.parseInt(words[1]));
                 case "read" -> reads.execute(master::read);
                 case "current" -> reads.execute(() -> master.readCurrent(words[1], time));
                 default -> master.reportUsage();
@@ -162,6 +168,10 @@ public final class Embedder implements LeaderListener {
           .apply(write.hasKey() ? once(write) : new Apply(write))
           .whenComplete((outcome, failure) -> answer(write.number(), outcome, failure));
     }
+  }
+
+  private void renew(int slot) {
+    elector.registrar().ifPresent(registrar -> leases.renew(registrar, slot));
   }
 
   private static Operation<String> once(Write write) {
