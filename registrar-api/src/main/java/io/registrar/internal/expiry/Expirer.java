@@ -33,13 +33,17 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It works in trips through the writer's queue. Each trip serves every kind, so that none waits
  * for another, and takes twice as many records as were written during the last, so that it keeps up
- * with any load. Without load a trip is small, and no caller waits long behind it.
+ * with any load. A backlog makes the trips grow too, but only so far that no caller waits long
+ * behind one.
  */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
 
   /** Few enough that callers' operations do not wait long behind one removal. */
   private static final int MOST_AT_ONCE = 500;
+
+  /** How many such removals a backlog alone can put into one trip. */
+  private static final int MOST_REMOVALS = 32;
 
   private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
@@ -97,7 +101,9 @@ public final class Expirer {
     look();
     Map<String, Integer> arrived = Map.of();
     try {
-      while (trip(arrived)) {
+      for (int removals = 1;
+          trip(removals, arrived);
+          removals = Math.min(4 * removals, MOST_REMOVALS)) {
         arrived = look();
         count();
       }
@@ -124,14 +130,14 @@ public final class Expirer {
   }
 
   /** Returns whether more may be due. */
-  private boolean trip(Map<String, Integer> arrived) {
+  private boolean trip(int removals, Map<String, Integer> arrived) {
     SortedSet<Duration> retentions = new TreeSet<>();
     queues.values().forEach(queue -> retentions.addAll(queue.retentions()));
     var note = clock.tick(writer.records(), retentions).map(writer::submit);
     List<Sent> sent = new ArrayList<>();
     boolean more = false;
     for (Map.Entry<String, ExpiryQueue<?>> each : queues.entrySet()) {
-      more |= send(each.getValue(), arrived.getOrDefault(each.getKey(), 0), sent);
+      more |= send(each.getValue(), removals, arrived.getOrDefault(each.getKey(), 0), sent);
     }
     boolean advanced = false;
     for (Sent one : sent) {
@@ -146,9 +152,9 @@ public final class Expirer {
   }
 
   /** A type's operation may fail, so each of its records gets a removal of its own. */
-  private boolean send(ExpiryQueue<?> queue, int arrived, List<Sent> sent) {
+  private boolean send(ExpiryQueue<?> queue, int removals, int arrived, List<Sent> sent) {
     boolean singly = queue.rule.operation().isPresent();
-    int usual = singly ? Math.max(1, Math.min(most, writer.capacity() / 4)) : most;
+    int usual = singly ? Math.max(1, Math.min(most, writer.capacity() / 4)) : most * removals;
     int room = Math.max(usual, 2 * arrived);
     int size = singly ? 1 : most;
     List<Stamped> due = queue.due(room);

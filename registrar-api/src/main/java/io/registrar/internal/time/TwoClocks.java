@@ -186,8 +186,8 @@ public final class TwoClocks implements Ages {
 
   /** A stamp of this moment that is no higher is behind by more than is allowed for. */
   private long leastStamp() {
-    Instant second = other().orElseGet(() -> extrapolate(begin));
-    return Millis.of(later(second, local.instant())) - MIN_CORRECTED.toMillis();
+    // A reading that was long under way makes a right clock look behind, and could hide a step.
+    return Millis.of(later(latest(), extrapolate(begin))) - MIN_CORRECTED.toMillis();
   }
 
   synchronized void tick(long shortestRetention) {

@@ -22,8 +22,7 @@ import org.slf4j.LoggerFactory;
 class ExpirySimulationTest {
   private static final long FIRST = Long.getLong("expiry.seed", 1);
   private static final long COUNT = Long.getLong("expiry.count", 40);
-  private static final Logger CLOCKS =
-      (Logger) LoggerFactory.getLogger("io.registrar.internal.time");
+  private static final Logger LIBRARY = (Logger) LoggerFactory.getLogger("io.registrar.internal");
 
   /** Each list holds for a whole history, because a stamp outlasts its term. */
   private static final List<List<Clocks>> FAULTS =
@@ -35,12 +34,12 @@ class ExpirySimulationTest {
 
   @BeforeAll
   static void quiet() {
-    CLOCKS.setLevel(Level.ERROR);
+    LIBRARY.setLevel(Level.ERROR);
   }
 
   @AfterAll
   static void loudAgain() {
-    CLOCKS.setLevel(null);
+    LIBRARY.setLevel(null);
   }
 
   @Test

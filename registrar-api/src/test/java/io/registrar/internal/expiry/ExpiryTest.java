@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.registrar.Ages;
 import io.registrar.Operation;
+import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
+import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.ClockLags;
 import io.registrar.internal.time.MeasuringClock;
 import io.registrar.internal.time.TermClock;
@@ -19,6 +21,7 @@ import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.Batch;
+import io.registrar.spi.BatchSize;
 import io.registrar.spi.Floor;
 import io.registrar.spi.LimitExceededException;
 import io.registrar.spi.Storage;
@@ -31,6 +34,8 @@ import io.registrar.testing.TestRegistrar;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +97,47 @@ class ExpiryTest {
       registry.clock().advance(Duration.ofMinutes(40));
       await().untilAsserted(() -> assertThat(heard).containsOnly("renewed", "kept", "broken"));
     }
+  }
+
+  @Test
+  void aBacklogTakesFewTripsThroughTheQueue() {
+    Records[] records = {Records.EMPTY};
+    for (int i = 0; i < 1000; i++) {
+      records[0] = with(records[0], "n" + i, START);
+    }
+    TermClock clock = TermClock.trusting(new SettableClock(START.plus(HOUR.multipliedBy(2))));
+    Set<Records> looked = Collections.newSetFromMap(new IdentityHashMap<>());
+    Expirer.Writer writer =
+        new Expirer.Writer() {
+          @Override
+          public Records records() {
+            looked.add(records[0]);
+            return records[0];
+          }
+
+          @Override
+          public <R> CompletableFuture<Outcome<R>> submit(DraftOperation<R> operation) {
+            Draft edit = new Draft(records[0], Principal.MASTER, clock.latest(), clock.ages());
+            try {
+              R result = operation.perform(edit);
+              records[0] = edit.records();
+              return CompletableFuture.completedFuture(new Outcome.Applied<>(result, 1));
+            } catch (Refusal e) {
+              return CompletableFuture.failedFuture(e);
+            }
+          }
+
+          @Override
+          public int capacity() {
+            return 1;
+          }
+        };
+    new Expirer(
+            List.of(queueOf(clock, any -> HOUR).rule), new BatchSize(1 << 20, 10), clock, writer)
+        .round();
+
+    assertThat(records[0].size()).isZero();
+    assertThat(looked).as("a hundred removals").hasSizeLessThan(10);
   }
 
   @Test

@@ -134,6 +134,17 @@ class MeasuringClockTest {
   }
 
   @Test
+  void aReadingThatCameLateDoesNotVouchForAClockThatWasSetBack() throws Refusal {
+    wall.advance(Duration.ofSeconds(-40));
+    clock.ages().read(wall.instant());
+    Instant stamp = write(EXPIRING);
+    wall.advance(Duration.ofSeconds(40));
+    clock = takeOver();
+    clock.ages().read(wall.instant());
+    assertThat(clock.ages().oldBefore(Duration.ofSeconds(20))).isBeforeOrEqualTo(stamp);
+  }
+
+  @Test
   void aDeadlineIsNotReachedByAStepOfTheClock() throws Refusal {
     Instant stamp = write(EXPIRING);
     wall.advance(DAY.multipliedBy(2));
