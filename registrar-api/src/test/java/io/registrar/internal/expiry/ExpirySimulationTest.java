@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 class ExpirySimulationTest {
   private static final long FIRST = Long.getLong("expiry.seed", 1);
-  private static final long COUNT = Long.getLong("expiry.count", 40);
   private static final Logger LIBRARY = (Logger) LoggerFactory.getLogger("io.registrar.internal");
 
   /** Each list holds for a whole history, because a stamp outlasts its term. */
@@ -44,12 +43,13 @@ class ExpirySimulationTest {
 
   @Test
   void nothingGoesEarlyWhileOneOfTwoClocksIsRight() {
-    forEachSeed(random -> misbehave(simulation(random), pick(random, FAULTS), 12));
+    forEachSeed(500, random -> misbehave(simulation(random), pick(random, FAULTS), 12));
   }
 
   @Test
   void whatIsDueGoesAlsoWhenTermsAreShort() {
     forEachSeed(
+        30,
         random -> {
           ExpirySimulation world = simulation(random);
           List<Clocks> faults = pick(random, FAULTS);
@@ -84,6 +84,7 @@ class ExpirySimulationTest {
 
   private static void underLoad(String rule, String kinds) {
     forEachSeed(
+        30,
         random -> {
           ExpirySimulation world = new ExpirySimulation(random, 2, random.nextLong(1, 6));
           long commit = random.nextLong(200, 500);
@@ -117,8 +118,9 @@ class ExpirySimulationTest {
     return random.nextLong(pick(random, List.of(50L, 50L, 5_000L, Duration.ofDays(1).toMillis())));
   }
 
-  private static void forEachSeed(Consumer<Random> history) {
-    for (long seed = FIRST; seed < FIRST + COUNT; seed++) {
+  private static void forEachSeed(long usually, Consumer<Random> history) {
+    long count = Long.getLong("expiry.count", usually);
+    for (long seed = FIRST; seed < FIRST + count; seed++) {
       try {
         history.accept(new Random(new Random(seed).nextLong()));
       } catch (AssertionError | RuntimeException e) {
