@@ -154,8 +154,7 @@ public final class MySqlServer implements SqlServer {
         List.of(
             "--no-defaults",
             "--datadir=" + home.resolve("data"),
-            // A server that starts deletes the temporary tables that it finds there.
-            "--tmpdir=" + Files.createDirectories(home.resolve("tmp")),
+            "--tmpdir=" + home, // a server that starts deletes the temporary tables that are there
             "--user=" + System.getProperty("user.name")));
     List<String> command = new ArrayList<>(options);
     if (flavour == Flavour.MARIADB) {

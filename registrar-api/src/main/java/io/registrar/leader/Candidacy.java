@@ -38,6 +38,7 @@ final class Candidacy {
   private final PauseDetector pauseDetector;
   private final Duration maxGracePeriod;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+  private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
   private Deadline restartAllowed = Deadline.after(Duration.ZERO);
 
   Candidacy(
@@ -68,6 +69,9 @@ final class Candidacy {
       return state.leader().isPresent();
     } catch (UnavailableException e) {
       LOG.debug("cannot determine whether another master leads", e);
+      return false;
+    } catch (RuntimeException e) { // the answer only chooses how long to wait
+      fault.warn("cannot determine whether another master leads", e);
       return false;
     }
   }

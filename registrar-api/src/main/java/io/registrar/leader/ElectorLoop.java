@@ -138,6 +138,7 @@ final class ElectorLoop {
    * wait is bounded, because opening or recovering a storage may hang.
    */
   void standDown() {
+    requireMayAwaitEnd();
     stepDownSignal.set();
     term.ifPresent(now -> now.end(TermEnd.CLOSED));
     boolean over = isCalledFromWithin();
@@ -148,8 +149,13 @@ final class ElectorLoop {
 
   /** As {@link #standDown}, for a master that will read nothing more. */
   void close() {
+    requireMayAwaitEnd();
     closing = true;
     standDown();
+  }
+
+  private void requireMayAwaitEnd() {
+    term.ifPresent(now -> TopPackage.access().behind(now.registrar()).requireMayAwaitEnd());
   }
 
   /** Whether the loop waits for the calling thread, which therefore must not wait for it. */
@@ -204,7 +210,7 @@ final class ElectorLoop {
       state.keepWarm();
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
-      if (why.reason() == LeaderEnd.Reason.RESIGNED) {
+      if (why.reason() == LeaderEnd.Reason.RESIGNED && elects()) {
         candidacy.yieldToOthers();
       }
     }
@@ -346,8 +352,7 @@ final class ElectorLoop {
     if (options.awaitsRepair() && now.unreadable().isPresent() && why.unreadable().isPresent()) {
       return TermEnd.awaitingRepair(e);
     }
-    boolean elects = state.storage().flatMap(OpenStorage::election).isPresent();
-    if (why.getCause() instanceof UnwritableWitnessException && elects && now.witnessWorked()) {
+    if (why.getCause() instanceof UnwritableWitnessException && elects() && now.witnessWorked()) {
       return new TermEnd(
           LeaderEnd.Reason.CANNOT_LEAD,
           String.valueOf(e.getMessage()),
@@ -355,6 +360,10 @@ final class ElectorLoop {
           Optional.of(e));
     }
     return TermEnd.notRecovered(e);
+  }
+
+  private boolean elects() {
+    return state.storage().flatMap(OpenStorage::election).isPresent();
   }
 
   private void standBy() {

@@ -10,9 +10,12 @@ import io.registrar.Registrar;
 import io.registrar.memory.SharedMemory;
 import io.registrar.operation.UpdateWeights;
 import io.registrar.record.Weight;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.ChangeEvent;
 import io.registrar.spi.ChangeFeed;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
@@ -22,9 +25,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +204,53 @@ class TroublesTest {
         await().atMost(LONG).until(() -> failure.get() == null);
         awaitFollowing(standby, leader);
       }
+    }
+  }
+
+  @Test
+  void aStandbyOutlastsAnUncheckedFailureOfTheQuestionWhoLeads() throws Exception {
+    CountDownLatch asked = new CountDownLatch(2);
+    StorageSource source =
+        () ->
+            new ForwardingStorage(memory.open()) {
+              @Override
+              public Election election() throws StorageException {
+                Election inner = super.election();
+                return new Election() {
+                  @Override
+                  public Optional<Leadership> campaign(Candidate self, Duration timeout)
+                      throws StorageException {
+                    return asked.getCount() > 0 ? Optional.empty() : inner.campaign(self, timeout);
+                  }
+
+                  @Override
+                  public Optional<Candidate> leader(Duration timeout) {
+                    asked.countDown();
+                    throw new IllegalStateException("a fault of the driver");
+                  }
+                };
+              }
+            };
+    try (var master = LeaderElector.on("memory", work, source).start()) {
+      master.awaitLead(LONG);
+      assertThat(asked.getCount()).isZero();
+    }
+  }
+
+  @Test
+  void anOperationThatClosesItsElectorFailsInsteadOfWaitingForItself() throws Exception {
+    try (var master = start("a")) {
+      Registrar registrar = master.awaitLead(LONG);
+      assertThat(
+              registrar.apply(
+                  edit -> {
+                    master.close();
+                    return true;
+                  }))
+          .failsWithin(LONG)
+          .withThrowableThat()
+          .withCauseInstanceOf(IllegalStateException.class);
+      assertThat(master.health().isInOrder()).isTrue();
     }
   }
 

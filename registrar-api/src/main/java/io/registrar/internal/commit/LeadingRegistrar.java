@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeadingRegistrar {
   private static final long SESSION_CLOSES_WITHIN_MILLIS = 10_000;
   private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
+  private static final Duration LAST_SAVE_WITHIN = Duration.ofSeconds(2);
 
   private final Setup setup;
   private final RegistrarOptions options;
@@ -57,6 +58,7 @@ public final class LeadingRegistrar {
   private final Thread writer;
   private final CommittedState state;
   private final PendingOperations pending;
+  private final WatchedSession session;
   private final CommitLoop loop;
   private final WitnessUpdater witness;
   private final TermClock clock;
@@ -91,8 +93,7 @@ public final class LeadingRegistrar {
                 ExpiryRules.kindsOf(rules));
     state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
-    var session =
-        new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
+    session = new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
     var watch = new WriterWatch(options, setup.reports());
     var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), watch);
     var committer = new Committer(state, session, pending, notifier, status, watch);
@@ -270,7 +271,7 @@ public final class LeadingRegistrar {
 
   public void close() {
     waiting.requirePossible();
-    clock.atEnd().ifPresent(this::applyOwn);
+    clock.atEnd().map(this::hurriedIfAlone).ifPresent(this::applyOwn);
     closing = true;
     queue.close();
     boolean interrupted = false;
@@ -287,6 +288,21 @@ public final class LeadingRegistrar {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** The next leader must not wait out an outage for a commit that no caller has asked for. */
+  private <R> DraftOperation<R> hurriedIfAlone(DraftOperation<R> last) {
+    return edit -> {
+      if (edit.records() == registry().records()) {
+        session.hurry(LAST_SAVE_WITHIN);
+      }
+      return last.perform(edit);
+    };
+  }
+
+  /** Refuses a caller for whom the registrar's end would wait. */
+  public void requireMayAwaitEnd() {
+    waiting.requirePossible();
   }
 
   public void requireMayMove() {

@@ -35,6 +35,7 @@ final class WatchedSession implements AutoCloseable {
       Executors.newSingleThreadExecutor(Daemons.named("registrar-commit"));
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile long lastCommitNanos;
+  private volatile Duration commitTimeout;
 
   /** The timer has given up on the call, and answers all callers itself. */
   static final class Abandoned extends Exception {
@@ -56,9 +57,15 @@ final class WatchedSession implements AutoCloseable {
   WatchedSession(StorageSession session, Duration timeout, Patience patience) {
     this.session = session;
     this.timeout = timeout;
+    this.commitTimeout = timeout;
     this.overdueAfter = timeout.plus(GRACE);
     this.patience = patience;
     background.execute(() -> {}); // starts it now: later the system may have no thread to give
+  }
+
+  /** Gives all further commits no more than this. */
+  void hurry(Duration most) {
+    commitTimeout = most.compareTo(timeout) < 0 ? most : timeout;
   }
 
   Durable commit(Batch batch) throws StorageException, Abandoned {
@@ -89,7 +96,7 @@ final class WatchedSession implements AutoCloseable {
 
   private Durable timed(Batch batch) throws StorageException {
     long start = System.nanoTime();
-    long version = SharedArrays.commit(session, batch, timeout);
+    long version = SharedArrays.commit(session, batch, commitTimeout);
     long took = System.nanoTime() - start;
     patience.took(took);
     lastCommitNanos = took;

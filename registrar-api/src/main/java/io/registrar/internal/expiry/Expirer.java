@@ -51,6 +51,8 @@ public final class Expirer {
   /** Counting may take this part of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
 
+  private static final long STALEST_COUNT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   /** The registrar, as expiry needs it. */
   public interface Writer {
     /** The committed records. */
@@ -132,7 +134,7 @@ public final class Expirer {
   /** Returns whether more may be due. */
   private boolean trip(int removals, Map<String, Integer> arrived) {
     SortedSet<Duration> retentions = new TreeSet<>();
-    queues.values().forEach(queue -> retentions.addAll(queue.retentions()));
+    queues.values().forEach(queue -> retentions.addAll(queue.ageing()));
     var note = clock.tick(writer.records(), retentions).map(writer::submit);
     List<Sent> sent = new ArrayList<>();
     boolean more = false;
@@ -210,7 +212,8 @@ public final class Expirer {
     long begun = System.nanoTime();
     if (begun - countAgainAt >= 0) {
       overdue = queues.values().stream().flatMap(queue -> queue.overdue().stream()).toList();
-      countAgainAt = begun + PARTS_PER_COUNT * (System.nanoTime() - begun);
+      countAgainAt =
+          begun + Math.min(PARTS_PER_COUNT * (System.nanoTime() - begun), STALEST_COUNT_NANOS);
     }
   }
 }

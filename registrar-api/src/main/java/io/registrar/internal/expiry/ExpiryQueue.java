@@ -93,7 +93,9 @@ final class ExpiryQueue<V> {
       Optional<Stamped> found = read(records, id);
       found.ifPresent(this::add);
       return found.isPresent();
-    } catch (RuntimeException | LinkageError | AssertionError e) {
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
       warnOnce(id, e);
       unreadableSince = unreadable.isEmpty() ? clock.led() : unreadableSince;
       unreadable.add(id);
@@ -158,8 +160,18 @@ final class ExpiryQueue<V> {
     }
   }
 
-  Set<Duration> retentions() {
-    return byRetention.keySet();
+  /** The retentions of which some record is past its stamp, and not yet due. */
+  List<Duration> ageing() {
+    Instant now = clock.latest();
+    List<Duration> ageing = new ArrayList<>();
+    byRetention.forEach(
+        (kept, line) -> {
+          Entry next = line.ceiling(new Entry("", clock.ages().oldBefore(kept)));
+          if (next != null && !next.stamp.isAfter(now)) {
+            ageing.add(kept);
+          }
+        });
+    return ageing;
   }
 
   /** Costs one step for each record that is past its retention. */
@@ -204,7 +216,9 @@ final class ExpiryQueue<V> {
   Optional<Stamped> stampIn(Records records, String id) {
     try {
       return read(records, id);
-    } catch (RuntimeException | LinkageError | AssertionError e) {
+    } catch (OutOfMemoryError e) {
+      throw e;
+    } catch (Throwable e) {
       warnOnce(id, e);
       return Optional.empty();
     }

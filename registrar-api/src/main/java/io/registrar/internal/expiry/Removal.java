@@ -7,6 +7,8 @@ import io.registrar.internal.expiry.ExpiryQueue.Stamped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -17,6 +19,9 @@ import java.util.function.Function;
  */
 record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due)
     implements DraftOperation<List<Stamped>> {
+  /** An operation that blocks outlasts its term, and would end each later one of this process. */
+  private static final Set<List<Object>> RUNNING = ConcurrentHashMap.newKeySet();
+
   @Override
   public List<Stamped> perform(Draft edit) throws Refusal {
     List<Stamped> changed = new ArrayList<>();
@@ -38,7 +43,16 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due)
     }
     V value = edit.records().get(rule.type(), one.id()).orElseThrow();
     edit.remove(rule.type(), one.id());
-    run(rule.operation().get(), value, edit);
+    List<Object> run = List.of(rule.type(), one);
+    if (!RUNNING.add(run)) {
+      throw new Refusal(
+          Refusal.Cause.CONFLICT, "its operation has not returned since an earlier term");
+    }
+    try {
+      run(rule.operation().get(), value, edit);
+    } finally {
+      RUNNING.remove(run);
+    }
     if (isUnchanged(edit, one)) {
       throw new Refusal(
           Refusal.Cause.INVALID, "its operation has put it back with the stamp that has expired");

@@ -28,10 +28,10 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     ENDED("%s", Effect.STALLS_COPY),
 
     // A leader's.
-    TERM_ENDING("its term is ending"),
     OPERATION_BLOCKED(
         "an operation has not returned for more than %s, and no write or current read is answered"
             + " until it does; the log shows where it is stuck"),
+    TERM_ENDING("its term is ending"),
     CALLBACK_BLOCKED(
         "a callback on an outcome's future has blocked the thread registrar-outcomes for more than"
             + " %s, and later callers get no answer until it returns; register callbacks that may"

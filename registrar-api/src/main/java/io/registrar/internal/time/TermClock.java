@@ -35,7 +35,7 @@ public interface TermClock {
   /**
    * To be called about once a second, by one thread.
    *
-   * @param retentions those of the records that have a stamp
+   * @param retentions those of the records that wait only for time to pass
    * @return what to commit for the sake of later terms
    */
   default Optional<DraftOperation<Boolean>> tick(Records records, SortedSet<Duration> retentions) {

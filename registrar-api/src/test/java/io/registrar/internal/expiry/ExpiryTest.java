@@ -167,6 +167,17 @@ class ExpiryTest {
   }
 
   @Test
+  void onlyARecordThatWaitsForTimeToPassHasItMeasured() {
+    ExpiryQueue<Lease> queue = queueAt(START, any -> HOUR);
+    Records idle =
+        with(with(Records.EMPTY, "ahead", START.plus(HOUR)), "due", START.minusSeconds(3601));
+    queue.catchUp(idle);
+    assertThat(queue.ageing()).isEmpty();
+    queue.catchUp(with(idle, "a", START));
+    assertThat(queue.ageing()).containsExactly(HOUR);
+  }
+
+  @Test
   void oneClockThatIsAheadExpiresNothing() {
     SettableClock wrong = new SettableClock(START.plus(Duration.ofDays(365)));
     TermClock clock = measuring(wrong);
@@ -215,7 +226,7 @@ class ExpiryTest {
         RecordType.json("failing", Lease.class, Lease::id)
             .expiring(
                 lease -> {
-                  throw new NoClassDefFoundError("a fault of the application");
+                  throw new Error("a fault of the application");
                 },
                 HOUR);
     RecordType<Lease> unsteady =

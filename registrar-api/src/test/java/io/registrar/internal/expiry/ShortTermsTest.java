@@ -13,14 +13,23 @@ import io.registrar.internal.time.TimeLedger;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
+import io.registrar.spi.Batch;
+import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageSession;
 import io.registrar.spi.StoredRecord;
+import io.registrar.testing.ForwardingSession;
+import io.registrar.testing.ForwardingStorage;
 import io.registrar.testing.SettableClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -72,6 +81,70 @@ class ShortTermsTest {
     assertThat(Duration.ofNanos(System.nanoTime() - written)).isGreaterThan(KEPT);
     await().atMost(LONG).until(() -> !TimeLedger.isIn(leader[0].registry().records()));
     leader[0].close();
+  }
+
+  @Test
+  void theLastSaveGetsLessThanTheStoreTimeout() throws Exception {
+    Deque<Duration> timeouts = new ConcurrentLinkedDeque<>();
+    Storage watched =
+        new ForwardingStorage(storage) {
+          @Override
+          public StorageSession acquire(String owner, Floor floor, Duration timeout)
+              throws StorageException {
+            return new ForwardingSession(super.acquire(owner, floor, timeout)) {
+              @Override
+              public long commit(Batch batch, Duration limit) throws StorageException {
+                timeouts.add(limit);
+                return super.commit(batch, limit);
+              }
+            };
+          }
+        };
+    RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
+    try (Registrar first = lead(options(daily))) {
+      first.applyAndWait(PUT);
+    }
+    // A term that has saved a moment before its end does not save again.
+    Registrar[] leader = {Registrar.recover(watched, options(daily).build())};
+    await()
+        .atMost(LONG)
+        .pollInterval(Duration.ofMillis(300))
+        .until(
+            () -> {
+              leader[0].close();
+              leader[0] = Registrar.recover(watched, options(daily).build());
+              return timeouts.contains(Duration.ofSeconds(2));
+            });
+    assertThat(timeouts.getFirst()).isEqualTo(options().build().storeTimeout());
+    leader[0].close();
+  }
+
+  @Test
+  void anOperationThatBlocksEndsOneTermOfItsProcessAndNoMore() throws Exception {
+    CompletableFuture<Boolean> goOn = new CompletableFuture<>();
+    RecordType<Session> type = TYPE.onExpiry(session -> edit -> goOn.join());
+    SettableClock clock = new SettableClock(Instant.parse("2030-01-01T00:00:00Z"));
+    var limited = options(type).trustedClock(clock).operationLimit(Duration.ofSeconds(1));
+    try (Registrar first = lead(limited)) {
+      first.applyAndWait(
+          edit -> {
+            edit.put(type, new Session("a", edit.now()));
+            return true;
+          });
+      clock.advance(KEPT.multipliedBy(2));
+      await().atMost(LONG).until(first::hasTerminated);
+      try (Registrar second = lead(limited)) {
+        await()
+            .atMost(LONG)
+            .until(
+                () ->
+                    TopPackage.access().behind(second).overdue().stream()
+                        .anyMatch(it -> it.why() == Overdue.Why.REMOVAL_FAILS));
+        assertThat(second.hasTerminated()).isFalse();
+      }
+    } finally {
+      goOn.complete(true);
+    }
   }
 
   @Test

@@ -125,6 +125,16 @@ class StandingTest {
   }
 
   @Test
+  void aTermThatCannotEndNamesTheOperationThatItWaitsFor() {
+    Standing ending =
+        start()
+            .after(Step.TERM_BEGUN)
+            .after(Step.TERM_ENDING)
+            .after(new StandingEvent.OperationChecked(Optional.of("20secs")));
+    assertThat(ending.trouble().map(Trouble::kind)).contains(Kind.OPERATION_BLOCKED);
+  }
+
+  @Test
   void oneFailedCheckIsNoOutage() {
     var failed = new StandingEvent.HeadNotRead("reset");
     Standing once = start().after(new StandingEvent.HeadAccepted(0)).after(failed);
