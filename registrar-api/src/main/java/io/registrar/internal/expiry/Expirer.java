@@ -150,7 +150,7 @@ public final class Expirer {
         LOG.warn("the time that this master has led cannot be saved: {}", refused.reason());
       }
     }
-    return more && advanced;
+    return (more && advanced) || queues.values().stream().anyMatch(ExpiryQueue::isReading);
   }
 
   /** A type's operation may fail, so each of its records gets a removal of its own. */
@@ -172,7 +172,8 @@ public final class Expirer {
     Removal<?> removal = sent.removal;
     try {
       List<Stamped> changed = sent.outcome.join().result();
-      changed.forEach(removal.queue()::lookAgain);
+      removal.due().forEach(removal.queue()::drop);
+      changed.forEach(one -> removal.queue().lookAgain(one, writer.records()));
       return changed.size() < removal.due().size();
     } catch (Refusal refusal) {
       // A storage may refuse a batch within its stated limits.

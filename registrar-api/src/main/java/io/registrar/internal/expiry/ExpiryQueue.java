@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -41,6 +43,9 @@ final class ExpiryQueue<V> {
   /** More than a removal takes when nothing is wrong. */
   private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
+  /** A million records take seconds to read, and removal must not wait for that. */
+  private static final int FIRST_LOOK_AT_ONCE = 20_000;
+
   private static final Duration CLOCKS_AGREE = Duration.ofSeconds(2);
   private static final long LONGEST_RETRY_MILLIS = 60_000;
 
@@ -51,6 +56,7 @@ final class ExpiryQueue<V> {
   private final AtomicBoolean warned = new AtomicBoolean();
   private long unreadableSince;
   private Records seen = Records.EMPTY;
+  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // of the first look
 
   /** One for each record, so it is small. */
   private static final class Entry {
@@ -75,16 +81,32 @@ final class ExpiryQueue<V> {
 
   /** Returns how many records have got a new place in the queue. */
   int catchUp(Records now) {
+    if (seen == Records.EMPTY) {
+      unseen = now.differences(seen, rule.type().kind());
+      seen = now;
+    }
     int arrived = 0;
-    Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
-    while (changed.hasNext()) {
-      String id = changed.next().id();
-      stampIn(seen, id).ifPresent(this::drop);
-      arrived += add(now, id) ? 1 : 0;
+    if (isReading()) {
+      for (int i = 0; i < FIRST_LOOK_AT_ONCE && unseen.hasNext(); i++) {
+        arrived += add(seen, unseen.next().id()) ? 1 : 0;
+      }
+    } else {
+      unseen = Collections.emptyIterator(); // which held the records of that time
+      Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
+      while (changed.hasNext()) {
+        String id = changed.next().id();
+        stampIn(seen, id).ifPresent(this::drop);
+        arrived += add(now, id) ? 1 : 0;
+      }
+      seen = now;
     }
     byRetention.values().removeIf(Set::isEmpty);
-    seen = now;
     return arrived;
+  }
+
+  /** Whether it has not yet read all the records that were there at first. */
+  boolean isReading() {
+    return unseen.hasNext();
   }
 
   private boolean add(Records records, String id) {
@@ -112,7 +134,7 @@ final class ExpiryQueue<V> {
     lineOf(one).add(entry);
   }
 
-  private void drop(Stamped one) {
+  void drop(Stamped one) {
     lineOf(one).remove(new Entry(one.id, one.stamp));
   }
 
@@ -143,12 +165,14 @@ final class ExpiryQueue<V> {
   }
 
   /**
-   * For a record that was not as it had been queued. An entry that no record matches would block
-   * the queue for good; a stamp that is not pure leaves one, and so does a full heap.
+   * For a dropped record that was not as it had been queued. If it has not changed, as when its
+   * stamp is not pure, no later look would queue it again.
    */
-  void lookAgain(Stamped one) {
-    drop(one);
-    add(seen, one.id);
+  void lookAgain(Stamped one, Records now) {
+    RecordKey key = rule.type().key(one.id);
+    if (Arrays.equals(seen.bytes(key).orElse(null), now.bytes(key).orElse(null))) {
+      add(seen, one.id);
+    }
   }
 
   /** Leaves a record alone for a while, and longer after each failure, unless it changes. */

@@ -167,6 +167,27 @@ class ExpiryTest {
   }
 
   @Test
+  void removalBeginsBeforeTheFirstLookHasReadAllRecords() {
+    Records records = Records.EMPTY;
+    for (int i = 0; i < 25_000; i++) {
+      records = with(records, "n" + i, START);
+    }
+    ExpiryQueue<Lease> queue = queueAt(START.plus(HOUR.multipliedBy(2)), any -> HOUR);
+    queue.catchUp(records);
+    assertThat(queue.isReading()).isTrue();
+    assertThat(queue.due(10)).hasSize(10);
+
+    Records later = with(records.without(type.key("n9999")), "new", START);
+    queue.catchUp(later);
+    queue.catchUp(later);
+    assertThat(queue.due(30_000))
+        .map(ExpiryQueue.Stamped::id)
+        .hasSize(25_000)
+        .contains("new")
+        .doesNotContain("n9999");
+  }
+
+  @Test
   void onlyARecordThatWaitsForTimeToPassHasItMeasured() {
     ExpiryQueue<Lease> queue = queueAt(START, any -> HOUR);
     Records idle =
