@@ -24,13 +24,15 @@ public final class Daemons {
 
   /** For a pool whose threads all have this name. */
   public static ThreadFactory named(String name) {
-    return task -> unstarted(name, task);
+    ContextLoader owners = ContextLoader.current();
+    return task -> owners.giveTo(unstarted(name, task));
   }
 
   /** For a pool whose threads are {@code name-1}, {@code name-2} and so on. */
   public static ThreadFactory numbered(String name) {
     AtomicInteger made = new AtomicInteger();
-    return task -> unstarted(name + "-" + made.incrementAndGet(), task);
+    ContextLoader owners = ContextLoader.current();
+    return task -> owners.giveTo(unstarted(name + "-" + made.incrementAndGet(), task));
   }
 
   /** A scheduler with one thread. A periodic task that throws is logged, and runs again. */

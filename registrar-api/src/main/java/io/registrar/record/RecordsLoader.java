@@ -1,5 +1,6 @@
 package io.registrar.record;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.ArrayList;
@@ -7,9 +8,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,8 @@ public final class RecordsLoader {
   private static final int CHUNK = 1_000;
 
   private final EntryDecoder decoder;
-  private final List<ForkJoinTask<List<RecordEntry>>> decoding = new ArrayList<>();
+  private final List<CompletableFuture<List<RecordEntry>>> decoding = new ArrayList<>();
+  private final ThreadPoolExecutor threads = newThreads();
   private final Set<RecordKey> dispensable;
   private final Queue<RecordKey> unreadable = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable IllegalArgumentException> failure =
@@ -51,7 +56,8 @@ public final class RecordsLoader {
   public void add(StoredRecord stored) {
     chunk.add(stored);
     if (chunk.size() == CHUNK) {
-      decodeChunk();
+      List<StoredRecord> full = takeChunk();
+      decoding.add(CompletableFuture.supplyAsync(() -> decode(full), threads));
     }
   }
 
@@ -62,11 +68,12 @@ public final class RecordsLoader {
    * @throws IllegalArgumentException if a key came twice; the message names it
    */
   public Records finish() {
-    decodeChunk();
-    List<RecordEntry> entries = new ArrayList<>();
-    for (ForkJoinTask<List<RecordEntry>> part : decoding) {
-      entries.addAll(part.join());
+    for (Runnable part; (part = threads.getQueue().poll()) != null; ) {
+      part.run(); // rather than wait for it
     }
+    decoding.add(CompletableFuture.completedFuture(decode(takeChunk())));
+    List<RecordEntry> entries = new ArrayList<>();
+    decoding.forEach(part -> entries.addAll(resultOf(part)));
     IllegalArgumentException first = failure.get();
     if (first != null) {
       throw new UnreadableRecordsException(unreadable, first);
@@ -79,10 +86,43 @@ public final class RecordsLoader {
     return unreadable.stream().sorted().toList();
   }
 
-  private void decodeChunk() {
+  /**
+   * Not the common pool, whose threads lack the caller's context class loader. They end by
+   * themselves, since a read that fails never finishes.
+   */
+  private static ThreadPoolExecutor newThreads() {
+    int count = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    var threads =
+        new ThreadPoolExecutor(
+            count,
+            count,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Daemons.named("registrar-decode"));
+    threads.allowCoreThreadTimeOut(true);
+    return threads;
+  }
+
+  private List<StoredRecord> takeChunk() {
     List<StoredRecord> full = chunk;
     chunk = new ArrayList<>(CHUNK);
-    decoding.add(ForkJoinPool.commonPool().submit(() -> full.stream().map(this::decode).toList()));
+    return full;
+  }
+
+  private List<RecordEntry> decode(List<StoredRecord> part) {
+    return part.stream().map(this::decode).toList();
+  }
+
+  private static List<RecordEntry> resultOf(CompletableFuture<List<RecordEntry>> part) {
+    try {
+      return part.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException fault ? fault : e;
+    }
   }
 
   private RecordEntry decode(StoredRecord record) {

@@ -8,6 +8,7 @@ import io.registrar.RegistrarObserver.Failure;
 import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
+import io.registrar.internal.ContextLoader;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.SoleOperation;
@@ -49,6 +50,7 @@ public final class LeadingRegistrar {
   private static final long WITNESS_ENDS_WITHIN_MILLIS = 5_000;
   private static final Duration LAST_SAVE_WITHIN = Duration.ofSeconds(2);
 
+  private final ContextLoader embedders = ContextLoader.current();
   private final Setup setup;
   private final RegistrarOptions options;
   private final Storage storage;
@@ -200,7 +202,9 @@ public final class LeadingRegistrar {
   }
 
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(status.latest, () -> {}, () -> "", WatchedRecords.of(type), listener);
+    try (var loader = embedders.orCallers().enter()) {
+      return WatchLoop.start(status.latest, () -> {}, () -> "", WatchedRecords.of(type), listener);
+    }
   }
 
   public Snapshot snapshot() {

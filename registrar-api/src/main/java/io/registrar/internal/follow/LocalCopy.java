@@ -2,6 +2,7 @@ package io.registrar.internal.follow;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.ContextLoader;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
@@ -49,6 +50,7 @@ public final class LocalCopy {
   private static final Duration UNFIT_FOR = Duration.ofSeconds(5);
 
   private final LatestRegistry latest = new LatestRegistry();
+  private final ContextLoader embedders = ContextLoader.current();
   private final StandingCell standing;
   private final Duration maxAge;
   private final CachedValue<Long> versionRead;
@@ -224,7 +226,9 @@ public final class LocalCopy {
 
   public <V> Watch watch(
       Supplier<String> whyStale, WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
-    return WatchLoop.start(latest, () -> refresh(Duration.ZERO), whyStale, selection, listener);
+    try (var loader = embedders.orCallers().enter()) {
+      return WatchLoop.start(latest, () -> refresh(Duration.ZERO), whyStale, selection, listener);
+    }
   }
 
   /** Lets each watch end. */
@@ -259,7 +263,7 @@ public final class LocalCopy {
     Optional<FeedFollower> followed = follower();
     Optional<Registry> known = last().map(State::registry);
     Duration timeout = from.setup().options().fetchTimeout();
-    try {
+    try (var loader = embedders.enter()) { // any thread may have asked for this
       Registry found =
           followed.isPresent()
               ? followed.get().read()

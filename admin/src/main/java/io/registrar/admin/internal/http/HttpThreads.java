@@ -1,5 +1,6 @@
 package io.registrar.admin.internal.http;
 
+import io.registrar.internal.ContextLoader;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -8,6 +9,7 @@ public final class HttpThreads extends QueuedThreadPool {
   private static final int MAX_THREADS = 64;
   private static final int MIN_THREADS = 8;
 
+  private final ContextLoader embedders = ContextLoader.current();
   private final ThreadLocal<Boolean> answering = ThreadLocal.withInitial(() -> false);
 
   public HttpThreads() {
@@ -28,6 +30,12 @@ public final class HttpThreads extends QueuedThreadPool {
     } finally {
       answering.set(false);
     }
+  }
+
+  /** Jetty gives them its own loader, but a repair runs the embedder's codecs. */
+  @Override
+  public Thread newThread(Runnable work) {
+    return embedders.giveTo(super.newThread(work));
   }
 
   @Override
