@@ -71,7 +71,8 @@ class ArchitectureTest {
           .resideInAPackage("io.registrar.record")
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("io.registrar", "io.registrar.operation..", "io.registrar.failover..")
+              resideInAnyPackage(
+                      "io.registrar", "io.registrar.operation..", "io.registrar.failover..")
                   .and(not(simpleName("Operation")))); // a type may carry one for its expiry
 
   @ArchTest

@@ -70,7 +70,8 @@ public record MasterFlags(
           .orElse(RegistryName.DEFAULT.text());
   static final StorageOption<Duration> FETCH_TIMEOUT =
       StorageOption.duration(
-              "registry_fetch_timeout", "How long opening the storage may take, and recovery may run without progress.")
+              "registry_fetch_timeout",
+              "How long opening the storage may take, and recovery may run without progress.")
           .orElse("1mins");
   static final StorageOption<Duration> STORE_TIMEOUT =
       StorageOption.duration("registry_store_timeout", "How long one commit may take.")
