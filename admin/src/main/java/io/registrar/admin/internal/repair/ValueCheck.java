@@ -35,8 +35,27 @@ record ValueCheck(RecordKey key, Optional<RecordType<?>> type, Clock clock) {
       RecordKey claimed = known.keyOf(known.codec().decode(value.clone()));
       return claimed.equals(key) ? Optional.empty() : Optional.of("it is the value of " + claimed);
     } catch (RuntimeException e) {
-      return Optional.of(e.getMessage() + " (" + Unreadable.causeOf(e) + ")");
+      String what =
+          known.codec() instanceof JsonCodec && isForANull(e)
+              ? withMessage(NullFields.explain(value), e)
+              : e.getMessage();
+      return Optional.of(what + " (" + Unreadable.causeOf(e) + ")");
     }
+  }
+
+  private static boolean isForANull(Throwable failure) {
+    return innermost(failure) instanceof NullPointerException;
+  }
+
+  /** That of {@code requireNonNull} may name the field, also one that is missing. */
+  private static String withMessage(String explanation, Throwable failure) {
+    String message = innermost(failure).getMessage();
+    return message == null ? explanation : message + ": " + explanation;
+  }
+
+  private static Throwable innermost(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? failure : innermost(cause);
   }
 
   /** How expiry threatens this value; empty if not soon, or if the value cannot be read. */
