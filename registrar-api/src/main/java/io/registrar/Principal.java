@@ -1,5 +1,7 @@
 package io.registrar;
 
+import io.registrar.spi.internal.MalformedTextException;
+
 /**
  * [For embedders] The requester of a change, as recorded in audit entries.
  *
@@ -14,7 +16,7 @@ public record Principal(String name) {
    */
   public Principal {
     if (name == null || name.isEmpty() || name.length() > 256) {
-      throw new IllegalArgumentException("a principal's name must be 1 to 256 characters");
+      throw new MalformedTextException("a principal's name must be 1 to 256 characters");
     }
   }
 

@@ -109,7 +109,9 @@ public final class RegistryEdit {
 
   /**
    * Adds an audit entry about one record, with the principal and time filled in. It is written in
-   * the same commit, and only if the operation changes something.
+   * the same commit, and only if the operation changes something. If one of its texts, or the
+   * principal's name, has U+0000 or half of a surrogate pair, the operation is refused as {@link
+   * Refusal.Cause#INVALID}.
    *
    * @param action what was done, such as {@code agent removed}
    * @param type the type of the record

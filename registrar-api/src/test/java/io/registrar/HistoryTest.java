@@ -44,7 +44,7 @@ class HistoryTest {
   }
 
   @Test
-  void unstorableEntryFailsOnlyItsOperation() throws Exception {
+  void unstorableEntryRefusesOnlyItsOperation() throws Exception {
     try (Registrar registrar = Registrar.recover(storage, options().build())) {
       ScriptedStorage.Gate gate = storage.thenWait();
       registrar.apply(new AdmitAgent("a0", INFO), Principal.MASTER);
@@ -53,9 +53,9 @@ class HistoryTest {
       CompletableFuture<?> beside = registrar.apply(new AdmitAgent("a1", INFO), Principal.MASTER);
       gate.open.countDown();
       assertThat(faulty)
-          .failsWithin(Duration.ofSeconds(10))
-          .withThrowableThat()
-          .withMessageContaining("U+0000");
+          .succeedsWithin(Duration.ofSeconds(10))
+          .isInstanceOfSatisfying(
+              Outcome.Refused.class, refused -> assertThat(refused.reason()).contains("U+0000"));
       assertThat(beside).succeedsWithin(Duration.ofSeconds(10));
       assertThat(registrar.registry().get(Agent.TYPE, "noted")).isEmpty();
       assertThat(registrar.terminated()).isNotDone();

@@ -1,5 +1,6 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.MalformedTextException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
@@ -106,16 +107,16 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
   public static String requireId(String id) {
     Objects.requireNonNull(id, "id");
     if (id.isEmpty()) {
-      throw new IllegalArgumentException(
+      throw new MalformedTextException(
           "an id must be 1 to " + MAX_ID_BYTES + " bytes; got 0 bytes");
     }
     int bytes = utf8Length(id);
     if (bytes > MAX_ID_BYTES) {
-      throw new IllegalArgumentException(
+      throw new MalformedTextException(
           "an id must be 1 to " + MAX_ID_BYTES + " bytes of UTF-8; got " + bytes + " bytes");
     }
     if (id.indexOf('\0') >= 0) {
-      throw new IllegalArgumentException("an id must not contain U+0000");
+      throw new MalformedTextException("an id must not contain U+0000");
     }
     return id;
   }
@@ -136,7 +137,7 @@ public record RecordKey(String kind, String id) implements Comparable<RecordKey>
         bytes += 4;
         i++;
       } else {
-        throw new IllegalArgumentException(
+        throw new MalformedTextException(
             "an id must be well-formed Unicode; got a lone surrogate at index " + i);
       }
     }

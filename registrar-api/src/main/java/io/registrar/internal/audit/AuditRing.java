@@ -6,6 +6,7 @@ import io.registrar.internal.edit.Draft;
 import io.registrar.record.AuditEntry;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.internal.MalformedTextException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -72,6 +73,7 @@ public final class AuditRing {
    * Appends the edit's audit notes to its records.
    *
    * @param paced how many new decisions pruning is to keep up with
+   * @throws MalformedTextException if a note or the principal has a text that cannot be stored
    */
   public Added with(Draft edit, int paced) {
     if (edit.notes().isEmpty()) {
@@ -85,7 +87,7 @@ public final class AuditRing {
     long removedBelow = oldest + edit.notes().size() + MAX_REMOVED;
     for (Draft.AuditNote note : edit.notes()) {
       AuditEntry entry = entry(last, note, edit);
-      records = records.with(AuditEntry.TYPE, entry);
+      records = append(records, entry);
       if (edit.decided().contains(note)) {
         records = records.with(ThinnableDecision.TYPE, entry);
         changed.add(AuditEntry.DECISION.keyOf(entry));
@@ -106,6 +108,16 @@ public final class AuditRing {
     changed.addAll(without.keys());
     return new Added(
         new AuditRing(limits, ages, without.next(), first, last, size), without.records(), changed);
+  }
+
+  /** Its texts may be a client's, so this failure is told from that of a stored entry. */
+  private static Records append(Records records, AuditEntry entry) {
+    try {
+      return records.with(AuditEntry.TYPE, entry);
+    } catch (IllegalArgumentException e) {
+      throw new MalformedTextException(
+          "the entry for the history cannot be stored: " + e.getMessage());
+    }
   }
 
   private static AuditEntry entry(long sequence, Draft.AuditNote note, Draft edit) {

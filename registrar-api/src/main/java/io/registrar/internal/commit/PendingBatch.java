@@ -13,6 +13,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
+import io.registrar.spi.internal.MalformedTextException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -119,6 +120,10 @@ final class PendingBatch {
     AuditRing.Added audited;
     try {
       audited = ring.with(edit, paced);
+    } catch (MalformedTextException e) {
+      submission.refuse(Refusal.Cause.INVALID, String.valueOf(e.getMessage()));
+      refused++;
+      return Fit.TAKEN;
     } catch (RuntimeException fault) {
       // Its audit notes cannot be stored. Only this operation fails.
       submission.fault(fault);
