@@ -40,5 +40,10 @@ public sealed interface Outcome<R> {
     public R result() throws Refusal {
       throw new Refusal(cause, reason);
     }
+
+    /** See {@link Refusal#keyWasUsed()}. */
+    public boolean keyWasUsed() {
+      return Refusal.keyWasUsed(cause, reason);
+    }
   }
 }

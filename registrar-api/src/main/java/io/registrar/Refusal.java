@@ -8,6 +8,13 @@ package io.registrar;
 public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
+  // Outcome.Refused can get no further component, so these two are known by their messages.
+  static final String KEY_OF_ANOTHER_REQUEST =
+      "this key was used for another request, or for this one in another form, and that has taken"
+          + " effect; look at what it did, because under a new key this one would take effect too";
+  static final String RESULT_OF_ANOTHER_TYPE =
+      "this request has taken effect before, but its result is of another type than this program expects";
+
   private final Cause reason;
 
   /** The machine-readable category of a refusal. */
@@ -46,6 +53,20 @@ public final class Refusal extends Exception {
    */
   public Cause reason() {
     return reason;
+  }
+
+  /**
+   * Whether this is the {@link Cause#CONFLICT} of a {@link RequestKey}, and not the operation's
+   * own. A request under that key has taken effect, but it had another fingerprint, or its result
+   * cannot be read. The operation has not run.
+   */
+  public boolean keyWasUsed() {
+    return keyWasUsed(reason, getMessage());
+  }
+
+  static boolean keyWasUsed(Cause cause, String message) {
+    return cause == Cause.CONFLICT
+        && (KEY_OF_ANOTHER_REQUEST.equals(message) || RESULT_OF_ANOTHER_TYPE.equals(message));
   }
 
   /** The message, which is never null here. */

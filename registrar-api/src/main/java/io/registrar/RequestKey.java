@@ -4,20 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.internal.Sha256;
 import io.registrar.internal.expiry.Receipt;
-import io.registrar.record.JsonCodec;
+import io.registrar.internal.expiry.RequestFingerprint;
+import io.registrar.record.Codec;
 import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.RecordKey;
+import io.registrar.spi.internal.MalformedTextException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * [For embedders] Makes an operation take effect once, however often a client repeats its request,
  * and whichever master leads by then.
  *
  * <pre>{@code
- * RequestKey key = RequestKey.of(user, idempotencyKey, request.toString());
+ * RequestKey key = RequestKey.of(user, idempotencyKey, RequestKey.fingerprintOf(request));
  * Job job = registrar.applyAndWait(key.once(Job.class, new SubmitJob(request))).result();
  * }</pre>
  *
@@ -26,21 +33,26 @@ import java.util.Optional;
  * receipt, so a repeat is decided anew. Immutable.
  */
 public final class RequestKey {
-  private static final ClassValue<JsonCodec<?>> CODECS =
+  private static final RecordKey RESULT = new RecordKey("result", "result");
+
+  /** A result passes for a record, so that it meets the very checks of a put. */
+  private static final ClassValue<RecordType<?>> RESULT_TYPES =
       new ClassValue<>() {
         @Override
-        protected JsonCodec<?> computeValue(Class<?> type) {
-          return JsonCodec.of(type);
+        protected RecordType<?> computeValue(Class<?> type) {
+          return RecordType.json(RESULT.kind(), type, any -> RESULT.id()).heldAsBytes();
         }
       };
 
   private final String id;
   private final String fingerprint;
+  private final List<String> others;
   private final Duration kept;
 
-  private RequestKey(String id, String fingerprint, Duration kept) {
+  private RequestKey(String id, String fingerprint, List<String> others, Duration kept) {
     this.id = id;
     this.fingerprint = fingerprint;
+    this.others = others;
     this.kept = kept;
   }
 
@@ -49,16 +61,47 @@ public final class RequestKey {
    *
    * @param scope whose key it is, such as the user's name, so that nobody gets another's result
    * @param key what the client sends with each repeat
-   * @param fingerprint stands for the content of the request; the same key with another is refused
-   *     as a {@link Refusal.Cause#CONFLICT}
+   * @param fingerprint stands for the content of the request, as {@link #fingerprintOf} does; the
+   *     same key with another is refused as a {@link Refusal.Cause#CONFLICT}, which {@link
+   *     Refusal#keyWasUsed()} tells from the operation's own
    * @throws IllegalArgumentException if the key is empty
    */
   public static RequestKey of(String scope, String key, String fingerprint) {
     if (key.isEmpty()) {
-      throw new IllegalArgumentException("a request's key must not be empty");
+      throw new MalformedTextException("a request's key must not be empty");
     }
     return new RequestKey(
-        hash(scope.length() + ":" + scope + key), hash(fingerprint), Duration.ofDays(1));
+        hash(scope.length() + ":" + scope + key), hash(fingerprint), List.of(), Duration.ofDays(1));
+  }
+
+  /**
+   * A fingerprint of a request's content, which is the same in every process and every release. Its
+   * {@code toString} is not, if it has a set, a map or an array.
+   *
+   * <p>A record or another class of yours counts with its simple name, and the names and values of
+   * its fields, whatever their annotations. A field is left out if it is {@code transient}, null,
+   * an empty {@code Optional}, or a primitive 0 or false, so a later version may add such fields.
+   * An empty collection counts, and so does a null in a map. Lists and arrays count in their order,
+   * maps and sets in none, and numbers by their exact value, whatever their class.
+   *
+   * @param request made of such classes and collections, texts, numbers, booleans, enums, the
+   *     values of {@code java.time}, {@code Date}, {@code UUID}, {@code URI}, {@code Locale} and
+   *     {@code Currency}
+   * @throws IllegalArgumentException if it holds another class of Java's own, another {@code
+   *     Iterable} such as a {@code JsonNode}, or a lambda, or is nested more than 1,000 deep
+   */
+  public static String fingerprintOf(@Nullable Object request) {
+    return RequestFingerprint.of(request);
+  }
+
+  /**
+   * This key, which also recognises a repeat by a receipt with that fingerprint, such as the text
+   * that an earlier version of the program gave. A new receipt still gets the one from {@link #of}.
+   * Each call adds one.
+   */
+  public RequestKey alsoAccepting(String otherFingerprint) {
+    List<String> more = Stream.concat(others.stream(), Stream.of(hash(otherFingerprint))).toList();
+    return new RequestKey(id, fingerprint, more, kept);
   }
 
   /**
@@ -70,52 +113,52 @@ public final class RequestKey {
     if (atLeast.toSeconds() < 1) {
       throw new IllegalArgumentException("a receipt must be kept a second or more; got " + atLeast);
     }
-    return new RequestKey(id, fingerprint, atLeast);
+    return new RequestKey(id, fingerprint, others, atLeast);
   }
 
   /**
-   * The operation under this key.
+   * The operation under this key. The first answer and each repeat get what the stored result
+   * decodes to.
    *
    * @param resultType a {@code record}, {@code String}, number or the like, which is stored as
-   *     JSON; if a result would not come back equal, the operation fails and nothing is changed
+   *     JSON; a result that {@link RegistryEdit#put} would refuse is refused as {@link
+   *     Refusal.Cause#INVALID}, and nothing is changed
    */
   public <R> Operation<R> once(Class<R> resultType, Operation<R> operation) {
     @SuppressWarnings("unchecked") // made for this class
-    JsonCodec<R> codec = (JsonCodec<R>) CODECS.get(resultType);
+    RecordType<R> results = (RecordType<R>) RESULT_TYPES.get(resultType);
     RecordType<Receipt> receipts = Receipt.TYPE; // loaded here, not on the writer's thread
     long seconds =
         kept.toSeconds() + (kept.getNano() > 0 && kept.toSeconds() < Long.MAX_VALUE ? 1 : 0);
     return edit -> {
       Optional<Receipt> earlier = edit.get(receipts, id);
       if (earlier.isPresent()) {
-        return resultIn(earlier.get(), codec);
+        return resultIn(earlier.get(), results.codec());
       }
       R result = Objects.requireNonNull(operation.perform(edit), "the operation returned null");
-      byte[] stored = codec.encode(result, null);
-      if (!result.equals(codec.decode(stored))) {
-        throw new IllegalArgumentException(
-            "a repeat would not get the same "
-                + resultType.getSimpleName()
-                + ", so nothing was changed; return a record of plain values");
+      byte[] stored;
+      R answer;
+      try {
+        stored = Records.EMPTY.with(results, result).bytes(RESULT).orElseThrow();
+        answer = results.codec().decode(stored);
+      } catch (IllegalArgumentException e) {
+        throw new Refusal(
+            Refusal.Cause.INVALID, "the request's result cannot be stored: " + e.getMessage());
       }
       edit.put(
           receipts, new Receipt(id, fingerprint, new String(stored, UTF_8), edit.now(), seconds));
-      return result;
+      return answer;
     };
   }
 
-  private <R> R resultIn(Receipt receipt, JsonCodec<R> codec) throws Refusal {
-    if (!fingerprint.equals(receipt.fingerprint())) {
-      throw new Refusal(
-          Refusal.Cause.CONFLICT,
-          "this key was used for another request; give each request a new key");
+  private <R> R resultIn(Receipt receipt, Codec<R> codec) throws Refusal {
+    if (!fingerprint.equals(receipt.fingerprint()) && !others.contains(receipt.fingerprint())) {
+      throw new Refusal(Refusal.Cause.CONFLICT, Refusal.KEY_OF_ANOTHER_REQUEST);
     }
     try {
       return codec.decode(receipt.result().getBytes(UTF_8));
     } catch (IllegalArgumentException e) { // its message may quote the result
-      throw new Refusal(
-          Refusal.Cause.CONFLICT,
-          "this request has taken effect before, but its result is of another type than this program expects");
+      throw new Refusal(Refusal.Cause.CONFLICT, Refusal.RESULT_OF_ANOTHER_TYPE);
     }
   }
 

@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.record.RecordType;
 import io.registrar.testing.TestRegistrar;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,38 @@ class RequestKeyTest {
   }
 
   @Test
+  void aUsedKeyIsToldFromTheOperationsOwnConflict() {
+    add(RequestKey.of("ann", "k", "add"));
+    var another = registry.refuse(RequestKey.of("ann", "k", "sub").once(Count.class, ADD));
+    var unreadable = registry.refuse(RequestKey.of("ann", "k", "add").once(Long.class, edit -> 1L));
+    for (Outcome.Refused<?> refused : List.of(another, unreadable)) {
+      assertThat(refused.cause()).isEqualTo(Refusal.Cause.CONFLICT);
+      assertThat(refused.keyWasUsed()).isTrue();
+      assertThatThrownBy(refused::result)
+          .isInstanceOfSatisfying(Refusal.class, it -> assertThat(it.keyWasUsed()).isTrue());
+    }
+    Operation<Count> own =
+        edit -> {
+          throw new Refusal(Refusal.Cause.CONFLICT, "not yet");
+        };
+    assertThat(registry.refuse(RequestKey.of("ann", "new", "").once(Count.class, own)).keyWasUsed())
+        .isFalse();
+  }
+
+  @Test
+  void aFormerFingerprintIsAcceptedButNotStored() {
+    String content = RequestKey.fingerprintOf(List.of("add"));
+    add(RequestKey.of("", "old", "add"));
+    RequestKey both = RequestKey.of("", "old", content).alsoAccepting("add").alsoAccepting("plus");
+    assertThat(add(both.keptFor(Duration.ofDays(2)))).isEqualTo(1);
+    registry.refuse(RequestKey.of("", "old", content).alsoAccepting("sub").once(Count.class, ADD));
+
+    assertThat(add(RequestKey.of("", "new", content).alsoAccepting("add"))).isEqualTo(2);
+    assertThat(add(RequestKey.of("", "new", content))).isEqualTo(2);
+    registry.refuse(RequestKey.of("", "new", "add").once(Count.class, ADD));
+  }
+
+  @Test
   void aRefusalIsNotRemembered() {
     RequestKey key = RequestKey.of("ann", "k", "add");
     registry.refuse(
@@ -73,10 +107,29 @@ class RequestKeyTest {
         .isEqualTo("first \"\u00e4");
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // never equal to its decoded copy
+  record Order(Map<String, Object> details, byte[] input) {}
+
   @Test
-  void aResultThatWouldComeBackDifferentChangesNothing() {
-    var once = RequestKey.of("", "k", "").once(Object.class, ADD::perform);
-    assertThatThrownBy(() -> registry.perform(once)).hasMessageContaining("would not get the same");
+  void theFirstAnswerAndEachRepeatGetWhatIsStored() {
+    Order order = new Order(Map.of("price", 9.99, "count", 2L), new byte[] {1});
+    Operation<Order> once = RequestKey.of("", "k", "").once(Order.class, edit -> order);
+    for (int i = 0; i < 2; i++) {
+      Order answer = registry.apply(once);
+      assertThat(answer.details()).isEqualTo(Map.of("price", new BigDecimal("9.99"), "count", 2));
+      assertThat(answer.input()).containsExactly(1);
+      registry.failOver();
+    }
+  }
+
+  record Keyed(Map<Count, String> byCount) {}
+
+  @Test
+  void aResultThatAPutWouldRefuseChangesNothing() {
+    Operation<Keyed> unreadable = edit -> new Keyed(Map.of(ADD.perform(edit), ""));
+    var refused = registry.refuse(RequestKey.of("", "k", "").once(Keyed.class, unreadable));
+    assertThat(refused.cause()).isEqualTo(Refusal.Cause.INVALID);
+    assertThat(refused.reason()).contains("result cannot be stored", "byCount");
     assertThat(registry.registry().count(Count.TYPE)).isZero();
   }
 

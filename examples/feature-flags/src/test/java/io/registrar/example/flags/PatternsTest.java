@@ -191,8 +191,9 @@ class PatternsTest {
     String user = "ann";
     String idempotencyKey = "request-1";
     String body = "x";
+    String fingerprint = RequestKey.fingerprintOf(body);
     Operation<String> request =
-        RequestKey.of(user, idempotencyKey, body).once(String.class, append);
+        RequestKey.of(user, idempotencyKey, fingerprint).once(String.class, append);
     RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
     AtomicBoolean cut = new AtomicBoolean();
     try (Storage storage = new InMemoryStorage()) {
