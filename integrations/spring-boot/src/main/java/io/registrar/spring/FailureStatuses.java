@@ -4,9 +4,11 @@ import io.registrar.OutcomeUnknownException;
 import io.registrar.Refusal;
 import io.registrar.RegistrarException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.internal.MalformedTextException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,11 +29,15 @@ final class FailureStatuses implements HandlerExceptionResolver {
       HttpServletResponse response,
       @Nullable Object handler,
       Exception failure) {
-    Optional<Problem> problem =
+    List<Throwable> causes =
         Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
             .limit(DEEPEST_CAUSE)
+            .toList();
+    Optional<Problem> problem =
+        causes.stream()
             .flatMap(cause -> problem(cause).stream())
-            .findFirst();
+            .findFirst()
+            .or(() -> malformedText(causes));
     if (problem.isEmpty() || response.isCommitted()) {
       return null;
     }
@@ -49,7 +55,7 @@ final class FailureStatuses implements HandlerExceptionResolver {
 
   private static Optional<Problem> problem(Throwable failure) {
     if (failure instanceof Refusal refusal) {
-      return Optional.of(Problem.unchanged(status(refusal.cause()), refusal.getMessage()));
+      return Optional.of(Problem.refused(status(refusal.cause()), refusal));
     } else if (failure instanceof OutcomeUnknownException) {
       return Optional.of(Problem.UNKNOWN_OUTCOME);
     } else if (failure instanceof RegistrarException || failure instanceof UnavailableException) {
@@ -57,6 +63,15 @@ final class FailureStatuses implements HandlerExceptionResolver {
           Problem.unchanged(503, "The records are out of reach for now. Try again."));
     }
     return Optional.empty();
+  }
+
+  /** Not behind another of its superclass: that says a stored record has the text, not a client. */
+  private static Optional<Problem> malformedText(List<Throwable> causes) {
+    return causes.stream()
+        .filter(IllegalArgumentException.class::isInstance)
+        .findFirst()
+        .filter(MalformedTextException.class::isInstance)
+        .map(malformed -> Problem.unchanged(400, String.valueOf(malformed.getMessage())));
   }
 
   private static int status(Refusal.Cause cause) {

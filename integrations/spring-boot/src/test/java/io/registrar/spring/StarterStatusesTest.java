@@ -3,12 +3,19 @@ package io.registrar.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.OutcomeUnknownException;
+import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.RequestKey;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +41,8 @@ class StarterStatusesTest {
   @Import({Failing.class, Handling.class})
   static class Application {}
 
+  record Note(String id) {}
+
   @RestController
   static class Failing {
     @PostMapping("/refused/{cause}")
@@ -43,6 +52,37 @@ class StarterStatusesTest {
               edit -> {
                 throw new Refusal(cause, "a \"reason\"");
               })
+          .result();
+    }
+
+    @PostMapping("/empty-key")
+    Object emptyKey() {
+      return RequestKey.of("", "", "");
+    }
+
+    @PostMapping("/long-id")
+    Object longId(Registrar registrar) {
+      return registrar.registry().get(MasterInfo.TYPE, "x".repeat(600));
+    }
+
+    @PostMapping("/no-name")
+    Object noName(Registrar registrar) {
+      return registrar.apply(edit -> new Principal("")).join();
+    }
+
+    @PostMapping("/unreadable")
+    Object unreadable() {
+      byte[] withoutId = "{\"id\":\"\"}".getBytes(StandardCharsets.UTF_8);
+      RecordType<Note> type = RecordType.json("note", Note.class, Note::id);
+      return Records.load(List.of(new StoredRecord(type.key("n"), withoutId)), List.of())
+          .get(type, "n");
+    }
+
+    @PostMapping("/reused")
+    Object reused(Registrar registrar) throws Exception {
+      registrar.applyAndWait(RequestKey.of("", "k", "one").once(String.class, edit -> ""));
+      return registrar
+          .applyAndWait(RequestKey.of("", "k", "two").once(String.class, edit -> ""))
           .result();
     }
 
@@ -107,6 +147,11 @@ class StarterStatusesTest {
     "/refused/UNKNOWN, 404, unchanged",
     "/refused/CONFLICT, 409, unchanged",
     "/refused/LIMIT, 413, unchanged",
+    "/empty-key, 400, must not be empty",
+    "/long-id, 400, 600 bytes",
+    "/no-name, 400, unchanged",
+    "/unreadable, 500, Internal Server Error",
+    "/reused, 409, \"keyWasUsed\":true",
     "/ended, 503, unchanged",
     "/unavailable, 503, unchanged",
     "/unknown, 500, may or may not",
@@ -116,6 +161,7 @@ class StarterStatusesTest {
     var answer = new WebInstance(context).post(path, "");
     assertThat(answer.statusCode()).isEqualTo(status);
     assertThat(answer.body()).contains(text).doesNotContain("secret");
+    assertThat(answer.body().contains("keyWasUsed")).isEqualTo(path.equals("/reused"));
     assertThat(answer.headers().firstValue("Retry-After").isPresent()).isEqualTo(status == 503);
   }
 }

@@ -48,11 +48,14 @@ class JobController {
       Registrar registrar)
       throws Refusal, RegistrarException, InterruptedException {
     String command = submission.command();
-    if (key.isEmpty() || command == null || command.isBlank()) {
-      throw new Refusal(Refusal.Cause.INVALID, "a job needs a command and an Idempotency-Key");
+    if (command == null || command.isBlank()) {
+      throw new Refusal(Refusal.Cause.INVALID, "a job needs a command");
     }
     Job job = new Job(UUID.randomUUID().toString(), command, Optional.empty());
-    RequestKey request = RequestKey.of("everybody", key, command); // with logins: the user's name
+    String scope = "everybody"; // with logins: the user's name
+    RequestKey request =
+        RequestKey.of(scope, key, RequestKey.fingerprintOf(submission))
+            .alsoAccepting(command); // which an earlier version gave as the fingerprint
     try (var logged = MDC.putCloseable("key", key)) {
       return registrar
           .applyAndWait(
