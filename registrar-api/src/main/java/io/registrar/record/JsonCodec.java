@@ -1,10 +1,13 @@
 package io.registrar.record;
 
+import com.fasterxml.jackson.databind.Module;
 import io.registrar.record.internal.json.FastJson;
 import io.registrar.record.internal.json.JacksonCodec;
 import io.registrar.record.internal.json.RoundTripCheck;
 import io.registrar.record.internal.json.TextBinding;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,21 +27,44 @@ public final class JsonCodec<V> implements Codec<V> {
   private static final TextBinding DIGEST = new TextBinding(Digest.class, Digest::parse);
 
   private final Class<V> type;
+  private final List<Module> modules;
   private final @Nullable FastJson<V> fast;
   private final RoundTripCheck roundTripCheck;
   private volatile @Nullable JacksonCodec<V> general;
 
   private JsonCodec(Class<V> type) {
     this.type = type;
+    modules = List.of();
     fast = FastJson.CLASSES.contains(type.getName()) ? new FastJson<>(type, DIGEST) : null;
     roundTripCheck = new RoundTripCheck(type);
     // Where Jackson is sure to be needed, the first operation should not wait for it to load.
     general = fast == null ? new JacksonCodec<>(type) : null;
   }
 
+  private JsonCodec(Class<V> type, List<Module> modules) {
+    this.type = type;
+    this.modules = modules;
+    fast = null;
+    roundTripCheck = new RoundTripCheck(type);
+    general = new JacksonCodec<>(type, modules);
+  }
+
   /** A codec for values of this class. */
   public static <V> JsonCodec<V> of(Class<V> type) {
     return new JsonCodec<>(type);
+  }
+
+  /**
+   * This codec with more Jackson modules, such as Kotlin's, for {@link RecordType#of}. They affect
+   * no other codec. Unknown fields are still preserved, and a value that would not read back is
+   * still refused, for which each put decodes what it has written.
+   *
+   * <p>A module can change what is stored, so test it against a backup as you would a changed type.
+   * Keep the result in a constant, because it has a mapper of its own.
+   */
+  public JsonCodec<V> withModules(Module... more) {
+    List<Module> all = Stream.concat(modules.stream(), List.of(more).stream()).toList();
+    return all.isEmpty() ? this : new JsonCodec<>(type, all);
   }
 
   @Override
@@ -72,7 +98,18 @@ public final class JsonCodec<V> implements Codec<V> {
    * bytes.
    */
   boolean isKnownToRoundTrip(V value) {
-    return roundTripCheck.isKnownToRoundTrip(value);
+    return modules.isEmpty() && roundTripCheck.isKnownToRoundTrip(value);
+  }
+
+  /** Whether equal values are written as the same bytes, if perhaps in another order. */
+  boolean showsEqualityInBytes() {
+    // The fast decoder also vouches for bytes that this codec would have written otherwise.
+    return fast == null && modules.isEmpty() && roundTripCheck.showsEqualityInBytes();
+  }
+
+  /** See {@link RoundTripCheck#decodedCopy}. */
+  @Nullable V decodedCopy(V value) {
+    return showsEqualityInBytes() ? type.cast(roundTripCheck.decodedCopy(value)) : null;
   }
 
   /** See {@link JacksonCodec#requireRoundTrip}. */

@@ -27,7 +27,8 @@ final class RecordEntry extends TreeEntry {
   // May change to NONE on decoding. A stale read only costs a needless search.
   private Unknown unknown;
 
-  // Set on first use, if the type retains values and nobody can change this one. The race is
+  // What the bytes decode to, and never a caller's object, which may differ in ways that equals
+  // does not show. Set if the type retains values and nobody can change this one. The race is
   // benign.
   private @Nullable Object value;
 
@@ -58,7 +59,6 @@ final class RecordEntry extends TreeEntry {
    */
   static <V> RecordEntry of(
       RecordKey key, RecordType<V> type, V value, @Nullable RecordEntry before) {
-    V retained = type.retainsValues() && type.isShareable(value) ? value : null;
     byte[] known = type.encode(value, null);
     if (known.length > FEW_NAMES_BYTES
         && type.codec() instanceof JsonCodec<V> json
@@ -72,14 +72,19 @@ final class RecordEntry extends TreeEntry {
               ? json.keepUnknown(known, before.bytes)
               : type.encode(value, before.bytes);
       if (!Arrays.equals(kept, known)) {
-        type.requireRoundTrip(key, value, kept);
-        return new RecordEntry(key, kept, retained, Unknown.POSSIBLE);
+        V decoded = type.requireRoundTrip(key, value, kept);
+        return new RecordEntry(key, kept, retained(type, decoded), Unknown.POSSIBLE);
       }
     }
-    if (!type.isKnownToRoundTrip(value)) {
-      type.requireRoundTrip(key, value, known);
+    V decoded = type.decodedCopy(value);
+    if (decoded == null && !type.isKnownToRoundTrip(value)) {
+      decoded = type.requireRoundTrip(key, value, known);
     }
-    return new RecordEntry(key, known, retained, Unknown.NONE);
+    return new RecordEntry(key, known, retained(type, decoded), Unknown.NONE);
+  }
+
+  private static <V> @Nullable V retained(RecordType<V> type, @Nullable V decoded) {
+    return decoded != null && type.retainsValues() && type.isShareable(decoded) ? decoded : null;
   }
 
   /** Whether only an agent's state changes, which its own description must never prevent. */
@@ -116,11 +121,28 @@ final class RecordEntry extends TreeEntry {
         || (other != null && digestHigh == other.digestHigh && digestLow == other.digestLow);
   }
 
-  /** Values that are decoded at each read follow from the bytes, and may lack an {@code equals}. */
-  boolean hasSameValue(RecordEntry other, RecordType<?> type) {
-    return isSame(other)
-        && ((value == null && other.value == null)
-            || Records.valueOf(this, type).equals(Records.valueOf(other, type)));
+  /** Whether a read needs no decoding. */
+  boolean holdsValue() {
+    return value != null;
+  }
+
+  /** Whether a value can equal this one only if {@link #mayBeReordering} holds for its bytes. */
+  boolean showsEqualityInBytes(RecordType<?> type) {
+    return unknown == Unknown.NONE
+        && type.codec() instanceof JsonCodec<?> json
+        && json.showsEqualityInBytes();
+  }
+
+  /** False if the other's bytes are certainly not these in another order. */
+  boolean mayBeReordering(RecordEntry other) {
+    if (bytes.length != other.bytes.length) {
+      return false;
+    }
+    int difference = 0;
+    for (int i = 0; i < bytes.length; i++) {
+      difference += bytes[i] * bytes[i] - other.bytes[i] * other.bytes[i];
+    }
+    return difference == 0;
   }
 
   Digest digest() {

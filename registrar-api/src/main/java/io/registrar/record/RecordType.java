@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * [For embedders] A kind of record: its name in the storage, how its values become bytes, and which
  * id a value has. An embedding master declares its own as constants, beside the built-in ones, and
- * names them in {@code RegistrarOptions}.
+ * names them in {@code RegistrarOptions}. Every reader gets what the stored bytes decode to, on the
+ * leader as on a standby.
  *
  * @param <V> the value, with {@code equals} by content; best an immutable Java {@code record},
- *     since a value that could be changed is decoded at each read
+ *     since a decoded value that could be changed is decoded again at each read
  */
 public final class RecordType<V> {
   /** What is held in memory of a record. */
@@ -80,7 +81,7 @@ public final class RecordType<V> {
   /**
    * This type, with records that are held in memory only as their stored bytes. That saves the heap
    * of the values, and costs a decoding at each read, so it suits records that are many and seldom
-   * read. A reader gets what the bytes decode to.
+   * read.
    *
    * <p>It works with any codec and changes nothing that is stored, so masters may differ in it.
    */
@@ -178,7 +179,7 @@ public final class RecordType<V> {
     return retained == Retained.BYTES_AND_VALUE;
   }
 
-  /** Whether all readers may get this very object. Otherwise each decodes its own. */
+  /** Whether all readers may get this very decoded object. Otherwise each decodes its own. */
   boolean isShareable(V value) {
     return (codec instanceof JsonCodec<V> json && json.isBuiltIn())
         || (retainsValues() && Immutability.isCertain(value, 0));
@@ -244,19 +245,29 @@ public final class RecordType<V> {
         && json.isKnownToRoundTrip(value);
   }
 
+  /** What the value's bytes decode to, if it is known to survive and that needs no decoding. */
+  @Nullable V decodedCopy(V value) {
+    return roundTripVerified && retainsValues() && codec instanceof JsonCodec<V> json
+        ? json.decodedCopy(value)
+        : null;
+  }
+
   /**
    * Decodes the bytes about to be stored, as the next recovery will.
    *
    * @throws IllegalArgumentException if it cannot be read, or something of the value would be lost;
    *     the message says what, and what to do
    */
-  void requireRoundTrip(RecordKey key, V value, byte[] bytes) {
+  V requireRoundTrip(RecordKey key, V value, byte[] bytes) {
+    V decoded;
     RecordKey claimed;
     if (codec instanceof JsonCodec<V> json) {
-      claimed = keyOf(json.requireRoundTrip(value, bytes));
+      decoded = json.requireRoundTrip(value, bytes);
+      claimed = keyOf(decoded);
     } else {
       try {
-        claimed = keyOf(decode(bytes));
+        decoded = decode(bytes);
+        claimed = keyOf(decoded);
       } catch (RuntimeException e) {
         throw new IllegalArgumentException(
             "its codec cannot read what it has written: " + e.getMessage() + "; fix the codec", e);
@@ -271,6 +282,7 @@ public final class RecordType<V> {
               + "; store every component that its id is derived from");
     }
     roundTripVerified = true;
+    return decoded;
   }
 
   @Override

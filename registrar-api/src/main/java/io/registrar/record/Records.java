@@ -36,11 +36,11 @@ public final class Records {
   private final Digest digest;
   private final Digest locator;
 
-  // Caches the last decoded record, as an operation often reads one several times. Races are
+  // Caches the record last read or put, as an operation often needs one several times. Races are
   // benign: every Decoded is immutable and valid for this set.
   private @Nullable Decoded recent;
 
-  private record Decoded(RecordEntry entry, RecordType<?> type, Object value) {}
+  private record Decoded(RecordEntry entry, RecordType<?> type, @Nullable Object value) {}
 
   private Records(
       TreePMap<String, EntryTree<RecordEntry>> kinds,
@@ -186,15 +186,9 @@ public final class Records {
         List.of(ofKind(kind)), List.of(others.ofKind(kind)), RecordEntry::isSame);
   }
 
-  /**
-   * As {@link #differences(Records, String)}, and also the keys whose values are unequal although
-   * their bytes are the same, as when they differ in a component that is not stored.
-   */
+  /** As {@link #differences(Records, String)}, since a value follows from its bytes. */
   public Iterator<RecordKey> differingValues(Records others, RecordType<?> type) {
-    return new DifferingKeys<>(
-        List.of(ofKind(type.kind())),
-        List.of(others.ofKind(type.kind())),
-        (one, other) -> one.hasSameValue(other, type));
+    return differences(others, type.kind());
   }
 
   private Stream<RecordEntry> entries() {
@@ -248,7 +242,8 @@ public final class Records {
 
   /**
    * Returns a set with this value, preserving the unknown fields of the record that it replaces.
-   * Returns this set if it already has an equal value.
+   * Returns this set if it already has an equal value, or the same bytes. Readers get what the
+   * bytes decode to, and not this object.
    *
    * @throws IllegalArgumentException if the value cannot be encoded, or its id is malformed
    */
@@ -263,16 +258,24 @@ public final class Records {
   private <V> Records withChecked(RecordType<V> type, V value) {
     RecordKey key = type.keyOf(value);
     RecordEntry before = find(key);
-    if (before != null && decodeOnce(before, type).equals(value)) {
+    // Decoding what is replaced only to compare it would add half to the cost of a put.
+    boolean bytesFirst =
+        before != null && !before.holdsValue() && before.showsEqualityInBytes(type);
+    if (before != null && !bytesFirst && decodeOnce(before, type).equals(value)) {
       return this;
     }
     RecordEntry after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
-    if (!type.isShareable(value)) {
-      // Its decoded copy need not equal it: a Long may come back as an Integer.
-      return after.isSame(before) ? this : replace(key, before, after);
+    if (after.isSame(before)) {
+      return this;
+    }
+    if (before != null
+        && bytesFirst
+        && after.mayBeReordering(before)
+        && decodeOnce(before, type).equals(value)) {
+      return this;
     }
     Records changed = replace(key, before, after);
-    changed.recent = new Decoded(after, type, value);
+    changed.recent = new Decoded(after, type, null);
     return changed;
   }
 
@@ -332,9 +335,9 @@ public final class Records {
   @SuppressWarnings("unchecked") // the value came from this very type
   private <V> V decodeOnce(RecordEntry entry, RecordType<V> type) {
     Decoded known = recent;
-    if (known == null || known.entry != entry || known.type != type) {
+    if (known == null || known.entry != entry || known.type != type || known.value == null) {
       V value = valueOf(entry, type);
-      if (type.isShareable(value)) {
+      if (type.retainsValues() ? entry.holdsValue() : type.isShareable(value)) {
         recent = new Decoded(entry, type, value);
       }
       return value;

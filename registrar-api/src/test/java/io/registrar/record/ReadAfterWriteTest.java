@@ -220,8 +220,10 @@ class ReadAfterWriteTest {
 
   @Test
   void anImmutableValueIsNotDecodedAgain() {
-    Any value = new Any("a", Map.of("k", List.of(Instant.EPOCH, 1L, AgentState.GONE)));
-    assertThat(Records.EMPTY.with(ANY, value).all(ANY)).singleElement().isSameAs(value);
+    Records records = Records.EMPTY.with(ANY, new Any("first", 1)).with(ANY, new Any("a", 1L));
+    Any read = records.get(ANY, "a").orElseThrow();
+    assertThat(read).isEqualTo(new Any("a", 1));
+    assertThat(records.all(ANY)).first().isSameAs(read);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.registrar.testing.TestRegistrar;
 import io.registrar.watch.Watch;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Unequal values whose stored bytes are the same. */
+/** Unequal values whose stored bytes are the same, and equal ones whose bytes are not. */
 class SameBytesTest {
   record Job(String id, @JsonIgnore @Nullable String worker) {}
 
@@ -23,25 +24,50 @@ class SameBytesTest {
   private static final Job NEW = new Job("a", "new");
   private static final Job OTHER = new Job("b", "other");
 
-  @Test
-  void anIndexFollowsThem() {
-    RecordIndex<Job> byWorker = RecordIndex.of(JOB, job -> Set.of(String.valueOf(job.worker())));
-    Records first = Records.EMPTY.with(JOB, OLD).with(JOB, OTHER);
-    assertThat(first.lookUp(byWorker, "old")).containsExactly(OLD);
-    Records second = first.with(JOB, NEW);
-    assertThat(second.digest()).isEqualTo(first.digest());
-    List<Job> found = second.lookUp(byWorker, "new");
+  private record Tags(String id, Set<String> tags) {}
 
-    Records third = second.without(JOB.key("a"));
+  private record Name(String id, String text) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Name name && text.equalsIgnoreCase(name.text);
+    }
 
-    assertThat(third.lookUp(byWorker, "old")).isEmpty();
-    assertThat(third.lookUp(byWorker, "new")).isEmpty();
-    assertThat(second.lookUp(byWorker, "old")).isEmpty();
-    assertThat(found).containsExactly(NEW);
+    @Override
+    public int hashCode() {
+      return text.length();
+    }
   }
 
   @Test
-  void aWatchIsToldOfEachValueThatItWillBeToldWasThere() throws Exception {
+  void anIndexSeesOnlyWhatIsStored() {
+    RecordIndex<Job> byWorker = RecordIndex.of(JOB, job -> Set.of(String.valueOf(job.worker())));
+    Records records = Records.EMPTY.with(JOB, OLD);
+    assertThat(records.with(JOB, NEW)).isSameAs(records);
+    assertThat(records.lookUp(byWorker, "old")).isEmpty();
+    assertThat(records.lookUp(byWorker, "null")).containsExactly(new Job("a", null));
+  }
+
+  @Test
+  void aSetInAnotherOrderIsNoChangeButOtherTextOfTheSameLettersIs() {
+    RecordType<Tags> type = RecordType.json("tags", Tags.class, Tags::id);
+    Records records = Records.EMPTY.with(type, tags("ab", "c"));
+    assertThat(records.with(type, tags("c", "ab"))).isSameAs(records);
+    assertThat(records.with(type, tags("ba", "c")).all(type)).containsExactly(tags("ba", "c"));
+  }
+
+  private static Tags tags(String... tags) {
+    return new Tags("a", new LinkedHashSet<>(List.of(tags)));
+  }
+
+  @Test
+  void aRecordsOwnEqualsDecidesWhatIsNoChange() {
+    RecordType<Name> type = RecordType.json("name", Name.class, Name::id);
+    Records records = Records.EMPTY.with(type, new Name("a", "x")).with(type, new Name("b", "y"));
+    assertThat(records.with(type, new Name("b", "Y"))).isSameAs(records);
+  }
+
+  @Test
+  void aWatchIsToldOnlyOfWhatIsStored() throws Exception {
     BlockingQueue<List<Watch.Change<Job>>> told = new LinkedBlockingQueue<>();
     try (TestRegistrar test = TestRegistrar.of(JOB)) {
       put(test, OLD);
@@ -52,8 +78,7 @@ class SameBytesTest {
 
       assertThat(told.poll(1, TimeUnit.MINUTES))
           .containsExactly(
-              new Watch.Change<>(JOB.key("a"), Optional.of(OLD), Optional.of(NEW)),
-              new Watch.Change<>(JOB.key("b"), Optional.empty(), Optional.of(OTHER)));
+              new Watch.Change<>(JOB.key("b"), Optional.empty(), Optional.of(new Job("b", null))));
     }
   }
 

@@ -26,7 +26,7 @@ public record WatchedRecords<V>(
   public static <V> WatchedRecords<V> of(RecordType<V> type) {
     Objects.requireNonNull(type, "type");
     return new WatchedRecords<>(
-        (after, before) -> after.differingValues(before, type),
+        (after, before) -> after.differences(before, type.kind()),
         (records, key) -> records.get(type, key.id()));
   }
 

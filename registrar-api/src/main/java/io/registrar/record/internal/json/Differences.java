@@ -36,17 +36,19 @@ final class Differences {
    * @param put the original
    * @param back the decoded result
    */
-  record Lost(String path, Object put, @Nullable Object back) {
+  record Lost(String path, @Nullable Object put, @Nullable Object back) {
     private static final int SHOWN = 80;
 
     String explain() {
       String where = path.isEmpty() ? "it" : "its component '" + path + "'";
       String remedy =
-          back == null
-              ? "serialize it (@JsonInclude or @JsonProperty omits it), or have the constructor"
-                  + " substitute that value for null; mark a cache transient"
-              : "make its constructor, accessor and annotations agree, so that the value"
-                  + " survives a round trip (isX() needs @JsonProperty), or use @JsonIgnore";
+          put == null
+              ? "null is not stored, so make null its default, or use @JsonInclude(ALWAYS)"
+              : back == null
+                  ? "serialize it (@JsonInclude or @JsonProperty omits it), or have the constructor"
+                      + " substitute that value for null; mark a cache transient"
+                  : "make its constructor, accessor and annotations agree, so that the value"
+                      + " survives a round trip (isX() needs @JsonProperty), or use @JsonIgnore";
       return where
           + " would come back as "
           + show(back)
@@ -62,17 +64,24 @@ final class Differences {
     }
   }
 
-  private static final MeantFields FIELDS = new MeantFields();
+  private final JsonMapping mapping;
 
   // Objects may refer back to their owners.
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private Differences(JsonMapping mapping) {
+    this.mapping = mapping;
+  }
+
   /** The first difference, if anything would be lost; what was absent is no loss. */
-  static Optional<Lost> between(Object put, @Nullable Object back) {
-    return Optional.ofNullable(new Differences().find("", put, back));
+  static Optional<Lost> between(Object put, @Nullable Object back, JsonMapping mapping) {
+    return Optional.ofNullable(new Differences(mapping).find("", put, back));
   }
 
   private @Nullable Lost find(String path, @Nullable Object put, @Nullable Object back) {
+    if (put == null && back != null && mapping.hasModules() && !back.equals(Optional.empty())) {
+      return new Lost(path, null, back); // a module may supply a default, as Kotlin's does
+    }
     if (put == null || put.equals(back) || put.equals(Optional.empty())) {
       return null;
     }
@@ -96,7 +105,12 @@ final class Differences {
         && some.keySet().equals(other.keySet())) {
       return inMap(path, some, other);
     }
-    return isSame(put, back) ? unwritten(path, put, back) : new Lost(path, put, back);
+    if (isSame(put, back)) {
+      return unwritten(path, put, back);
+    }
+    boolean mayNameField = mapping.hasModules() && put.getClass() == back.getClass();
+    Lost inField = mayNameField ? unwritten(path, put, back) : null;
+    return inField != null ? inField : new Lost(path, put, back);
   }
 
   /** Equal JSON says nothing about what the serializer leaves out of both. */
@@ -113,7 +127,7 @@ final class Differences {
     if (!seen.add(put)) {
       return null;
     }
-    for (MeantFields.Meant meant : FIELDS.get(put.getClass())) {
+    for (MeantFields.Meant meant : mapping.fields().get(put.getClass())) {
       AnnotatedField field = meant.field();
       Object before = field.getValue(put);
       Object unset = Array.get(Array.newInstance(field.getRawType(), 1), 0); // null, 0 or false
@@ -145,14 +159,16 @@ final class Differences {
   }
 
   /** A renamed field is recognized only by the count. */
-  private static boolean isWritten(AnnotatedField field, JsonNode json, Class<?> owner) {
-    return !json.isObject() || json.has(field.getName()) || json.size() >= FIELDS.get(owner).size();
+  private boolean isWritten(AnnotatedField field, JsonNode json, Class<?> owner) {
+    return !json.isObject()
+        || json.has(field.getName())
+        || json.size() >= mapping.fields().get(owner).size();
   }
 
   /** Missing for what has no JSON, such as a lock. */
-  private static JsonNode json(@Nullable Object value) {
+  private JsonNode json(@Nullable Object value) {
     try {
-      return JacksonCodec.MAPPER.readTree(JacksonCodec.MAPPER.writeValueAsBytes(value));
+      return mapping.mapper().readTree(mapping.mapper().writeValueAsBytes(value));
     } catch (IOException e) {
       return MissingNode.getInstance();
     }

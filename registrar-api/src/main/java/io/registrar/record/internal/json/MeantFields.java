@@ -45,9 +45,14 @@ final class MeantFields extends ClassValue<List<MeantFields.Meant>> {
     }
   }
 
+  private final SerializationConfig config;
+
+  MeantFields(SerializationConfig config) {
+    this.config = config;
+  }
+
   @Override
   protected List<Meant> computeValue(Class<?> type) {
-    SerializationConfig config = JacksonCodec.MAPPER.getSerializationConfig();
     AnnotationIntrospector marks = config.getAnnotationIntrospector();
     AnnotatedClass owner = config.introspectClassAnnotations(type).getClassInfo();
     Set<String> ignored = new HashSet<>();

@@ -19,7 +19,7 @@ record RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTrip
   private static final MethodType CONSTRUCTOR = MethodType.methodType(Object.class, Object[].class);
 
   /** Null if the class is not accessible by reflection. */
-  static @Nullable RoundTripShape of(Class<?> type, RoundTripShape[] parts) {
+  static @Nullable RecordShape of(Class<?> type, RoundTripShape[] parts) {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     MethodHandle[] accessors = new MethodHandle[components.length];
@@ -44,6 +44,21 @@ record RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTrip
     }
   }
 
+  /** Constructs the record from copies of its components. */
+  Object copy(Object value, DecodedCopy[] copies) throws UnusualJsonException {
+    try {
+      @Nullable Object[] components = new Object[copies.length];
+      for (int i = 0; i < copies.length; i++) {
+        components[i] = copies[i].of((Object) accessors[i].invokeExact(value));
+      }
+      return (Object) constructor.invokeExact(components);
+    } catch (Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new UnusualJsonException(); // the full round trip reports the error
+    }
+  }
+
   @Override
   public boolean roundTrips(@Nullable Object value) {
     if (value == null) {
@@ -59,7 +74,7 @@ record RecordShape(MethodHandle constructor, MethodHandle[] accessors, RoundTrip
         components[i] = component;
       }
       Object again = (Object) constructor.invokeExact(components);
-      return value.equals(again) || Differences.between(value, again).isEmpty();
+      return value.equals(again) || Differences.between(value, again, JsonMapping.USUAL).isEmpty();
     } catch (Error e) {
       throw e;
     } catch (Throwable e) {

@@ -7,6 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the values of one class survive a JSON round trip, and suggests a fix if not. */
@@ -14,7 +15,9 @@ public final class RoundTripCheck {
   private final Class<?> type;
 
   // Computed on first use, because it inspects every class that a value may contain.
-  private volatile @Nullable Optional<RoundTripShape> cachedShape;
+  private volatile @Nullable Inspected inspected;
+
+  private record Inspected(Optional<RoundTripShape> shape, @Nullable DecodedCopy copy) {}
 
   public RoundTripCheck(Class<?> type) {
     this.type = type;
@@ -22,26 +25,50 @@ public final class RoundTripCheck {
 
   /** False if a full round trip is needed; see {@link RoundTripShape}. */
   public boolean isKnownToRoundTrip(Object value) {
-    Optional<RoundTripShape> shape = cachedShape;
-    if (shape == null) {
-      shape = new RoundTripShapes().of(type);
-      cachedShape = shape;
-    }
+    Optional<RoundTripShape> shape = inspected().shape;
     return shape.isPresent() && shape.get().roundTrips(value);
+  }
+
+  /** Whether the JSON of equal values differs at most in the order of their sets. */
+  public boolean showsEqualityInBytes() {
+    return inspected().copy != null;
+  }
+
+  /** What the value's JSON decodes to, if that is known without decoding and loses nothing. */
+  public @Nullable Object decodedCopy(Object value) {
+    DecodedCopy copy = inspected().copy;
+    try {
+      Object decoded = copy == null ? null : copy.of(value);
+      return value.equals(decoded) ? decoded : null;
+    } catch (UnusualJsonException e) {
+      return null;
+    }
+  }
+
+  private Inspected inspected() {
+    Inspected known = inspected;
+    if (known == null) {
+      RoundTripShapes shapes = new RoundTripShapes();
+      Optional<RoundTripShape> shape = shapes.of(type);
+      boolean strict = shape.isPresent() && !shapes.metLooseEquality();
+      known = new Inspected(shape, strict ? DecodedCopy.forType(type) : null);
+      inspected = known;
+    }
+    return known;
   }
 
   /**
    * @throws IllegalArgumentException if something of the value would be lost
    */
-  void requireSame(Object value, @Nullable Object back) {
-    Optional<Differences.Lost> lost = Differences.between(value, back);
+  void requireSame(Object value, @Nullable Object back, JsonMapping mapping) {
+    Optional<Differences.Lost> lost = Differences.between(value, back, mapping);
     if (lost.isPresent()) {
       throw new IllegalArgumentException(lost.get().explain());
     }
   }
 
   /** Explains why a value cannot be read back, and how to fix it. */
-  String explain(JsonProcessingException e) {
+  String explain(JsonProcessingException e, JsonMapping mapping) {
     String what = "it could not be read back: ";
     if (!(e instanceof InvalidDefinitionException definition) || definition.getType() == null) {
       return what
@@ -51,7 +78,7 @@ public final class RoundTripCheck {
           + " accept the values that its accessors return";
     }
     Class<?> culprit = definition.getType().getRawClass();
-    Use use = find(JacksonCodec.MAPPER.constructType(type), culprit, "", new HashSet<>());
+    Use use = find(JsonMapping.USUAL.mapper().constructType(type), culprit, "", new HashSet<>());
     String component =
         use == null || use.path.isEmpty() ? "" : "its component '" + use.path + "': ";
     String name = culprit.getSimpleName();
@@ -71,6 +98,11 @@ public final class RoundTripCheck {
               + " is not stored; annotate "
               + name
               + " with @JsonTypeInfo and @JsonSubTypes";
+    } else if (isKotlin(culprit) && !mapping.hasModules()) {
+      remedy =
+          name
+              + " is a Kotlin class; give its codec jackson-module-kotlin with"
+              + " JsonCodec.withModules, as the section 'Kotlin' of docs/embedding.md shows";
     } else {
       remedy =
           JacksonCodec.explain(e)
@@ -79,6 +111,11 @@ public final class RoundTripCheck {
               + " a record, or annotate its constructor or factory with @JsonCreator";
     }
     return what + component + remedy;
+  }
+
+  private static boolean isKotlin(Class<?> type) {
+    return Stream.of(type.getAnnotations())
+        .anyMatch(mark -> mark.annotationType().getName().equals("kotlin.Metadata"));
   }
 
   private enum Role {
@@ -105,7 +142,7 @@ public final class RoundTripCheck {
     if (in.getRawClass().isRecord() && seen.add(in.getRawClass())) {
       for (RecordComponent component : in.getRawClass().getRecordComponents()) {
         String deeper = (path.isEmpty() ? "" : path + ".") + component.getName();
-        JavaType of = JacksonCodec.MAPPER.constructType(component.getGenericType());
+        JavaType of = JsonMapping.USUAL.mapper().constructType(component.getGenericType());
         Use use = find(of, culprit, deeper, seen);
         if (use != null) {
           return use;

@@ -79,10 +79,16 @@ final class RoundTripShapes {
   private static final int BITS = 2900;
 
   private final Set<Class<?>> within = new HashSet<>();
+  private boolean looseEquality;
 
   /** Empty if values of this type need a full round trip. */
   Optional<RoundTripShape> of(Type type) {
     return Optional.ofNullable(part(type));
+  }
+
+  /** Whether {@link #of} has met a part whose values may be equal although their JSON is not. */
+  boolean metLooseEquality() {
+    return looseEquality;
   }
 
   private @Nullable RoundTripShape part(Type type) {
@@ -96,6 +102,7 @@ final class RoundTripShapes {
       return RoundTripShape.ALWAYS;
     }
     if (plain == BigDecimal.class || plain == BigInteger.class || plain == Object.class) {
+      looseEquality |= plain == Object.class;
       return RoundTripShapes::isPlain;
     }
     return plain.isRecord() ? ofRecord(plain) : null;
@@ -137,7 +144,7 @@ final class RoundTripShapes {
   }
 
   /** Checks a value declared as {@code Object} or as an arbitrary-precision number. */
-  private static boolean isPlain(@Nullable Object value) {
+  static boolean isPlain(@Nullable Object value) {
     if (value instanceof BigDecimal number) {
       return number.precision() + Math.abs((long) number.scale()) < DIGITS;
     }
@@ -172,6 +179,7 @@ final class RoundTripShapes {
     if (!isPlainRecord(type) || !within.add(type)) {
       return null;
     }
+    looseEquality |= declaresEquals(type);
     try {
       RecordComponent[] components = type.getRecordComponents();
       RoundTripShape[] parts = new RoundTripShape[components.length];
@@ -186,6 +194,16 @@ final class RoundTripShapes {
     } finally {
       within.remove(type);
     }
+  }
+
+  /** The one that the compiler supplies is final. */
+  private static boolean declaresEquals(Class<?> record) {
+    for (Method method : record.getDeclaredMethods()) {
+      if (method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isPlainRecord(Class<?> type) {

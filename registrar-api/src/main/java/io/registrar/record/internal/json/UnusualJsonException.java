@@ -1,8 +1,6 @@
 package io.registrar.record.internal.json;
 
-/**
- * {@link FastJson} leaves this text or value to Jackson. Not an error, so it has no stack trace.
- */
+/** A shortcut leaves this text or value to Jackson. Not an error, so it has no stack trace. */
 final class UnusualJsonException extends Exception {
   private static final long serialVersionUID = 1L;
 

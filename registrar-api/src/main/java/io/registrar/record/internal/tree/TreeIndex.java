@@ -72,7 +72,8 @@ public final class TreeIndex<E extends TreeEntry> {
 
   private PMap<String, EntryTree<E>> update(Table<E> from, EntryTree<E> tree) {
     PMap<String, EntryTree<E>> byKey = from.byKey;
-    // Equal bytes are not enough: an entry keeps the value that was put, whose keys may differ.
+    // By identity, so that the table holds on to no entry that was replaced by one with equal
+    // bytes.
     Iterator<RecordKey> changed = new DifferingKeys<E>(from.of, tree.root());
     while (changed.hasNext()) {
       String id = changed.next().id();

@@ -1,0 +1,93 @@
+package io.registrar.record.internal.json;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.Module;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.time.OffsetDateTime;
+import java.util.List;
+
+/**
+ * Jackson as it is set up for records. One setting here can change every stored record.
+ *
+ * @param listing as the mapper, but also writes the former names of fields
+ */
+record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields) {
+  /** Only the storage limits the length of strings and names. */
+  static final StreamReadConstraints ANY_LENGTH =
+      StreamReadConstraints.builder()
+          .maxStringLength(Integer.MAX_VALUE)
+          .maxNameLength(Integer.MAX_VALUE)
+          .build();
+
+  /** For all types that bring no modules. */
+  static final JsonMapping USUAL = with(List.of());
+
+  static JsonMapping with(List<Module> modules) {
+    ObjectMapper mapper = strict(modules);
+    return new JsonMapping(
+        mapper,
+        mapper.copy().registerModule(FieldAliases.listing(mapper)),
+        new MeantFields(mapper.getSerializationConfig()));
+  }
+
+  boolean hasModules() {
+    return this != USUAL;
+  }
+
+  private static ObjectMapper strict(List<Module> modules) {
+    // The guard counts the names of all records together, so it would refuse what was stored.
+    JsonFactory factory =
+        JsonFactory.builder()
+            .streamReadConstraints(ANY_LENGTH)
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
+    ObjectMapper mapper =
+        JsonMapper.builder(factory)
+            .addModule(new JavaTimeModule())
+            .addModule(new Jdk8Module())
+            .addModules(modules) // before our checks and settings, because the later one wins
+            .addModule(new StorableText())
+            .addModule(FieldAliases.reading())
+            .defaultPropertyInclusion(
+                JsonInclude.Value.construct(
+                    JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            // Only a record's components are stored, not derived properties.
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .build();
+    mapper
+        .configOverride(OffsetDateTime.class)
+        .setFormat(
+            JsonFormat.Value.empty()
+                .withoutFeature(JsonFormat.Feature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE));
+    mapper
+        .coercionConfigFor(LogicalType.Textual)
+        .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+        .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+        .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail);
+    return mapper;
+  }
+}
