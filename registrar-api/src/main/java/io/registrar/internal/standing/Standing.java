@@ -63,12 +63,14 @@ public record Standing(
   /**
    * It may unless it could only fence the others and fail, for a reason that can pass. With any
    * other trouble it takes over, or ends and says why. A witness that has never worked is taken for
-   * a wrong setting.
+   * a wrong setting. During an outage nothing can show that such a reason has passed, and only a
+   * campaign finds out that the storage must be reopened.
    */
   public boolean mayCampaign() {
-    return phase == Phase.STANDING_BY
-        && !(rules.awaitsRepair && has(Kind.UNREADABLE))
-        && !(witnessWorked && has(Kind.WITNESS_UNWRITABLE));
+    boolean wouldFail =
+        (rules.awaitsRepair && has(Kind.UNREADABLE))
+            || (witnessWorked && has(Kind.WITNESS_UNWRITABLE));
+    return phase == Phase.STANDING_BY && (!wouldFail || has(Kind.OUTAGE));
   }
 
   /** Whether it gives other masters the first chance in an election. */
@@ -141,7 +143,7 @@ public record Standing(
     } else if (event instanceof StandingEvent.HeadNotRead head) {
       // One failure may be no more than a failover.
       return checkFailed
-          ? without(Kind.NOT_REACHED).with(Kind.OUTAGE.of(head.why()))
+          ? without(Kind.NOT_REACHED, Kind.WITNESS_UNWRITABLE).with(Kind.OUTAGE.of(head.why()))
           : failed(true);
     } else if (event instanceof StandingEvent.RecordsRead read) {
       return disproved(Kind.MOVED, read.begunAt()).disproved(Kind.UNREADABLE, read.begunAt());
@@ -168,8 +170,8 @@ public record Standing(
     Kind kind =
         records.isPresent() ? Kind.UNREADABLE : why.hasMoved() ? Kind.MOVED : Kind.REGISTRY_REFUSED;
     Trouble found = new Trouble(kind, String.valueOf(why.getMessage()), why, at);
-    if (records.isEmpty()) {
-      return with(found);
+    if (records.isEmpty()) { // the check no longer gets as far as the witness
+      return without(Kind.WITNESS_UNWRITABLE).with(found);
     }
     long version = records.get().version();
     return unreadable().filter(known -> known.version() > version).isPresent() ? this : with(found);

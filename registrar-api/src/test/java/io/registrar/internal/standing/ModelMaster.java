@@ -45,6 +45,7 @@ final class ModelMaster {
   private final MasterInfo self;
   private Standing reported = Standing.atStart(new Standing.Rules(COPY_AGE, true));
   private boolean watching;
+  private boolean storeFailed;
   private long now;
   private long stored = 1;
   private long held = -1;
@@ -100,7 +101,7 @@ final class ModelMaster {
     }
     long begun = ++now;
     report(new StandingEvent.VoteChecked(!causes.contains(Cause.BEHIND)));
-    if (causes.contains(Cause.STORAGE_DOWN)) {
+    if (storeFailed || causes.contains(Cause.STORAGE_DOWN)) {
       report(new StandingEvent.HeadNotRead("down"));
     } else if (causes.contains(Cause.ROLLED_BACK)) {
       report(new StandingEvent.RegistryRefused(new UnfitRegistryException("back", null), ++now));
@@ -121,6 +122,12 @@ final class ModelMaster {
     }
   }
 
+  /** As a log does on a full disk. Only a campaign finds out that it must be reopened. */
+  void failStore() {
+    history.add("the store fails");
+    storeFailed = !leads();
+  }
+
   void crashThread() {
     if (watching) {
       watching = false;
@@ -134,6 +141,10 @@ final class ModelMaster {
       watch();
     }
     if (!standing().mayCampaign()) {
+      return false;
+    }
+    if (storeFailed) {
+      reopen();
       return false;
     }
     boolean down = causes.contains(Cause.ELECTION_DOWN);
@@ -160,6 +171,7 @@ final class ModelMaster {
   }
 
   void reopen() {
+    storeFailed = false;
     report(Step.STORAGE_CLOSED);
     report(new StandingEvent.StorageOpened(true));
     watch();

@@ -23,8 +23,8 @@ class StandingTest {
   private static final long COUNT = Long.getLong("standing.count", 300);
   private static final int STEPS = 60;
 
-  /** A trouble shows after two checks, and an ended thread costs one round more. */
-  private static final int ROUNDS_TO_NOTICE = 3;
+  /** A trouble shows after two checks. An ended thread and a reopening can come before them. */
+  private static final int ROUNDS_TO_NOTICE = 5;
 
   private final List<ModelMaster> masters = new ArrayList<>();
 
@@ -194,7 +194,7 @@ class StandingTest {
   }
 
   private void act(Random random, ModelMaster master) {
-    switch (random.nextInt(10)) {
+    switch (random.nextInt(12)) {
       case 0 -> master.begin(pick(random, List.of(Cause.values())));
       case 1, 2 -> master.end(pick(random, List.of(Cause.values())));
       case 3 -> master.crashThread();
@@ -203,6 +203,7 @@ class StandingTest {
         leader().ifPresent(ModelMaster::stepDown);
         master.reopen();
       }
+      case 7 -> master.failStore();
       default -> master.tick();
     }
     if (!master.leads() && !master.isWatching()) {
