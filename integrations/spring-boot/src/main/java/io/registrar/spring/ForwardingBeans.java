@@ -3,26 +3,54 @@ package io.registrar.spring;
 import io.registrar.leader.LeaderElector;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
+import jakarta.servlet.MultipartConfigElement;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.http.MediaType;
 
 /** Sets up forwarding, if {@code registrar.forward.enabled} asks for it. */
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
-@ConditionalOnProperty(name = "registrar.forward.enabled", havingValue = "true")
+@Conditional(ForwardingBeans.Asked.class)
 final class ForwardingBeans {
+  /** Reads the property as its binding does, which also takes {@code yes} and {@code on}. */
+  static final class Asked implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return Binder.get(context.getEnvironment())
+          .bind("registrar.forward.enabled", Boolean.class)
+          .orElseGet(() -> false);
+    }
+  }
+
+  /** Comes before every filter that has only an order, even the highest. */
+  static final class First extends FilterRegistrationBean<Filter> implements PriorityOrdered {
+    First(Filter filter, int place) {
+      super(filter);
+      setOrder(Ordered.HIGHEST_PRECEDENCE + place);
+      setDispatcherTypes(DispatcherType.REQUEST);
+    }
+  }
+
   @Bean
   WriteGate registrarWriteGate(
       ObjectProvider<LeaderElector> elector, RegistrarProperties given, Environment settings) {
@@ -47,13 +75,35 @@ final class ForwardingBeans {
             ? null
             : bundles.getObject().getBundle(bundle).getManagers().getTrustManagers(),
         null);
-    return new LeaderConnections(tls.getSocketFactory(), given.forward().timeout());
+    return new LeaderConnections(tls.getSocketFactory());
+  }
+
+  @Bean
+  @Lazy(false) // no bean asks for it
+  SilenceWatch registrarSilenceWatch(
+      LeaderConnections connections,
+      ObjectProvider<LeaderElector> elector,
+      RegistrarProperties given) {
+    return new SilenceWatch(connections, new LeaderAddress(elector), given.forward().timeout())
+        .start();
   }
 
   /** Before security, because the question carries no login. */
   @Bean
   FilterRegistrationBean<Filter> registrarLeadQuestionFilter(WriteGate gate) {
-    return registered(new LeadQuestion(gate), Ordered.HIGHEST_PRECEDENCE);
+    return new First(new LeadQuestion(gate), 0);
+  }
+
+  @Bean
+  FilterRegistrationBean<Filter> registrarArrivalFilter(
+      ApplicationContext context, WriteGate gate, RegistrarProperties given) {
+    Set<MediaType> formats =
+        context.getBeanNamesForType(MultipartConfigElement.class).length > 0
+            ? Set.of(MediaType.APPLICATION_FORM_URLENCODED, MediaType.MULTIPART_FORM_DATA)
+            : Set.of(MediaType.APPLICATION_FORM_URLENCODED);
+    var exempt = new ExemptPaths(given.forward().exempt(), context);
+    var budget = new BodyBudget(given.forward().maxKept());
+    return new First(new ArrivalFilter(gate, exempt, budget, formats), 1);
   }
 
   /** After security, wherever the application has put that. */
@@ -63,20 +113,21 @@ final class ForwardingBeans {
       WriteGate gate,
       LeaderConnections connections,
       RegistrarProperties given) {
-    var filter =
-        new ForwardingFilter(
-            context.getBeanProvider(LeaderElector.class),
-            gate,
+    Environment settings = context.getEnvironment();
+    RegistrarProperties.Forward forward = given.forward();
+    int mostWaiting =
+        Objects.requireNonNullElse(forward.maxWaiting(), WaitingWrites.defaultLimit(settings));
+    var forwarder =
+        new Forwarder(
+            new LeaderAddress(context.getBeanProvider(LeaderElector.class)),
             connections,
-            new ExemptPaths(given.forward().exempt(), context),
-            given.forward().hold(),
-            WebAddress.isTls(context.getEnvironment()));
-    return registered(filter, Ordered.LOWEST_PRECEDENCE);
-  }
-
-  private static FilterRegistrationBean<Filter> registered(Filter filter, int order) {
-    var registration = new FilterRegistrationBean<>(filter);
-    registration.setOrder(order);
+            new WaitingWrites(mostWaiting),
+            forward.hold());
+    var exempt = new ExemptPaths(forward.exempt(), context);
+    var registration =
+        new FilterRegistrationBean<Filter>(
+            new ForwardingFilter(gate, exempt, forwarder, new ProxyHeaders(settings)));
+    registration.setOrder(Ordered.LOWEST_PRECEDENCE);
     registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
     return registration;
   }

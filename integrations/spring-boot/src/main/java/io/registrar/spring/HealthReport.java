@@ -1,16 +1,19 @@
 package io.registrar.spring;
 
 import io.registrar.leader.LeaderHealth;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** What the health indicator says, in terms that Boot 3 and Boot 4 share. */
 record HealthReport(String status, Map<String, Object> details) {
-  static HealthReport of(LeaderHealth now) {
+  static HealthReport of(LeaderHealth now, ForwardingState forwarding) {
+    Map<String, Object> details = new LinkedHashMap<>(Map.of("state", now.state()));
+    forwarding.surprise().ifPresent(text -> details.put("forwarding", text));
     if (now.isInOrder()) {
-      return new HealthReport("UP", Map.of("state", now.state()));
+      return new HealthReport("UP", details);
     }
+    details.put("problem", now.explanation());
     return new HealthReport(
-        now.state() == LeaderHealth.State.ENDED ? "DOWN" : "OUT_OF_SERVICE",
-        Map.of("state", now.state(), "problem", now.explanation()));
+        now.state() == LeaderHealth.State.ENDED ? "DOWN" : "OUT_OF_SERVICE", details);
   }
 }

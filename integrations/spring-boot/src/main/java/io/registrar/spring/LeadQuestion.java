@@ -25,6 +25,10 @@ final class LeadQuestion extends OncePerRequestFilter {
     this.gate = gate;
   }
 
+  static boolean wasForwarded(HttpServletRequest request) {
+    return request.getHeader(HEADER) != null;
+  }
+
   @Override
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.function.Predicate;
@@ -27,28 +26,25 @@ import org.apache.hc.core5.util.Timeout;
 /** One HTTP/1.1 connection to a leader. It never repeats, redirects or decodes anything. */
 final class LeaderConnection implements AutoCloseable {
   /** Short, because a paused leader accepts connections, and its successor should be found soon. */
-  private static final int ASK_MILLIS = 2_000;
+  private static final int ASK_MILLIS = 1_500;
 
   private final URI leader;
-  private final Timeout timeout;
   private final Predicate<LeaderConnection> keep;
+  private final WatchedSocket socket = new WatchedSocket();
   private final DefaultBHttpClientConnection http =
       new DefaultBHttpClientConnection(
           Http1Config.DEFAULT, ISO_8859_1.newDecoder(), ISO_8859_1.newEncoder());
   private boolean reusable;
 
   /**
-   * @param keep takes it for another request, or returns false
+   * @param keep is told when a request is over; takes it for another, or returns false
    */
-  LeaderConnection(
-      URI leader, SSLSocketFactory tls, Duration timeout, Predicate<LeaderConnection> keep)
+  LeaderConnection(URI leader, SSLSocketFactory tls, Predicate<LeaderConnection> keep)
       throws IOException {
     this.leader = leader;
-    this.timeout = Timeout.ofMilliseconds(timeout.toMillis());
     this.keep = keep;
     boolean secure = "https".equals(leader.getScheme());
     int port = leader.getPort() >= 0 ? leader.getPort() : secure ? 443 : 80;
-    Socket socket = new Socket();
     try {
       socket.setTcpNoDelay(true);
       socket.setKeepAlive(true);
@@ -74,8 +70,18 @@ final class LeaderConnection implements AutoCloseable {
     return socket;
   }
 
-  boolean leadsTo(URI address) {
-    return leader.equals(address);
+  URI leader() {
+    return leader;
+  }
+
+  /** How long the leader has neither read nor answered. Thread-safe. */
+  Duration silence() {
+    return socket.silence();
+  }
+
+  /** Makes the exchange fail. Thread-safe. */
+  void giveUp(String why) {
+    socket.giveUp(why);
   }
 
   /** Whether the other side wants a request; see {@link LeadQuestion}. */
@@ -89,9 +95,12 @@ final class LeaderConnection implements AutoCloseable {
     return said != null && said.getValue().equals(LeadQuestion.SEND);
   }
 
-  /** Sends the request, and returns the answer with its body still to be read. */
+  /**
+   * Sends the request, and returns the answer with its body still to be read. The {@link
+   * SilenceWatch} bounds the wait.
+   */
   ClassicHttpResponse exchange(ClassicHttpRequest request) throws IOException, HttpException {
-    return exchange(request, timeout);
+    return exchange(request, Timeout.DISABLED);
   }
 
   private ClassicHttpResponse exchange(ClassicHttpRequest request, Timeout silence)
@@ -142,12 +151,13 @@ final class LeaderConnection implements AutoCloseable {
 
   void abort() {
     reusable = false;
+    socket.giveUp("the connection was broken off"); // first, or closing TLS could block
     http.close(CloseMode.IMMEDIATE);
   }
 
   @Override
   public void close() {
-    if (!reusable || !keep.test(this)) {
+    if (!keep.test(this)) {
       abort();
     }
   }

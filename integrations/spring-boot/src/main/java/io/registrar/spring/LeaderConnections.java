@@ -2,9 +2,13 @@ package io.registrar.spring;
 
 import io.registrar.spi.UnavailableException;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.HttpException;
@@ -17,33 +21,57 @@ final class LeaderConnections implements AutoCloseable {
   private static final int MOST_IDLE = 64;
 
   private final BlockingDeque<LeaderConnection> idle = new LinkedBlockingDeque<>(MOST_IDLE);
+  private final Set<LeaderConnection> inUse = ConcurrentHashMap.newKeySet();
   private final SSLSocketFactory tls;
-  private final Duration timeout;
 
-  LeaderConnections(SSLSocketFactory tls, Duration timeout) {
+  LeaderConnections(SSLSocketFactory tls) {
     this.tls = tls;
-    this.timeout = timeout;
   }
 
   /**
    * @throws UnavailableException if it cannot be reached or takes no request now
    */
   LeaderConnection invitedBy(URI leader, String contextPath) throws UnavailableException {
+    try {
+      LeaderConnection connection = keptOrNew(leader, contextPath);
+      inUse.add(connection);
+      return connection;
+    } catch (IOException | HttpException e) {
+      throw new UnavailableException(leader + " cannot be reached: " + e, e);
+    }
+  }
+
+  /** Those that were handed out and not yet closed. */
+  List<LeaderConnection> inUse() {
+    return List.copyOf(inUse);
+  }
+
+  /** Any reaction shows that it is not: an instance that is stopping refuses connections. */
+  boolean isHung(URI instance) {
+    try (LeaderConnection question = new LeaderConnection(instance, tls, used -> false)) {
+      question.ask("");
+      return false;
+    } catch (IOException | HttpException e) {
+      LOG.debug("{} has not answered a question", instance, e);
+      return e instanceof SocketTimeoutException || e instanceof NoRouteToHostException;
+    }
+  }
+
+  private LeaderConnection keptOrNew(URI leader, String contextPath)
+      throws IOException, HttpException, UnavailableException {
     LeaderConnection kept = idle.pollFirst();
-    if (kept != null && kept.leadsTo(leader)) {
+    if (kept != null && kept.leader().equals(leader)) {
       try {
         return invited(kept, leader, contextPath);
+      } catch (SocketTimeoutException e) { // another may lead by now
+        throw e;
       } catch (IOException | HttpException e) {
         LOG.debug("an idle connection to {} was lost", leader, e);
       }
     } else if (kept != null) {
       kept.abort();
     }
-    try {
-      return invited(connect(leader), leader, contextPath);
-    } catch (IOException | HttpException e) {
-      throw new UnavailableException(leader + " cannot be reached: " + e, e);
-    }
+    return invited(connect(leader), leader, contextPath);
   }
 
   private LeaderConnection invited(LeaderConnection connection, URI leader, String contextPath)
@@ -67,11 +95,17 @@ final class LeaderConnections implements AutoCloseable {
   }
 
   private LeaderConnection connect(URI leader) throws IOException {
-    return new LeaderConnection(leader, tls, timeout, idle::offerFirst);
+    return new LeaderConnection(leader, tls, this::takeBack);
+  }
+
+  private boolean takeBack(LeaderConnection connection) {
+    inUse.remove(connection);
+    return connection.isReusable() && idle.offerFirst(connection);
   }
 
   @Override
   public void close() {
     idle.forEach(LeaderConnection::abort);
+    inUse.forEach(connection -> connection.giveUp("this instance is stopping"));
   }
 }

@@ -90,10 +90,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("check registrar.admin and registrar.address: " + e, e);
     }
-    if (given.forward().enabled()) {
-      LoggerFactory.getLogger(getClass())
-          .info("the others forward to this instance at {}", address.join());
-    }
+    ForwardingState.of(context).log(address.join());
     if (given.storage().equals("in_memory")) { // so that a test can begin at once
       awaitLead(elector);
     }
@@ -149,9 +146,10 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
   static final class ActuatorHealth {
     @Bean
     @ConditionalOnEnabledHealthIndicator("registrar")
-    HealthIndicator registrarHealthIndicator(LeaderElector elector) {
+    HealthIndicator registrarHealthIndicator(LeaderElector elector, ApplicationContext context) {
+      ForwardingState forwarding = ForwardingState.of(context);
       return () -> {
-        HealthReport now = HealthReport.of(elector.health());
+        HealthReport now = HealthReport.of(elector.health(), forwarding);
         return Health.status(now.status()).withDetails(now.details()).build();
       };
     }

@@ -29,7 +29,7 @@ final class WriteGate {
     this.linger = linger;
   }
 
-  /** Whether a standby may send a request. If so, a stop waits for it. */
+  /** Whether a request may come, from a standby or through the filters. If so, a stop waits. */
   synchronized boolean invite() {
     if (closing || !leads.getAsBoolean()) {
       return false;
@@ -44,11 +44,15 @@ final class WriteGate {
     return !closing && admit();
   }
 
-  /** As {@link #enter}, for a request that a standby was invited to send. */
+  /** As {@link #enter}, for a request that was invited. */
   synchronized boolean enterInvited() {
     boolean awaited = expects();
-    expected = Math.max(0, expected - 1);
+    expectOneLess();
     return (awaited || !closing) && admit();
+  }
+
+  synchronized void expectOneLess() {
+    expected = Math.max(0, expected - 1);
   }
 
   synchronized void leave() {

@@ -6,9 +6,9 @@ import io.registrar.leader.LeaderElector;
 import io.registrar.memory.SharedMemory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /** What Actuator says of a standby. */
@@ -22,8 +22,8 @@ class StarterHealthTest {
     try (LeaderElector leader = start("leader")) {
       await().atMost(PATIENCE).until(() -> leader.registrar().isPresent());
       try (LeaderElector standby = start("standby")) {
-        HealthIndicator health =
-            new RegistrarAutoConfiguration.ActuatorHealth().registrarHealthIndicator(standby);
+        Supplier<String> health =
+            () -> HealthReport.of(standby.health(), ForwardingState.OFF).status();
         awaitStatus(health, Status.UP);
         memory.cutOff();
         awaitStatus(health, Status.OUT_OF_SERVICE);
@@ -33,8 +33,8 @@ class StarterHealthTest {
     }
   }
 
-  private static void awaitStatus(HealthIndicator health, Status status) {
-    await().atMost(PATIENCE).until(() -> health.health().getStatus(), status::equals);
+  private static void awaitStatus(Supplier<String> health, Status status) {
+    await().atMost(PATIENCE).until(health::get, status.getCode()::equals);
   }
 
   private LeaderElector start(String name) {
