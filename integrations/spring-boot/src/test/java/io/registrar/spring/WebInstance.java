@@ -115,6 +115,14 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
       }
     }
 
+    @PostMapping("/late")
+    String late(Registrar registrar) throws Exception {
+      String result = registrar.applyAndWait(edit -> "committed").result();
+      calls.incrementAndGet();
+      released.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      return result;
+    }
+
     @PostMapping("/slow")
     Callable<String> slow(Registrar registrar) {
       return () -> {
@@ -140,7 +148,6 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
         new ArrayList<>(
             List.of(
                 "--server.address=127.0.0.1",
-                "--server.port=0",
                 "--registrar.forward.enabled=true",
                 "--registrar.forward.exempt=/local/**",
                 "--registrar.storage=replicated_log",
@@ -148,6 +155,9 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
                 "--registrar.options.log-replica-id=" + id,
                 "--registrar.options.log-members=" + members));
     all.addAll(List.of(properties));
+    if (all.stream().noneMatch(one -> one.startsWith("--server.port="))) {
+      all.add("--server.port=0");
+    }
     return new WebInstance(SpringApplication.run(Application.class, all.toArray(String[]::new)));
   }
 

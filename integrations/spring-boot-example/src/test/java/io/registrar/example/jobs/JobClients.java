@@ -6,7 +6,9 @@ import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -22,13 +24,14 @@ import java.util.concurrent.TimeUnit;
  * Clients that see only the balancer: each submits a job, repeating it if need be, and reads it.
  */
 final class JobClients implements AutoCloseable {
-  private static final int CLIENTS = 4;
+  private static final int CLIENTS = 8;
 
   /** The id of each acknowledged job, by its command. */
   final Map<String, String> acknowledged = new ConcurrentHashMap<>();
 
   final Queue<String> errors = new ConcurrentLinkedQueue<>();
   final Queue<String> missed = new ConcurrentLinkedQueue<>();
+  private final Queue<Wait> waits = new ConcurrentLinkedQueue<>();
   private final URI balancer;
   private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
   private final List<Future<?>> running = new ArrayList<>();
@@ -72,12 +75,25 @@ final class JobClients implements AutoCloseable {
     return null;
   }
 
+  /** One attempt at a request, by {@link System#nanoTime}. */
+  private record Wait(long sent, long over) {}
+
+  /** The longest that an attempt has waited after that moment, of those sent before {@code end}. */
+  Duration longestWaitAfter(long moment, long end) {
+    return waits.stream()
+        .filter(wait -> wait.sent() - end < 0)
+        .map(wait -> Duration.ofNanos(Math.min(wait.over() - moment, wait.over() - wait.sent())))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
   private interface Call {
     HttpResponse<String> send() throws IOException, InterruptedException;
   }
 
   private HttpResponse<String> answered(Call call) throws InterruptedException {
     for (int tries = 0; tries < 1_000; tries++) {
+      long sent = System.nanoTime();
       try {
         HttpResponse<String> answer = call.send();
         if (answer.statusCode() < 500) {
@@ -86,6 +102,8 @@ final class JobClients implements AutoCloseable {
         errors.add(answer + " " + answer.body().strip());
       } catch (IOException e) {
         errors.add(e.toString());
+      } finally {
+        waits.add(new Wait(sent, System.nanoTime()));
       }
       Thread.sleep(100); // backs off
     }

@@ -8,10 +8,12 @@ import io.registrar.tck.fault.internal.Requests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -20,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The service in round robin, through a rolling restart, kills and pauses. */
 @Tag("full")
 class JobsBehindBalancerTest {
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
+  private static final Duration AFTER_TAKEOVER = Duration.ofSeconds(3);
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path home;
 
@@ -63,8 +68,8 @@ class JobsBehindBalancerTest {
         clients.awaitProgress();
         cluster.restart(others(cluster.awaitLeaderAmong(JobCluster.INSTANCES)).get(0), "KILL");
         clients.awaitProgress();
-        pauseTheLeader(cluster, clients);
-        pauseTheLeader(cluster, clients);
+        pauseTheLeader(cluster, clients, LONG_PAUSE);
+        pauseTheLeader(cluster, clients, Duration.ZERO);
 
         clients.finish();
         assertThat(clients.missed).as("reads that missed an acknowledged write").isEmpty();
@@ -90,13 +95,26 @@ class JobsBehindBalancerTest {
     return lines;
   }
 
-  private static void pauseTheLeader(JobCluster cluster, JobClients clients) throws Exception {
+  /** Until another leads, and for at least the given time. */
+  private static void pauseTheLeader(JobCluster cluster, JobClients clients, Duration least)
+      throws Exception {
     int leader = cluster.awaitLeaderAmong(JobCluster.INSTANCES);
     cluster.signal(leader, "STOP");
+    long paused = System.nanoTime();
     cluster.awaitLeaderAmong(others(leader));
+    long takeover = System.nanoTime();
+    TimeUnit.NANOSECONDS.sleep(paused + least.toNanos() - takeover); // the fault's length
+    long resumed = System.nanoTime();
     cluster.signal(leader, "CONT");
     cluster.awaitReady();
     clients.awaitProgress();
+    if (!least.isZero()) {
+      Duration longest = clients.longestWaitAfter(takeover, resumed);
+      System.out.printf(
+          "another led after %s; the longest wait beyond that was %s%n",
+          Duration.ofNanos(takeover - paused), longest);
+      assertThat(longest).as("the longest wait beyond the takeover").isLessThan(AFTER_TAKEOVER);
+    }
   }
 
   private static List<Integer> others(int instance) {
