@@ -843,6 +843,7 @@
         <module>integrations/kubernetes</module>
         <module>integrations/spring-boot</module>
         <module>integrations/spring-boot-example</module>
+        <module>integrations/spring-boot-tests</module>
       </modules>
     </profile>
     <profile>
