@@ -27,16 +27,15 @@ record Arrival(
         original, body, new StandbyRequest(original, body, formats), new StandbyResponse(response));
   }
 
-  /**
-   * For a request that was not expected to be forwarded, as when a filter has changed its method.
-   * Empty if it may have a body, since nothing has kept that.
-   */
+  /** For a reading request that a filter has made a writing one. Nothing has kept a body. */
   static Optional<Arrival> late(HttpServletRequest filtered, HttpServletResponse response) {
     HttpServletRequest original = unwrapped(filtered);
     var none = new BodyBudget(DataSize.ofBytes(0));
-    return original.getContentLengthLong() > 0 || isOfUnknownLength(original)
-        ? Optional.empty()
-        : Optional.of(of(original, response, none, Set.of()));
+    boolean bare =
+        ExemptPaths.isReading(original)
+            && original.getContentLengthLong() <= 0
+            && original.getHeader("Transfer-Encoding") == null;
+    return bare ? Optional.of(of(original, response, none, Set.of())) : Optional.empty();
   }
 
   static HttpServletRequest unwrapped(HttpServletRequest filtered) {
@@ -45,12 +44,5 @@ record Arrival(
       inner = wrapper.getRequest();
     }
     return (HttpServletRequest) inner;
-  }
-
-  /** From HTTP/2 on, no header announces a body. */
-  static boolean isOfUnknownLength(HttpServletRequest request) {
-    return request.getContentLengthLong() < 0
-        && (!request.getProtocol().startsWith("HTTP/1")
-            || request.getHeader("Transfer-Encoding") != null);
   }
 }

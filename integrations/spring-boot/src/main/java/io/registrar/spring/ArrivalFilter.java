@@ -1,5 +1,6 @@
 package io.registrar.spring;
 
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,19 +39,29 @@ final class ArrivalFilter extends OncePerRequestFilter {
   }
 
   @Override
-  protected boolean shouldNotFilter(HttpServletRequest request) {
-    return exempt.cover(request) || LeadQuestion.wasForwarded(request);
+  protected boolean shouldNotFilterErrorDispatch() {
+    return false;
   }
 
   @Override
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws ServletException, IOException {
-    if (gate.invite()) {
+    if (request.getDispatcherType() == DispatcherType.ERROR) {
+      chain.doFilter(forErrorPage(request), response);
+    } else if (exempt.cover(request) || LeadQuestion.wasForwarded(request)) {
+      chain.doFilter(request, response);
+    } else if (gate.invite()) {
       passInvited(request, response, chain);
     } else {
       passKeeping(Arrival.of(request, response, budget, formats), chain);
     }
+  }
+
+  private static HttpServletRequest forErrorPage(HttpServletRequest request) {
+    return request.getAttribute(ARRIVAL) instanceof Arrival one && one.request().wasParsedHere()
+        ? one.request().again(request)
+        : request;
   }
 
   private void passInvited(
@@ -80,7 +91,6 @@ final class ArrivalFilter extends OncePerRequestFilter {
       LOG.debug("a filter asked for a field of a body that could not be kept", e);
       loss.get().send(arrival.response());
     } finally {
-      arrival.original().removeAttribute(ARRIVAL);
       arrival.request().stayHere();
     }
   }

@@ -27,8 +27,12 @@ final class ExemptPaths {
         SingletonSupplier.of(() -> Stream.concat(given.stream(), ofActuator(context)).toList());
   }
 
+  static boolean isReading(HttpServletRequest request) {
+    return READING.contains(request.getMethod());
+  }
+
   boolean cover(HttpServletRequest request) {
-    if (READING.contains(request.getMethod())) {
+    if (isReading(request)) {
       return true;
     }
     String path = request.getServletPath() + Objects.toString(request.getPathInfo(), "");

@@ -4,9 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -15,13 +13,8 @@ import org.apache.hc.core5.http.HttpEntity;
 
 /** The leader's answer on its way back to the client. */
 record ForwardedAnswer(ClassicHttpResponse answer) {
-  private static final String COOKIE = "Set-Cookie";
-
-  /**
-   * Replaces what this instance's filters have set, except cookies that the leader does not set.
-   */
+  /** Replaces what this instance's filters have set, since the leader's have set it too. */
   void copyTo(HttpServletResponse response) throws IOException {
-    List<String> ownCookies = new ArrayList<>(response.getHeaders(COOKIE));
     response.reset();
     response.setStatus(answer.getCode());
     Set<String> begun = new HashSet<>();
@@ -36,17 +29,10 @@ record ForwardedAnswer(ClassicHttpResponse answer) {
         response.addHeader(header.getName(), header.getValue());
       }
     }
-    List<String> set = response.getHeaders(COOKIE).stream().map(ForwardedAnswer::nameOf).toList();
-    ownCookies.removeIf(cookie -> set.contains(nameOf(cookie)));
-    ownCookies.forEach(cookie -> response.addHeader(COOKIE, cookie));
     HttpEntity entity = answer.getEntity();
     if (entity != null) {
       copyBody(entity, response);
     }
-  }
-
-  private static String nameOf(String cookie) {
-    return cookie.split("=", 2)[0];
   }
 
   private static void copyBody(HttpEntity entity, HttpServletResponse response) throws IOException {

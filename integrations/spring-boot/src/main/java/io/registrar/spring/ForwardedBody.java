@@ -3,6 +3,7 @@ package io.registrar.spring;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
@@ -16,14 +17,16 @@ record ForwardedBody(Arrival arrival) {
    */
   void attachTo(ClassicHttpRequest request, Runnable abort) throws IOException {
     long length = arrival.original().getContentLengthLong();
+    var from =
+        new PushbackInputStream(
+            length == 0 ? InputStream.nullInputStream() : arrival.body().fromTheStart());
     if (length >= 0) {
       request.addHeader("Content-Length", Long.toString(length));
-    } else if (Arrival.isOfUnknownLength(arrival.original())) {
+    } else if (arrival.original().getHeader("Transfer-Encoding") != null || hasMore(from)) {
       request.addHeader("Transfer-Encoding", "chunked");
     } else {
       return;
     }
-    InputStream from = length == 0 ? InputStream.nullInputStream() : arrival.body().fromTheStart();
     IOCallback<OutputStream> whole =
         out -> {
           try {
@@ -34,6 +37,15 @@ record ForwardedBody(Arrival arrival) {
           }
         };
     request.setEntity(new EntityTemplate(length, null, null, whole));
+  }
+
+  /** No header announces a body in HTTP/2, or one that the server itself unpacks. */
+  private static boolean hasMore(PushbackInputStream body) throws IOException {
+    int first = body.read();
+    if (first >= 0) {
+      body.unread(first);
+    }
+    return first >= 0;
   }
 
   private static void copy(InputStream from, long length, OutputStream to) throws IOException {

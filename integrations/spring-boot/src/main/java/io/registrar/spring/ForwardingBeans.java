@@ -47,7 +47,7 @@ final class ForwardingBeans {
     First(Filter filter, int place) {
       super(filter);
       setOrder(Ordered.HIGHEST_PRECEDENCE + place);
-      setDispatcherTypes(DispatcherType.REQUEST);
+      setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ERROR);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.registrar.spring;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletInputStream;
@@ -11,14 +12,15 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -49,6 +51,14 @@ final class StandbyRequest extends HttpServletRequestWrapper {
     return form != null;
   }
 
+  /** For the server's request for an error page, in which it would parse the body again. */
+  StandbyRequest again(HttpServletRequest forErrorPage) {
+    var again = new StandbyRequest(forErrorPage, body, formats);
+    again.form = form;
+    again.staysHere = true;
+    return again;
+  }
+
   /** Leaves what is still unread to the server, as on a leader. */
   void stayHere() {
     staysHere = true;
@@ -72,19 +82,18 @@ final class StandbyRequest extends HttpServletRequestWrapper {
 
   @Override
   public Map<String, String[]> getParameterMap() {
-    Optional<FormBody> parsed = form();
-    Map<String, String[]> ofServer = super.getParameterMap();
-    if (parsed.isEmpty()) {
-      return ofServer;
+    if (isLeftToServer()) {
+      return super.getParameterMap();
     }
-    Map<String, String[]> all = new LinkedHashMap<>(ofServer);
-    parsed
-        .get()
-        .fields()
-        .forEach(
-            (name, values) ->
-                all.merge(
-                    name, values.toArray(String[]::new), StringUtils::concatenateStringArrays));
+    byte[] query = Objects.toString(getQueryString(), "").getBytes(UTF_8);
+    Map<String, String[]> all = new LinkedHashMap<>();
+    for (FormBody one : List.of(FormBody.ofEncoded(ByteBuffer.wrap(query), UTF_8), form())) {
+      one.fields()
+          .forEach(
+              (name, values) ->
+                  all.merge(
+                      name, values.toArray(String[]::new), StringUtils::concatenateStringArrays));
+    }
     return Collections.unmodifiableMap(all);
   }
 
@@ -106,8 +115,8 @@ final class StandbyRequest extends HttpServletRequestWrapper {
 
   @Override
   public Collection<Part> getParts() throws IOException, ServletException {
-    Optional<FormBody> parsed = form().filter(any -> is(MediaType.MULTIPART_FORM_DATA));
-    return parsed.isPresent() ? parsed.get().parts() : super.getParts();
+    boolean multipart = is(MediaType.MULTIPART_FORM_DATA);
+    return isLeftToServer() || !multipart ? super.getParts() : form().parts();
   }
 
   @Override
@@ -115,26 +124,30 @@ final class StandbyRequest extends HttpServletRequestWrapper {
     return getParts().stream().filter(part -> part.getName().equals(name)).findFirst().orElse(null);
   }
 
-  private Optional<FormBody> form() {
-    if (form == null && !staysHere && !body.isClaimed() && formats.stream().anyMatch(this::is)) {
+  private boolean isLeftToServer() {
+    return (staysHere && form == null) || formats.stream().noneMatch(this::is);
+  }
+
+  /** Empty if a filter has taken the stream, or if Spring's {@code FormContentFilter} will. */
+  private FormBody form() {
+    boolean due = is(MediaType.MULTIPART_FORM_DATA) || getMethod().equals("POST");
+    if (form == null && due && !body.isClaimed()) {
       try {
         form = parse();
       } catch (IOException e) {
+        form = FormBody.EMPTY;
         throw new UncheckedIOException(e);
       }
     }
-    if (form != null && body.loss().isPresent()) { // a missing field would get a wrong answer
+    if (form != null && !staysHere && body.loss().isPresent()) {
+      // Without its field, a filter would give a wrong answer.
       throw new IllegalStateException(body.loss().get().detail());
     }
-    return Optional.ofNullable(form);
+    return Objects.requireNonNullElse(form, FormBody.EMPTY);
   }
 
   private FormBody parse() throws IOException {
-    body.claim();
     boolean multipart = is(MediaType.MULTIPART_FORM_DATA);
-    if (!multipart && !getMethod().equals("POST")) { // Spring's FormContentFilter reads those
-      return FormBody.EMPTY;
-    }
     Charset charset = FormBody.charsetNamed(getCharacterEncoding());
     return body.whole()
         .map(

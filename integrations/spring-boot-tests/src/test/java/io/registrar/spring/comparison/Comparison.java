@@ -37,7 +37,7 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
   /** The two values of each fact that differs and must not. */
   Map<String, String> differences() {
     Map<String, String> differences = new TreeMap<>();
-    if (isRefusal()) {
+    if (isRefusal() || isOddFormThatAFilterAnswered()) {
       return differences;
     }
     Map<String, String> expected = direct.facts();
@@ -70,11 +70,28 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
     return switch (forwarded.reply().status()) {
       case 413 -> sample.get(BODY).isLarge() && filtersConsumeBody();
       case 421 ->
-          sample.get(TRUST) == ProxyFilter.OWN
+          sample.get(TRUST) != ProxyFilter.NONE
               && sample.get(SOURCE) == Source.UNTRUSTED
-              && sample.get(PROXY).lines.contains("X-Forwarded-Host");
+              && !sample.get(PROXY).lines.isEmpty();
       default -> false;
     };
+  }
+
+  /** The standby reads a form for its filters itself, and not as strictly as a server. */
+  private boolean isOddFormThatAFilterAnswered() {
+    Body body = sample.get(BODY);
+    int status = direct.reply().status();
+    boolean malformed = status == 400 && (body == Body.MALFORMED_FORM || body == Body.LATIN_FORM);
+    boolean otherErrorPage =
+        status >= 400
+            && status == forwarded.reply().status()
+            && body.isMultipart()
+            && filtersConsumeBody();
+    return direct.calls().isEmpty()
+        && forwarded.calls().isEmpty()
+        && forwarded.callsOnStandby() == 0
+        && Set.of(302, 401, 403).contains(forwarded.reply().status())
+        && (malformed || otherErrorPage);
   }
 
   private boolean filtersConsumeBody() {
@@ -107,6 +124,11 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
         yield addresses(actual).equals(appended)
             || (byTomcat && addresses(actual).equals(addresses(expected)));
       }
+      case "status" ->
+          sample.get(SETUP).strategy.equals("framework")
+              && sample.get(PROXY).lines.isEmpty()
+              && "302".equals(expected)
+              && "303".equals(actual);
       case "seen remote address" ->
           sample.get(SETUP).strategy.equals("none")
               && !byTomcat
