@@ -130,8 +130,8 @@ final class HostConnector {
     settings.user().ifPresent(user -> properties.setProperty("user", user));
     if (settings.passwordFile().isPresent()) {
       properties.setProperty("password", readPassword(settings.passwordFile().get()));
-    } else if (settings.passwordSupply().isPresent()) {
-      properties.setProperty("password", settings.passwordSupply().get().get(deadline));
+    } else if (settings.loginSupply().isPresent()) {
+      settings.loginSupply().get().addTo(properties, deadline);
     }
     return properties;
   }

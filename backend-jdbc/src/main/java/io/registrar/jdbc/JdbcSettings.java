@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  * @param address which database
  * @param user the login name, unless the URL or the system supplies it
  * @param passwordFile where the password is, if one is required
- * @param passwordSupply an alternative to that file
+ * @param loginSupply an alternative to that file
  * @param poolSize the most connections for reading
  * @param fetchSize the most records that are fetched at a time
  * @param connectTimeout how long one login may take
@@ -26,7 +26,7 @@ record JdbcSettings(
     DatabaseAddress address,
     Optional<String> user,
     Optional<Path> passwordFile,
-    Optional<PasswordSupply> passwordSupply,
+    Optional<LoginSupply> loginSupply,
     int poolSize,
     int fetchSize,
     Duration connectTimeout,
@@ -37,7 +37,7 @@ record JdbcSettings(
   static JdbcSettings of(
       StorageSettings settings,
       UnaryOperator<DatabaseAddress> detour,
-      Optional<PasswordSupply> supply) {
+      Optional<LoginSupply> supply) {
     if (supply.isPresent() && settings.find(JdbcStorageProvider.PASSWORD_FILE).isPresent()) {
       throw new IllegalArgumentException(
           "the password comes from a supplier: leave out jdbc_password_file");

@@ -11,6 +11,8 @@ import io.registrar.spi.StorageOption;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.internal.UseOtherOptionException;
+import java.net.PasswordAuthentication;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +73,7 @@ public final class JdbcStorageProvider implements StorageProvider {
           Long::valueOf);
 
   private final UnaryOperator<DatabaseAddress> detour;
-  private final Optional<PasswordSupply> supply;
+  private final Optional<LoginSupply> supply;
 
   /** Used when the provider is loaded by name. */
   public JdbcStorageProvider() {
@@ -83,8 +85,7 @@ public final class JdbcStorageProvider implements StorageProvider {
     this(detour, Optional.empty());
   }
 
-  private JdbcStorageProvider(
-      UnaryOperator<DatabaseAddress> detour, Optional<PasswordSupply> supply) {
+  private JdbcStorageProvider(UnaryOperator<DatabaseAddress> detour, Optional<LoginSupply> supply) {
     this.detour = detour;
     this.supply = supply;
   }
@@ -96,7 +97,16 @@ public final class JdbcStorageProvider implements StorageProvider {
    *     it throws, the database counts as unreachable, and it is asked again
    */
   public static JdbcStorageProvider withPassword(Supplier<String> password) {
-    PasswordSupply supply = new PasswordSupply(Objects.requireNonNull(password, "password"));
+    Objects.requireNonNull(password, "password");
+    return withLogin(
+        () ->
+            new PasswordAuthentication(
+                "", Objects.requireNonNull(password.get(), "it returned null").toCharArray()));
+  }
+
+  /** As {@link #withPassword}, for a user that changes too. A user in the URL may override it. */
+  public static JdbcStorageProvider withLogin(JdbcLogin login) {
+    LoginSupply supply = new LoginSupply(Objects.requireNonNull(login, "login"));
     return new JdbcStorageProvider(UnaryOperator.identity(), Optional.of(supply));
   }
 

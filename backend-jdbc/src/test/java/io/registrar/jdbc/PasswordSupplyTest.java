@@ -4,18 +4,22 @@ import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.registrar.leader.LeaderElector;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.StorageSettings;
 import io.registrar.spi.UnavailableException;
+import java.net.PasswordAuthentication;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PasswordSupplyTest {
   @Test
@@ -32,6 +36,33 @@ class PasswordSupplyTest {
       database.sql(
           "select pg_terminate_backend(pid, 9000) from pg_stat_activity where usename = 'rotating'");
       assertThat(session.commit(TestDatabase.put("a", "2"), TIMEOUT)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void anElectorOutlivesItsUser(@TempDir Path work) throws Exception {
+    TestDatabase database = TestDatabase.fresh();
+    database.sql("create role in_turn; grant create on schema public to in_turn");
+    for (String user : List.of("first_in_turn", "second_in_turn")) {
+      database.sql("create role %s login password '%1$s' in role in_turn".formatted(user));
+      database.sql("alter role " + user + " set role in_turn");
+    }
+    AtomicReference<String> user = new AtomicReference<>("first_in_turn");
+    JdbcLogin login =
+        () -> {
+          String now = user.get();
+          return new PasswordAuthentication(now, now.toCharArray());
+        };
+    Map<String, String> options = Map.of("jdbc_url", database.url(), "jdbc_user", "nobody");
+    try (var elector =
+        LeaderElector.on(JdbcStorageProvider.withLogin(login), work, options).start()) {
+      long version = elector.awaitLead(TIMEOUT).registry().version();
+      user.set("second_in_turn");
+      database.sql("alter role first_in_turn nologin");
+      database.sql(
+          "select pg_terminate_backend(pid, 9000) from pg_stat_activity where usename = 'first_in_turn'");
+      assertThat(elector.current(TIMEOUT).version()).isGreaterThanOrEqualTo(version);
+      assertThat(work.resolve("registry.witness")).content().contains("jdbc");
     }
   }
 

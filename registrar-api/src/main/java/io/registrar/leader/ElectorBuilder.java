@@ -6,6 +6,7 @@ import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
+import io.registrar.spi.StorageProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,12 @@ public final class ElectorBuilder {
     this.storage = storage;
     this.workDirectory = workDirectory;
     this.source = now -> NamedStorage.of(storage, now.name, workDirectory, options, now.spelling);
+  }
+
+  ElectorBuilder(StorageProvider provider, Path workDirectory, Map<String, String> options) {
+    this.storage = provider.name();
+    this.workDirectory = workDirectory;
+    this.source = now -> NamedStorage.of(provider, now.name, workDirectory, options, now.spelling);
   }
 
   ElectorBuilder(String storage, Path workDirectory, StorageSource own) {

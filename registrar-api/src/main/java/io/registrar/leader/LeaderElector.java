@@ -13,6 +13,7 @@ import io.registrar.spi.Candidate;
 import io.registrar.spi.MembershipAdmin;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageProvider;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry;
@@ -68,6 +69,15 @@ public class LeaderElector implements AutoCloseable {
    * @param options the storage's, by name, such as {@code log_members} or {@code log-members}
    */
   public static ElectorBuilder on(String storage, Path workDirectory, Map<String, String> options) {
+    return new ElectorBuilder(storage, workDirectory, options);
+  }
+
+  /**
+   * As {@link #on(String, Path, Map)}, for a provider that the application has made, such as one
+   * that asks it for a database's password.
+   */
+  public static ElectorBuilder on(
+      StorageProvider storage, Path workDirectory, Map<String, String> options) {
     return new ElectorBuilder(storage, workDirectory, options);
   }
 

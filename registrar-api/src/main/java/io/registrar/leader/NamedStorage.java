@@ -8,6 +8,7 @@ import io.registrar.spi.RegistryName;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageCatalog;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,15 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
       Path work,
       Map<String, String> given,
       OptionSpelling spelling) {
-    var provider = StorageCatalog.discover().named(name);
+    return of(StorageCatalog.discover().named(name), registry, work, given, spelling);
+  }
+
+  static NamedStorage of(
+      StorageProvider provider,
+      RegistryName registry,
+      Path work,
+      Map<String, String> given,
+      OptionSpelling spelling) {
     var settings = StorageSettings.read(provider, registry, work, given, spelling);
     return new NamedStorage(new StorageLocation(provider, settings));
   }

@@ -2,20 +2,32 @@ package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
 import io.registrar.spi.support.Deadline;
+import java.net.PasswordAuthentication;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
 /** Asks an embedder's supplier on a thread of its own, so that it cannot outlast a timeout. */
-record PasswordSupply(Supplier<String> supplier) {
+record LoginSupply(JdbcLogin supplier) {
+  /** Sets the driver's properties for what the supplier has given. */
+  void addTo(Properties credentials, Deadline deadline) throws SQLException {
+    PasswordAuthentication login = get(deadline);
+    if (login.getUserName() != null && !login.getUserName().isEmpty()) {
+      credentials.setProperty("user", login.getUserName());
+    }
+    if (login.getPassword().length > 0) {
+      credentials.setProperty("password", new String(login.getPassword()));
+    }
+  }
+
   /** A failure counts as an outage, since the service that issues tokens may come back. */
-  String get(Deadline deadline) throws SQLException {
-    FutureTask<String> asked =
-        new FutureTask<>(() -> Objects.requireNonNull(supplier.get(), "it returned null"));
+  private PasswordAuthentication get(Deadline deadline) throws SQLException {
+    FutureTask<PasswordAuthentication> asked =
+        new FutureTask<>(() -> Objects.requireNonNull(supplier.current(), "it returned null"));
     Daemons.start("registrar-jdbc-password", asked);
     try {
       return asked.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
