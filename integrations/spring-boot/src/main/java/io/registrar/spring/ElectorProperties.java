@@ -9,25 +9,23 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 
 /**
  * Gives the properties to the elector's builder. One that is not set keeps the library's default.
  */
 final class ElectorProperties {
+  private static final String SQL_BACKEND = "io.registrar.jdbc.JdbcLogin";
+
   private ElectorProperties() {}
 
-  static ElectorBuilder builder(RegistrarProperties given) {
-    Assert.hasText(given.storage(), "set registrar.storage, such as to replicated_log or jdbc");
-    Map<String, String> settings = Map.of(); // so that a test need override only the storage
-    if (!given.storage().equals("in_memory")) {
-      Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
-      settings = given.options();
-    }
+  static ElectorBuilder builder(RegistrarProperties given, ApplicationContext context) {
+    BareDurations.check(context.getEnvironment());
     ElectorBuilder builder =
-        LeaderElector.on(given.storage(), Path.of(given.workDir()), settings)
+        onStorage(given, context)
             .name(given.name())
-            .spelling(PropertySpelling.STORAGE)
             .hostname(given.hostname())
             .version(given.version())
             .options(options -> adjust(options, given));
@@ -35,6 +33,21 @@ final class ElectorProperties {
     set("patience", given.patience(), builder::patience);
     set("after-lost-lead", given.afterLostLead(), builder::afterLostLead);
     return builder;
+  }
+
+  private static ElectorBuilder onStorage(RegistrarProperties given, ApplicationContext context) {
+    String storage = given.storage();
+    Assert.hasText(storage, "set registrar.storage, such as to replicated_log or jdbc");
+    if (storage.equals("in_memory")) { // no options, so that a test need override only the storage
+      return LeaderElector.on(storage, Path.of(given.workDir()), Map.of());
+    }
+    Assert.hasText(given.workDir(), "set registrar.work-dir to this instance's own directory");
+    TildePaths.check(given.workDir());
+    if (storage.equals("jdbc") && ClassUtils.isPresent(SQL_BACKEND, context.getClassLoader())) {
+      return SqlStorage.elector(given, context);
+    }
+    return LeaderElector.on(storage, Path.of(given.workDir()), given.options())
+        .spelling(PropertySpelling.STORAGE);
   }
 
   private static void adjust(RegistrarOptions.Builder options, RegistrarProperties given) {

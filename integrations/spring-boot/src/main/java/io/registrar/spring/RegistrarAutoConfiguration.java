@@ -1,7 +1,6 @@
 package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.registrar.admin.AdminServer;
 import io.registrar.internal.standing.Standing;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
@@ -35,7 +34,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 
 /** The elector exists early, for injection, but starts after the web server and stops before it. */
 @AutoConfiguration
@@ -57,7 +55,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
       List<RecordType<?>> types,
       ObjectProvider<Consumer<ElectorBuilder>> adjustments) {
     ElectorBuilder builder =
-        ElectorProperties.builder(given)
+        ElectorProperties.builder(given, context)
             .types(types.toArray(RecordType<?>[]::new))
             .address(address)
             .listener(beans);
@@ -80,10 +78,7 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     beans.listeners = context.getBeanProvider(LeaderListener.class).orderedStream().toList();
     try {
       if (!given.admin().isEmpty()) {
-        var has = ClassUtils.isPresent("io.registrar.admin.AdminServer", context.getClassLoader());
-        Assert.state(has, "registrar.admin.* needs the dependency io.registrar:registrar-admin");
-        AdminServer.start(
-            elector, given.admin(), PropertySpelling.ADMIN); // closes with the elector
+        AdminOpening.open(elector, given.admin(), context);
       }
       address.complete(
           given.address().isEmpty() ? WebAddress.of(context.getEnvironment()) : given.address());

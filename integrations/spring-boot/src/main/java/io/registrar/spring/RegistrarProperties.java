@@ -16,7 +16,7 @@ import org.springframework.util.unit.DataSize;
  * @param workDir This instance's own durable directory. Required, except in memory.
  * @param name Name of the registry within the storage.
  * @param address Where the others reach this instance. By default, the web server's address.
- * @param options The storage's options, such as log-members or jdbc-url.
+ * @param options The storage's options, such as log-members. Without jdbc-url, Boot's is used.
  * @param admin The admin port's options, such as port or credentials. Any of them opens it.
  * @param hostname This instance's machine, as operators see it.
  * @param version The application's version, as operators see it.
@@ -93,7 +93,7 @@ record RegistrarProperties(
   }
 
   /** Asks who starts the context, since production may have test libraries on its class path. */
-  private static boolean isTest() {
+  static boolean isTest() {
     String framework = "org.springframework.test.context.";
     return StackWalker.getInstance()
         .walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith(framework)));

@@ -52,12 +52,31 @@ class StarterPropertiesTest {
     "storage=in_memory copy-age=-1s, registrar.copy-age:",
     "storage=in_memory patience=-1s, registrar.patience:",
     "storage=in_memory forward.exempt=login, needs a / before login",
+    "storage=in_memory decisions-kept=1, 'Add the unit, such as 1d'",
+    "storage=in_memory decisionsKept=59999, registrar.decisions-kept=59999 has no unit",
+    "storage=leveldb work-dir=~/data, Write ${user.home}/data",
+    "storage=jdbc work-dir=target/unused, needs spring.datasource.url or registrar.options.jdbc-url",
     "storage=in_memory admin.prot=0, the admin port has no option"
   })
   void aMistakeStopsTheStart(String properties, String message) {
     runner
         .withPropertyValues(("registrar." + properties.replace(" ", " registrar.")).split(" "))
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(message));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"decisions-kept=60000", "decisions-kept=365ms", "store-timeout=999"})
+  void otherBareNumbersKeepTheirMeaning(String property) {
+    long millis = Long.parseLong(property.replaceAll("\\D", ""));
+    inMemory
+        .withPropertyValues("registrar." + property)
+        .run(
+            context -> {
+              var options =
+                  ElectorView.of(context.getBean(LeaderElector.class)).placement().options();
+              assertThat(List.of(options.decisionsKept(), options.storeTimeout()))
+                  .contains(Duration.ofMillis(millis));
+            });
   }
 
   @Test

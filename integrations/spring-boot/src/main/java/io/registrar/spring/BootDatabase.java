@@ -1,0 +1,108 @@
+package io.registrar.spring;
+
+import java.lang.reflect.Method;
+import java.net.PasswordAuthentication;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The application's database: what its bean of Boot's connection details says, as Testcontainers
+ * and Docker Compose make one, or else {@code spring.datasource}. Each call asks anew.
+ */
+final class BootDatabase {
+  static final String URL = "spring.datasource.url";
+
+  private static final Logger LOG = LoggerFactory.getLogger(BootDatabase.class);
+
+  /** In Boot 4 and in Boot 3. */
+  private static final List<String> DETAILS =
+      List.of(
+          "org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails",
+          "org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails");
+
+  private enum Detail {
+    URL("getJdbcUrl", "url"),
+    USER("getUsername", "username"),
+    PASSWORD("getPassword", "password");
+
+    private final String method;
+    private final String property;
+
+    Detail(String method, String property) {
+      this.method = method;
+      this.property = "spring.datasource." + property;
+    }
+  }
+
+  private final Function<Detail, Optional<String>> details;
+
+  private BootDatabase(Function<Detail, Optional<String>> details) {
+    this.details = details.andThen(value -> value.filter(text -> !text.isEmpty()));
+  }
+
+  static BootDatabase of(ApplicationContext context) {
+    Environment settings = context.getEnvironment();
+    warnOfPoolSettings(Binder.get(settings));
+    ClassLoader loader = context.getClassLoader();
+    return DETAILS.stream()
+        .filter(name -> ClassUtils.isPresent(name, loader))
+        .flatMap(name -> ofBean(ClassUtils.resolveClassName(name, loader), context).stream())
+        .findFirst()
+        .orElseGet(
+            () -> new BootDatabase(it -> Optional.ofNullable(settings.getProperty(it.property))));
+  }
+
+  private static Optional<BootDatabase> ofBean(Class<?> type, ApplicationContext context) {
+    return Optional.ofNullable(context.getBeanProvider(type).getIfAvailable())
+        .map(bean -> new BootDatabase(detail -> ask(type, bean, detail)));
+  }
+
+  private static Optional<String> ask(Class<?> type, Object bean, Detail detail) {
+    Method method = ClassUtils.getMethod(type, detail.method);
+    return Optional.ofNullable((String) ReflectionUtils.invokeMethod(method, bean));
+  }
+
+  /** Without them, the tables could land in another schema, or the connections lack TLS. */
+  private static void warnOfPoolSettings(Binder settings) {
+    String pool = "spring.datasource.hikari.";
+    if (settings.bind(pool + "data-source-properties", Map.class).isBound()
+        || settings.bind(pool + "schema", String.class).isBound()) {
+      LOG.warn(
+          "Registrar opens its own connections, without the schema and data-source-properties of"
+              + " {}*; put those that it needs into {}",
+          pool,
+          URL);
+    }
+  }
+
+  LoginUrl url() {
+    String missing = "registrar.storage=jdbc needs " + URL + " or registrar.options.jdbc-url";
+    return new LoginUrl(
+        details.apply(Detail.URL).orElseThrow(() -> new IllegalArgumentException(missing)).strip());
+  }
+
+  Optional<String> user() {
+    return asTheDriverChooses(Detail.USER, "user");
+  }
+
+  PasswordAuthentication login() {
+    String password = asTheDriverChooses(Detail.PASSWORD, "password").orElse("");
+    return new PasswordAuthentication(user().orElse(""), password.toCharArray());
+  }
+
+  private Optional<String> asTheDriverChooses(Detail beside, String parameter) {
+    LoginUrl url = url();
+    return url.yieldsToProperties()
+        ? details.apply(beside).or(() -> url.parameter(parameter))
+        : url.parameter(parameter).or(() -> details.apply(beside));
+  }
+}
