@@ -18,6 +18,11 @@ final class BodyBudget {
     this.limit = Math.min(limit.toBytes(), LONGEST_ARRAY - FREE);
   }
 
+  /** Parsing a body takes a few times its size. */
+  static DataSize defaultLimit() {
+    return DataSize.ofBytes(Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8));
+  }
+
   /** The most that one body may have, if there is no other. */
   int largest() {
     return (int) limit + FREE;

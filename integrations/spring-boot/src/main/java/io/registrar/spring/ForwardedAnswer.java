@@ -39,6 +39,8 @@ record ForwardedAnswer(ClassicHttpResponse answer) {
     long length = entity.getContentLength();
     if (length >= 0) {
       response.setContentLengthLong(length);
+    } else { // the client of a stream waits for its head
+      response.flushBuffer();
     }
     InputStream from = entity.getContent();
     OutputStream to = response.getOutputStream();

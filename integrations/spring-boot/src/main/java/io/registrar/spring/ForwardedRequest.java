@@ -121,6 +121,7 @@ final class ForwardedRequest {
       request.addHeader("Host", Origin.of(original).authority());
     }
     proxyHeaders.adjust(request, original, filtered);
+    request.removeHeaders(LeadQuestion.HEADER);
     request.addHeader(LeadQuestion.HEADER, LeadQuestion.FORWARDED);
     new ForwardedBody(arrival).attachTo(request, connection::abort);
     return request;

@@ -102,7 +102,9 @@ final class ForwardingBeans {
             ? Set.of(MediaType.APPLICATION_FORM_URLENCODED, MediaType.MULTIPART_FORM_DATA)
             : Set.of(MediaType.APPLICATION_FORM_URLENCODED);
     var exempt = new ExemptPaths(given.forward().exempt(), context);
-    var budget = new BodyBudget(given.forward().maxKept());
+    var budget =
+        new BodyBudget(
+            Objects.requireNonNullElseGet(given.forward().maxKept(), BodyBudget::defaultLimit));
     return new First(new ArrivalFilter(gate, exempt, budget, formats), 1);
   }
 

@@ -91,7 +91,7 @@ final class KeptBody extends ServletInputStream {
 
   /** Gives up what was kept, and keeps no more. */
   synchronized void release() {
-    budget.resize(size, 0);
+    budget.resize(kept.length, 0);
     kept = new byte[0];
     size = 0;
     keeping = false;
@@ -120,15 +120,27 @@ final class KeptBody extends ServletInputStream {
       return;
     }
     long grown = (long) size + length;
-    if (!budget.resize(size, grown)) {
-      lose(grown > budget.largest() ? TOO_LARGE : NO_ROOM);
+    if (grown > budget.largest()) {
+      lose(TOO_LARGE);
       return;
-    }
-    if (grown > kept.length) {
-      kept = Arrays.copyOf(kept, (int) Math.min(grown + grown / 2, budget.largest()));
+    } else if (grown > kept.length && !grow(grown)) {
+      lose(NO_ROOM);
+      return;
     }
     System.arraycopy(bytes, offset, kept, size, length);
     size += length;
+  }
+
+  /** By what has arrived, since a client can announce any length and then send nothing. */
+  private boolean grow(long needed) {
+    long announced = request.getContentLengthLong();
+    long most = Math.min(budget.largest(), announced < needed ? Long.MAX_VALUE : announced);
+    int room = (int) Math.min(needed <= BodyBudget.FREE ? BodyBudget.FREE : 2 * needed, most);
+    if (!budget.resize(kept.length, room)) {
+      return false;
+    }
+    kept = Arrays.copyOf(kept, room);
+    return true;
   }
 
   private void lose(Problem why) {

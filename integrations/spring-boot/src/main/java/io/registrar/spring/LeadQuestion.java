@@ -26,7 +26,7 @@ final class LeadQuestion extends OncePerRequestFilter {
   }
 
   static boolean wasForwarded(HttpServletRequest request) {
-    return request.getHeader(HEADER) != null;
+    return FORWARDED.equals(request.getHeader(HEADER));
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.MessageSupport;
@@ -28,13 +29,23 @@ final class LeaderConnection implements AutoCloseable {
   /** Short, because a paused leader accepts connections, and its successor should be found soon. */
   private static final int ASK_MILLIS = 1_500;
 
+  private static final Http1Config AS_THE_SERVER_ALLOWS =
+      Http1Config.custom().setMaxHeaderCount(1_000).setMaxLineLength(1 << 16).build();
+
   private final URI leader;
   private final Predicate<LeaderConnection> keep;
   private final WatchedSocket socket = new WatchedSocket();
   private final DefaultBHttpClientConnection http =
       new DefaultBHttpClientConnection(
-          Http1Config.DEFAULT, ISO_8859_1.newDecoder(), ISO_8859_1.newEncoder());
+          AS_THE_SERVER_ALLOWS,
+          ISO_8859_1.newDecoder(),
+          ISO_8859_1.newEncoder(),
+          null,
+          null,
+          null,
+          new DefaultHttpResponseParserFactory(AS_THE_SERVER_ALLOWS));
   private boolean reusable;
+  private volatile boolean sending;
 
   /**
    * @param keep is told when a request is over; takes it for another, or returns false
@@ -79,6 +90,11 @@ final class LeaderConnection implements AutoCloseable {
     return socket.silence();
   }
 
+  /** A slow upload fits into the kernel's buffers, and is never kept waiting. Thread-safe. */
+  boolean isSending() {
+    return sending;
+  }
+
   /** Makes the exchange fail. Thread-safe. */
   void giveUp(String why) {
     socket.giveUp(why);
@@ -110,6 +126,7 @@ final class LeaderConnection implements AutoCloseable {
       request.addHeader("Host", leader.getRawAuthority());
     }
     http.setSocketTimeout(silence);
+    sending = true;
     try {
       http.sendRequestHeader(request);
       http.sendRequestEntity(request);
@@ -127,6 +144,7 @@ final class LeaderConnection implements AutoCloseable {
 
   private ClassicHttpResponse receive(ClassicHttpRequest request)
       throws IOException, HttpException {
+    sending = false;
     ClassicHttpResponse answer;
     do {
       answer = http.receiveResponseHeader();

@@ -60,7 +60,8 @@ record RegistrarProperties(
    * @param exempt Paths within the application, such as /login or /local/**, that stay here.
    * @param hold How long a request waits for a leader before it gets status 503.
    * @param timeout How long the leader may neither read nor answer once it has a request.
-   * @param maxKept How much of the bodies that its filters read a standby keeps, for all requests.
+   * @param maxKept How much a standby keeps of the bodies that its filters read; by default 32MB,
+   *     or an eighth of a smaller heap.
    * @param maxWaiting How many writes may wait on a standby; by default half of the server's
    *     threads.
    * @param linger How long a stopping instance goes on serving, for the load balancer to notice.
@@ -71,13 +72,15 @@ record RegistrarProperties(
       @DefaultValue List<String> exempt,
       @DefaultValue("15s") Duration hold,
       @DefaultValue("60s") Duration timeout,
-      @DefaultValue("32MB") DataSize maxKept,
+      @Nullable DataSize maxKept,
       @Nullable Integer maxWaiting,
       @DefaultValue("0s") Duration linger,
       @DefaultValue("") String sslBundle) {
     Forward {
       Assert.isTrue(timeout.toMillis() > 0, "registrar.forward.timeout must be positive");
-      Assert.isTrue(!maxKept.isNegative(), "registrar.forward.max-kept must not be negative");
+      Assert.isTrue(
+          maxKept == null || !maxKept.isNegative(),
+          "registrar.forward.max-kept must not be negative");
       Assert.isTrue(
           maxWaiting == null || maxWaiting > 0, "registrar.forward.max-waiting must be positive");
       for (String path : exempt) {

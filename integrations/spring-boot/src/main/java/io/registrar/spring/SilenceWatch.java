@@ -41,7 +41,7 @@ final class SilenceWatch implements AutoCloseable {
     try {
       silentFor(timeout)
           .forEach(one -> one.giveUp("it was silent for longer than registrar.forward.timeout"));
-      silentFor(LOOK).map(LeaderConnection::leader).distinct().forEach(this::giveUpIfReplaced);
+      unfinished().map(LeaderConnection::leader).distinct().forEach(this::giveUpIfReplaced);
     } catch (RuntimeException e) {
       LOG.warn("could not check the requests that wait for the leader", e);
     }
@@ -51,13 +51,19 @@ final class SilenceWatch implements AutoCloseable {
     try {
       URI successor = leader.now();
       if (!successor.equals(former) && connections.isHung(former)) {
-        silentFor(LOOK)
+        unfinished()
             .filter(one -> one.leader().equals(former))
             .forEach(one -> one.giveUp(former + " is hung, and " + successor + " leads now"));
       }
     } catch (UnavailableException e) {
       LOG.debug("{} has no known successor", former, e);
     }
+  }
+
+  /** Not those whose answer has come, and waits for a slow client. */
+  private Stream<LeaderConnection> unfinished() {
+    return Stream.concat(
+        silentFor(LOOK), connections.inUse().stream().filter(LeaderConnection::isSending));
   }
 
   private Stream<LeaderConnection> silentFor(Duration least) {

@@ -84,6 +84,11 @@ class StarterForwardingTest {
   }
 
   @Test
+  void anAnswerMayHaveAsManyHeadersAsTheServerAllows() throws Exception {
+    assertThat(standby.post("/headers", "").headers().allValues("Many")).hasSize(150);
+  }
+
+  @Test
   void aRequestTakesOneHop() throws Exception {
     assertThat(standby.post("/echo", "", "Registrar-Forward", "forwarded").statusCode())
         .isEqualTo(503);

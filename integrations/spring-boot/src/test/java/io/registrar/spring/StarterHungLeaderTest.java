@@ -121,6 +121,23 @@ class StarterHungLeaderTest {
   }
 
   @Test
+  void soDoesAnUploadThatIsTooSlowToFillABuffer() throws Exception {
+    startThree("1h");
+    try (Socket client = connect()) {
+      OutputStream out = client.getOutputStream();
+      out.write(
+          "POST /stream HTTP/1.1\r\nHost: h\r\nContent-Length: 9999\r\n\r\nx".getBytes(UTF_8));
+      await().atMost(WebInstance.PATIENCE).until(() -> leader.endpoints().entered.getCount() == 0);
+      proxies.get(leader).hold(Direction.TO_CLIENT);
+      replaceTheLeader();
+      await()
+          .atMost(Duration.ofSeconds(15))
+          .until(() -> writeAll(out, new byte[1]) > 0 && client.getInputStream().available() > 0);
+      assertThat(client.getInputStream().readNBytes(12)).asString(UTF_8).endsWith(" 500");
+    }
+  }
+
+  @Test
   void oneThatWasReplacedAndLivesFinishesItsRequest() throws Exception {
     startThree("1h");
     var waiting = Requests.sendAsync("POST", standby.at("/late"), "");

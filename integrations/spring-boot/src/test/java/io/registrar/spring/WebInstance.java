@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -113,6 +114,11 @@ record WebInstance(ConfigurableApplicationContext context) implements AutoClosea
         released.countDown();
         throw e;
       }
+    }
+
+    @PostMapping("/headers")
+    void headers(HttpServletResponse response) {
+      IntStream.range(0, 150).forEach(n -> response.addIntHeader("Many", n));
     }
 
     @PostMapping("/late")
