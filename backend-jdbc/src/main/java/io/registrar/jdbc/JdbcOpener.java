@@ -37,13 +37,14 @@ final class JdbcOpener {
 
   JdbcStorage open() throws StorageException {
     Database database = new Database(registry, settings);
+    RightsWatch rights = new RightsWatch(database);
     try {
       DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
       GrowingPause pause = new GrowingPause();
       @Nullable SQLException earlier = null;
       while (true) {
         try {
-          return new JdbcStorage(database, prepare(database).limits());
+          return new JdbcStorage(database, prepare(database, rights).limits(), rights);
         } catch (SQLException e) {
           boolean outage = isOutage(e);
           boolean late = !deadline.leaves(GrowingPause.FIRST);
@@ -78,7 +79,8 @@ final class JdbcOpener {
     return SqlFailures.isOutage(settings.address().dialect(), e) && !mistaken;
   }
 
-  private ServerState prepare(Database database) throws SQLException, StorageException {
+  private ServerState prepare(Database database, RightsWatch rights)
+      throws SQLException, StorageException {
     HostConnector.Login login = database.logIn(deadline);
     Dialect dialect = database.dialect();
     try (BoundedConnection connection = database.bound(login)) {
@@ -93,12 +95,12 @@ final class JdbcOpener {
               handle -> dialect.ensureTables(handle, login.server(), settings.spelling()));
       HeadRow head = connection.query(deadline, handle -> head(database.heads(), handle, server));
       database.system().expect(head, server);
+      rights.lookAtOpening(connection, deadline);
       return server;
     } catch (SQLException e) {
       if (dialect.kindOf(e) == Dialect.FailureKind.NOT_PERMITTED) {
         String message = "opening " + settings.address() + " is refused: " + SqlFailures.reason(e);
-        throw SqlFailures.notPermitted(
-            message, dialect.grant(Optional.of(login.server().user())), e);
+        throw SqlFailures.notPermitted(message, dialect, Optional.of(login.server().user()), e);
       }
       throw e;
     }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One registry in an SQL database. */
@@ -44,27 +45,36 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   private final Database database;
   private final Limits limits;
+  private final RightsWatch rights;
   private final HighWaterMark highWater;
   private final LeaseElection election;
   private final Set<Resource> resources = ConcurrentHashMap.newKeySet();
   private volatile @Nullable StorageException refusal;
   private volatile boolean closed;
 
-  JdbcStorage(Database database, Limits limits) {
+  JdbcStorage(Database database, Limits limits, RightsWatch rights) {
+    this.rights = rights;
     this.limits = limits;
     this.database = database;
     this.highWater = new HighWaterMark(database.address());
     this.election = new LeaseElection(this);
-    if (database.dialect().hasWarnings() || database.address().hosts().size() > 1) {
+    if (surveysHosts() || database.dialect().showsRights()) {
       resources.add(
           new Periodic("survey-" + database.registry(), SURVEY_PERIOD, this::survey)::end);
     }
   }
 
+  private boolean surveysHosts() {
+    return database.dialect().hasWarnings() || database.address().hosts().size() > 1;
+  }
+
   private Duration survey() {
-    for (DatabaseAddress host : database.address().hosts()) {
-      database.hosts().survey(host).ifPresent(database.system()::notice);
+    if (surveysHosts()) {
+      for (DatabaseAddress host : database.address().hosts()) {
+        database.hosts().survey(host).ifPresent(database.system()::notice);
+      }
     }
+    rights.lookAgain();
     return SURVEY_PERIOD;
   }
 
@@ -234,7 +244,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   @Override
   public List<String> warnings() {
-    return database.hosts().warnings();
+    return Stream.concat(database.hosts().warnings().stream(), rights.warnings().stream()).toList();
   }
 
   @Override

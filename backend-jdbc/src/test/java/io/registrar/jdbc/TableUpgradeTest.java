@@ -36,7 +36,7 @@ class TableUpgradeTest {
     database = TestDatabase.fresh();
   }
 
-  private static List<TableVersion> nextTables() {
+  static List<TableVersion> nextTables() {
     Map<String, List<String>> tables = new HashMap<>(TableVersion.ALL.get(0).shape().tables());
     tables.put("registrar_note", List.of("name text C key"));
     List<String> columns = new ArrayList<>(tables.get("registrar_record"));

@@ -62,6 +62,16 @@ public interface Dialect {
     return false;
   }
 
+  /** Whether an ordinary account can see the rights of others, for {@link #otherWriters}. */
+  default boolean showsRights() {
+    return false;
+  }
+
+  /** Warnings, with their remedy, about others who may write the tables. Changes nothing. */
+  default List<String> otherWriters(Handle handle) throws SQLException {
+    return List.of();
+  }
+
   /** Refuses a pooler that shares sessions. Called at opening, with a source of new logins. */
   default void requireSessions(
       Connection connection, Connections logins, Watchdog watchdog, Deadline deadline)
@@ -115,6 +125,9 @@ public interface Dialect {
 
   /** The statement that gives a user the rights to the tables; without a user, for any. */
   String grant(Optional<String> user);
+
+  /** What keeps a user who replaces another from being locked out, as a clause. */
+  String forChangingUsers();
 
   /** What the backend does about a failure. */
   enum FailureKind {

@@ -38,7 +38,7 @@ public final class SqlFailures {
     }
     Dialect.FailureKind kind = against.dialect().kindOf(sqlOf(e));
     if (kind == Dialect.FailureKind.NOT_PERMITTED) {
-      return notPermitted(message, against.dialect().grant(Optional.empty()), e);
+      return notPermitted(message, against.dialect(), Optional.empty(), e);
     }
     return kind == Dialect.FailureKind.DAMAGE
         ? new DamagedException(message + "; restore it from a backup or a standby", e)
@@ -46,8 +46,11 @@ public final class SqlFailures {
   }
 
   /** Names the statement that gives the user the rights to the tables. */
-  public static IncompatibleException notPermitted(String message, String grant, Exception e) {
-    return new IncompatibleException(message + "; it needs: " + grant, new TurnedAway(e));
+  public static IncompatibleException notPermitted(
+      String message, Dialect dialect, Optional<String> user, Exception e) {
+    return new IncompatibleException(
+        message + " (" + dialect.forChangingUsers() + "); it needs: " + dialect.grant(user),
+        new TurnedAway(e));
   }
 
   /** Maps the failure that ends an opening. */

@@ -18,14 +18,17 @@ public final class SqlScripts {
 
   /** Runs a resource of {@code io.registrar.jdbc}. */
   public static void run(Handle handle, String script) throws SQLException {
+    execute(handle.getConnection(), text(script));
+  }
+
+  /** Reads a resource of {@code io.registrar.jdbc}. */
+  public static String text(String script) {
     try (InputStream stream =
         SqlScripts.class.getResourceAsStream("/io/registrar/jdbc/" + script)) {
       if (stream == null) {
         throw new IllegalStateException("missing class path resource " + script);
       }
-      execute(
-          handle.getConnection(),
-          new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip());
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

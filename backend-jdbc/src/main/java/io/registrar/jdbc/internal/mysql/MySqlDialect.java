@@ -131,6 +131,11 @@ public final class MySqlDialect implements Dialect {
   }
 
   @Override
+  public String forChangingUsers() {
+    return "if the user changes, each new one needs the same grant";
+  }
+
+  @Override
   public String grant(Optional<String> user) {
     return "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, CREATE VIEW, SHOW VIEW, DROP ON `"
         + url.database()

@@ -118,6 +118,16 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
+  public boolean showsRights() {
+    return true;
+  }
+
+  @Override
+  public List<String> otherWriters(Handle handle) throws SQLException {
+    return OtherWriters.warnings(handle);
+  }
+
+  @Override
   public void requireSessions(
       Connection connection, Connections logins, Watchdog watchdog, Deadline deadline)
       throws SQLException {
@@ -171,6 +181,11 @@ public final class PostgresDialect implements Dialect {
   @Override
   public boolean isRolledBack(SQLException e) {
     return PostgresFailures.isRolledBack(e);
+  }
+
+  @Override
+  public String forChangingUsers() {
+    return PostgresFailures.CHANGING_USERS;
   }
 
   @Override

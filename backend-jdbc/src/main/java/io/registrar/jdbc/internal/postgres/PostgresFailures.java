@@ -36,6 +36,10 @@ final class PostgresFailures {
       "GRANT SELECT, INSERT, UPDATE, DELETE ON registrar_schema, registrar_head, registrar_record,"
           + " registrar_epoch, registrar_lease TO ";
 
+  static final String CHANGING_USERS =
+      "if the user changes, give the tables to a lasting role with REASSIGN OWNED, and have each"
+          + " user act as it with ALTER ROLE ... SET role: see \"A user that changes\" in docs/jdbc.md";
+
   private PostgresFailures() {}
 
   static Dialect.FailureKind kindOf(SQLException e) {

@@ -265,6 +265,7 @@ final class Schema {
             + address
             + ": "
             + SqlFailures.reason(e)
+            + (" (" + PostgresFailures.CHANGING_USERS + ")")
             + "; as the owner, run: "
             + grant(quoted(server.schema())),
         e);

@@ -1,0 +1,11 @@
+package io.registrar.jdbc;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("full")
+class MySqlChangingUserTest extends MariaDbChangingUserTest {
+  @Override
+  MySqlServer.Flavour flavour() {
+    return MySqlServer.Flavour.MYSQL;
+  }
+}

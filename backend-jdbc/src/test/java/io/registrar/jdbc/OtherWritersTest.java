@@ -1,0 +1,102 @@
+package io.registrar.jdbc;
+
+import static io.registrar.jdbc.TestDatabase.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.spi.Storage;
+import io.registrar.tck.fault.Deadline;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The warning about other roles, in the set-ups that matter most. */
+class OtherWritersTest {
+  private final TestDatabase database;
+  private final TestRoles roles;
+
+  OtherWritersTest() throws Exception {
+    database = TestDatabase.fresh();
+    roles = new TestRoles(database);
+  }
+
+  static String remedy(String warning) {
+    return warning.substring(warning.indexOf(" run: ") + " run: ".length());
+  }
+
+  private List<String> warnings(String user) throws Exception {
+    try (Storage storage = roles.open(user)) {
+      return storage.warnings();
+    }
+  }
+
+  @Test
+  void defaultPrivilegesAreReportedUntilTheRemedyHasRun() throws Exception {
+    String master = roles.master();
+    String anon = roles.role("");
+    database.sql("grant " + anon + " to " + master); // our being its member excuses nothing
+    database.sql("alter default privileges for role " + master + " grant all on tables to " + anon);
+    try (Storage storage = roles.open(master)) {
+      assertThat(storage.warnings()).singleElement().asString().contains(": \"" + anon + "\". ");
+      database.sql("set role " + anon + "; delete from registrar_record"); // nothing was revoked
+      database.sql(remedy(storage.warnings().get(0)));
+      Deadline.after(Duration.ofMinutes(1)).await("it ends", () -> storage.warnings().isEmpty());
+    }
+  }
+
+  @Test
+  void tablesOfAnAdministratorAndReadersAreNoCause() throws Exception {
+    database.open().close();
+    String master = roles.user("");
+    database.sql(
+        "grant select, insert, update, delete on all tables in schema public to " + master);
+    database.sql("grant select on all tables in schema public to public");
+    assertThat(warnings(master)).isEmpty();
+  }
+
+  @Test
+  void theRemedyDoesNotLockTheMastersOut() throws Exception {
+    database.open().close();
+    String master = roles.user("");
+    database.sql("grant all on all tables in schema public to public");
+    database.sql(remedy(warnings(master).get(0)));
+    try (Storage storage = roles.open(master)) {
+      TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TIMEOUT);
+      assertThat(storage.warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void namesStayText() throws Exception {
+    String master = roles.master();
+    roles.open(master).close();
+    for (String name : List.of("PUBLIC", "a\"; select 1/0; --", "two\nlines\\ $1 {} :x ?\033[0m")) {
+      String quoted = '"' + name.replace("\"", "\"\"") + '"';
+      database.sql("create role " + quoted + "; grant delete on registrar_record to " + quoted);
+      String warning = warnings(master).get(0);
+      assertThat(warning).doesNotContainPattern("\\p{Cc}");
+      database.sql(remedy(warning));
+      assertThat(warnings(master)).isEmpty();
+    }
+  }
+
+  @Test
+  void aLookThatIsDeniedOrBlockedFailsNothing() throws Exception {
+    String master = roles.master();
+    roles.open(master).close();
+    database.sql("grant delete on registrar_record_text to public");
+    try (Connection other = database.server().connect(database.name());
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      statement.execute("alter view registrar_record_text set (security_barrier = false)");
+      assertThat(warnings(master)).isEmpty();
+    }
+    assertThat(warnings(master)).hasSize(1);
+    database.sql("revoke select on pg_auth_members from public");
+    try (Storage storage = roles.open(master)) {
+      TestDatabase.lead(storage).commit(TestDatabase.put("a", "1"), TIMEOUT);
+      assertThat(storage.warnings()).isEmpty();
+    }
+  }
+}
