@@ -82,6 +82,8 @@
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
     <postgresql-binaries.version>18.6.0</postgresql-binaries.version>
+    <shedlock.version>7.10.1</shedlock.version>
+    <shedlock-6.version>6.10.0</shedlock-6.version>
     <slf4j.version>2.0.20</slf4j.version>
     <xz.version>1.12</xz.version>
     <spring-boot.version>4.2.1</spring-boot.version>
@@ -841,6 +843,7 @@
         <module>integrations/spark/home</module>
         <module>integrations/spark</module>
         <module>integrations/kubernetes</module>
+        <module>integrations/shedlock</module>
         <module>integrations/spring-boot</module>
         <module>integrations/spring-boot-example</module>
         <module>integrations/spring-boot-tests</module>

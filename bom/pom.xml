@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>io.registrar</groupId>
+        <artifactId>registrar-shedlock</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.registrar</groupId>
         <artifactId>registrar-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -1,0 +1,109 @@
+package io.registrar.shedlock;
+
+import io.registrar.Operation;
+import io.registrar.Refusal;
+import io.registrar.Registrar;
+import io.registrar.leader.LeaderElector;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Grants, extends and releases locks while this instance leads. Thread-safe. */
+final class LockDesk {
+  private static final Logger LOG = LoggerFactory.getLogger(RegistrarLockProvider.class);
+  private static final String SKIPPED = "is not granted, so this run is skipped";
+  private static final String UNEXTENDED = "is not extended, and may run out while this run lasts";
+  private static final String UNRELEASED = "is not released, and may stay until lockAtMostFor";
+
+  private final LeaderElector elector;
+  private final LockCountdown countdown;
+  private final LockOperations operations;
+
+  LockDesk(LeaderElector elector, LockCountdown countdown) {
+    this.elector = elector;
+    this.countdown = countdown;
+    this.operations = new LockOperations(countdown);
+  }
+
+  Optional<SimpleLock> lock(LockConfiguration wanted) {
+    if (elector.registrar().isEmpty()) {
+      return Optional.empty(); // usual on a standby, and nothing to warn of
+    }
+    Held lock = new Held(wanted);
+    if (lock.obtain(operations.take(lock.id, lock.grant, lock.latestEnd), SKIPPED)) {
+      return Optional.of(lock);
+    }
+    // It may be stored all the same, but no run is under way.
+    countdown.endsBy(lock.grant, countdown.now());
+    return Optional.empty();
+  }
+
+  /** Uses only the lengths in its configuration, whose instants are from a wall clock. */
+  private final class Held extends AbstractSimpleLock {
+    private final String id;
+    private final String grant = UUID.randomUUID().toString();
+    private final long earliestEnd;
+    private final long latestEnd;
+
+    Held(LockConfiguration wanted) {
+      super(wanted);
+      long asked = countdown.now();
+      id = StoredLock.idOf(wanted.getName());
+      earliestEnd = LockCountdown.after(asked, wanted.getLockAtLeastFor());
+      latestEnd = LockCountdown.after(asked, wanted.getLockAtMostFor());
+    }
+
+    @Override
+    protected void doUnlock() {
+      // Noted first, so that if the commit fails, this instance makes up for it when it next leads.
+      countdown.endsBy(grant, earliestEnd);
+      commit(operations.settle(List.of(id)), UNRELEASED);
+    }
+
+    @Override
+    protected Optional<SimpleLock> doExtend(LockConfiguration wanted) {
+      Held next = new Held(wanted);
+      return next.obtain(operations.extend(id, grant, next.grant, next.latestEnd), UNEXTENDED)
+          ? Optional.of(next)
+          : Optional.empty();
+    }
+
+    boolean obtain(Operation<Boolean> operation, String otherwise) {
+      if (!commit(operation, otherwise)) {
+        return false;
+      }
+      // After a pause or a slow commit, the next leader may have granted it again already.
+      return countdown.now() < latestEnd
+          || failed(otherwise, "storing it took longer than its lockAtMostFor");
+    }
+
+    private boolean commit(Operation<Boolean> operation, String otherwise) {
+      Optional<Registrar> registrar = elector.registrar();
+      if (registrar.isEmpty()) {
+        return failed(otherwise, "this instance no longer leads");
+      }
+      try {
+        // Unlike applyAndWait, this submits the release of a run that was interrupted.
+        return registrar.get().apply(operation).get().result();
+      } catch (ExecutionException e) {
+        return failed(otherwise, String.valueOf(e.getCause()));
+      } catch (Refusal e) {
+        return failed(otherwise, e.toString());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return failed(otherwise, "the thread was interrupted before the outcome was known");
+      }
+    }
+
+    private boolean failed(String consequence, String reason) {
+      LOG.warn("the lock '{}' {}: {}", id, consequence, reason);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.registrar.shedlock;
+
+import io.registrar.internal.Daemons;
+import io.registrar.leader.LeaderElector;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/**
+ * [For embedders] Keeps the locks of ShedLock 6 or 7 in a registry, so that a scheduled method runs
+ * on one instance: the leader.
+ *
+ * <pre>{@code
+ * LockingTaskExecutor executor = new DefaultLockingTaskExecutor(new RegistrarLockProvider(elector));
+ * }</pre>
+ *
+ * <p>Locks are records, and hold across a failover. They are timed by monotonic clocks alone, so a
+ * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count.
+ *
+ * <p>Only the leader grants, extends and releases. If an instance loses the lead, its run goes on,
+ * an extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
+ */
+public final class RegistrarLockProvider implements ExtensibleLockProvider {
+  private static final long LOOK_MILLIS = 250;
+
+  private final LockDesk desk;
+
+  /**
+   * Make one on every instance, as soon as it starts: it counts the locks down, on a daemon thread
+   * that ends with the elector. The elector needs no setting for it. Does not block.
+   */
+  public RegistrarLockProvider(LeaderElector elector) {
+    LockCountdown countdown = new LockCountdown(System::nanoTime);
+    desk = new LockDesk(elector, countdown);
+    ScheduledExecutorService timer = Daemons.scheduler("registrar-locks");
+    timer.scheduleWithFixedDelay(
+        new LockUpkeep(elector, countdown), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    elector.ended().thenRun(timer::shutdown);
+  }
+
+  /**
+   * Grants the lock if this instance leads and nobody holds it. Blocks for one commit on the
+   * leader, and not at all on a standby.
+   *
+   * @return empty also if the commit failed, has an unknown outcome or took longer than {@code
+   *     lockAtMostFor}, or if the wait for it was interrupted; each of these is logged
+   */
+  @Override
+  public Optional<SimpleLock> lock(LockConfiguration configuration) {
+    return desk.lock(configuration);
+  }
+}

@@ -1,0 +1,49 @@
+package io.registrar.shedlock;
+
+import io.registrar.internal.Sha256;
+import io.registrar.record.RecordType;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * The record of a lock. It is a stored format, and so is {@link #idOf}.
+ *
+ * <p>It holds a length and no time of day, so it means the same by every wall clock. Under one
+ * grant the length only shrinks: whoever has seen any version of the record knows a moment by which
+ * that grant is over.
+ *
+ * @param grant random, and new for each grant and each extension
+ * @param millisLeft for how long the lock was still to be held when this version was written
+ */
+record StoredLock(String id, String grant, long millisLeft) {
+  /** No elector needs to register it, so a lock that cannot be read keeps nobody from leading. */
+  static final RecordType<StoredLock> TYPE =
+      RecordType.json("registrar-lock", StoredLock.class, StoredLock::id);
+
+  private static final String HASHED = "sha256:";
+
+  /** At most 512 bytes of UTF-8, which is the limit of an id. */
+  private static final Pattern PLAIN = Pattern.compile("[^\\p{Cc}\\p{Cs}]{1,128}");
+
+  StoredLock {
+    Objects.requireNonNull(id, "a lock must have an 'id'");
+    Objects.requireNonNull(grant, "a lock must have a 'grant'");
+  }
+
+  /** The name itself if it can be an id, so that operators find it, and otherwise its hash. */
+  static String idOf(String name) {
+    if (PLAIN.matcher(name).matches() && !name.startsWith(HASHED)) {
+      return name;
+    }
+    // A charset would turn every half of a surrogate pair into the same bytes.
+    ByteBuffer units = ByteBuffer.allocate(2 * name.length());
+    units.asCharBuffer().put(name);
+    return HASHED + HexFormat.of().formatHex(Sha256.newDigest().digest(units.array()));
+  }
+
+  StoredLock withLeft(long millis) {
+    return new StoredLock(id, grant, millis);
+  }
+}
