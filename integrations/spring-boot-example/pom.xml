@@ -85,6 +85,18 @@
     </dependency>
     <dependency>
       <groupId>io.registrar</groupId>
+      <artifactId>registrar-shedlock</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.registrar</groupId>
       <artifactId>tck-fault</artifactId>
       <scope>test</scope>
     </dependency>
@@ -150,6 +162,7 @@
         <junit.version>5.12.2</junit.version>
         <logback.version>1.5.34</logback.version>
         <micrometer.version>1.15.12</micrometer.version>
+        <shedlock.version>${shedlock-6.version}</shedlock.version>
         <spring-security.version>6.5.11</spring-security.version>
       </properties>
     </profile>

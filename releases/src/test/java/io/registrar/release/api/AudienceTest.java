@@ -68,7 +68,8 @@ class AudienceTest {
 
   private static List<Path> libraryModules() throws IOException {
     try (Stream<Path> all = Files.list(Path.of(".."))) {
-      return all.filter(it -> Files.isDirectory(it.resolve("src/main/java")))
+      return Stream.concat(all, Stream.of(Path.of("../integrations/shedlock")))
+          .filter(it -> Files.isDirectory(it.resolve("src/main/java")))
           .filter(it -> !it.endsWith("benchmarks"))
           .toList();
     }

@@ -1,0 +1,124 @@
+package io.registrar.example.scheduled;
+
+import static io.registrar.example.scheduled.EverySecond.AT_LEAST_MILLIS;
+import static io.registrar.example.scheduled.EverySecond.AT_MOST_MILLIS;
+import static java.lang.System.currentTimeMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.example.scheduled.SecondsCluster.Event;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A method that is due each second, through kills, pauses and a rolling restart. */
+@Tag("full")
+class ScheduledSecondsTest {
+  /** A standby may see a lock this much later than it was granted. */
+  private static final long NOTICE_MILLIS = 1_000;
+
+  private final List<Fault> faults = new ArrayList<>();
+  private final SecondsCluster cluster;
+
+  /** {@code until} is when the page lets runs be skipped no longer. */
+  private record Fault(String name, long from, long until) {
+    boolean covers(long second) {
+      return from / 1000 <= second && second <= until / 1000;
+    }
+  }
+
+  ScheduledSecondsTest(@TempDir Path home) {
+    cluster = new SecondsCluster(home);
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  @Test
+  void noSecondRunsTwiceAndNoneIsSkippedButAsThePageSays() throws Exception {
+    for (int instance : SecondsCluster.INSTANCES) {
+      cluster.launch(instance);
+    }
+    cluster.awaitEvents(3, "ready", 0);
+    long first = steady().at() / 1000;
+    for (boolean inRun : List.of(true, false)) {
+      String when = inRun ? " in a run" : " between runs";
+      int killed = leaderAt(inRun);
+      long from = currentTimeMillis();
+      cluster.process(killed).kill();
+      awaitSuccessor("kill" + when, from, currentTimeMillis());
+      relaunch(killed);
+
+      int paused = leaderAt(inRun);
+      from = currentTimeMillis();
+      cluster.process(paused).stop();
+      awaitSuccessor("pause" + when, from, currentTimeMillis());
+      steady();
+      cluster.process(paused).resume();
+      steady();
+    }
+    for (int instance : SecondsCluster.INSTANCES) {
+      boolean leads = leaderAt(false) == instance;
+      long from = currentTimeMillis();
+      ProcessHandle.of(cluster.process(instance).pid()).orElseThrow().destroy();
+      cluster.process(instance).awaitExit();
+      if (leads) {
+        awaitSuccessor("restart of the leader", from, currentTimeMillis());
+      }
+      relaunch(instance);
+    }
+    check(first, steady().at() / 1000);
+  }
+
+  private Event steady() {
+    return cluster.awaitEvents(3, "runs", currentTimeMillis());
+  }
+
+  private int leaderAt(boolean inRun) {
+    return cluster.awaitEvents(1, inRun ? "runs" : "done", currentTimeMillis()).instance();
+  }
+
+  private void awaitSuccessor(String fault, long from, long struckBy) {
+    long led = cluster.awaitEvents(1, "leads", from).at();
+    boolean released =
+        cluster.all("done").stream().anyMatch(it -> it.at() <= from && it.at() / 1000 == struckBy / 1000);
+    long lockedUntil = released ? 0 : Math.min(led, struckBy) + AT_MOST_MILLIS + NOTICE_MILLIS;
+    faults.add(new Fault(fault, from, Math.max(led + AT_LEAST_MILLIS, lockedUntil)));
+  }
+
+  private void relaunch(int instance) throws IOException {
+    long from = currentTimeMillis();
+    cluster.launch(instance);
+    cluster.awaitEvents(1, "ready", from);
+    steady();
+  }
+
+  private void check(long first, long last) {
+    List<Long> asked = cluster.all("runs").stream().map(Event::at).toList();
+    List<Long> seconds = asked.stream().map(at -> at / 1000).toList();
+    List<Long> skipped =
+        LongStream.rangeClosed(first, last).boxed().filter(it -> !seconds.contains(it)).toList();
+    System.out.println("seconds: " + (last - first + 1) + ", skipped: " + skipped.size());
+    for (Fault fault : faults) {
+      System.out.println(
+          "skipped by a " + fault.name() + ": " + skipped.stream().filter(fault::covers).count());
+    }
+    assertThat(seconds).doesNotHaveDuplicates();
+    assertThat(skipped)
+        .filteredOn(second -> faults.stream().noneMatch(it -> it.covers(second)))
+        .as("seconds skipped without a fault, and not for the lock of a late run")
+        .allMatch(second -> wasLate(asked, second - 1));
+  }
+
+  private boolean wasLate(List<Long> asked, long second) {
+    return asked.stream()
+        .anyMatch(at -> at / 1000 == second && at % 1000 + AT_LEAST_MILLIS >= 1000);
+  }
+}
