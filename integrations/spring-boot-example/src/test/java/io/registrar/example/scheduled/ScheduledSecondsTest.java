@@ -88,7 +88,8 @@ class ScheduledSecondsTest {
   private void awaitSuccessor(String fault, long from, long struckBy) {
     long led = cluster.awaitEvents(1, "leads", from).at();
     boolean released =
-        cluster.all("done").stream().anyMatch(it -> it.at() <= from && it.at() / 1000 == struckBy / 1000);
+        cluster.all("done").stream()
+            .anyMatch(it -> it.at() <= from && it.at() / 1000 == struckBy / 1000);
     long lockedUntil = released ? 0 : Math.min(led, struckBy) + AT_MOST_MILLIS + NOTICE_MILLIS;
     faults.add(new Fault(fault, from, Math.max(led + AT_LEAST_MILLIS, lockedUntil)));
   }
