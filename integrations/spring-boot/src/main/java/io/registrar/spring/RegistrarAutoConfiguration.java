@@ -91,11 +91,12 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
     }
   }
 
-  private void awaitLead(LeaderElector elector) {
+  static void awaitLead(LeaderElector elector) {
     try {
       elector.awaitLead(Duration.ofMinutes(1));
     } catch (UnavailableException e) {
-      LoggerFactory.getLogger(getClass()).warn("the registry in memory is not led", e);
+      LoggerFactory.getLogger(RegistrarAutoConfiguration.class)
+          .warn("the registry in memory is not led", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
