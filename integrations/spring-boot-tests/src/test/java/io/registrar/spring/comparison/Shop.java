@@ -16,7 +16,11 @@ import org.springframework.core.Ordered;
 
 /** The application under test. Its filters do what the headers of each request ask for. */
 @Configuration(proxyBeanMethods = false)
-@EnableAutoConfiguration
+@EnableAutoConfiguration(
+    excludeName = { // it has no database
+      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+    })
 @Import({ShopController.class, ShopSecurity.class})
 class Shop {
   @Bean

@@ -1,0 +1,10 @@
+package io.registrar.spring.applications;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import org.springframework.boot.test.autoconfigure.web.servlet.AutoConfigureWebMvc;
+
+/** Adds the auto-configurations of Boot 3's slice to another kind of test. */
+@Retention(RetentionPolicy.RUNTIME)
+@AutoConfigureWebMvc
+@interface WithWebMvc {}
