@@ -1,7 +1,6 @@
 package io.registrar.spring.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.internal.FreePorts;
@@ -18,10 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.SpringBootVersion;
 
 /** The admin port's jars change neither an application's web server nor whether it has one. */
 class OwnServerOnBootTest {
@@ -33,14 +30,10 @@ class OwnServerOnBootTest {
     "SPRING_WEB, none, ''",
     "MVC TOMCAT, Tomcat, ''",
     "MVC JETTY NETTY, Jetty, ''",
-    "MVC UNDERTOW, Undertow, /greeting /sockjs/websocket",
     "WEBFLUX NETTY, Netty, /greeting"
   })
   void theServerIsTheSameWithAndWithout(String jars, String server, String webSockets)
       throws Exception {
-    if (jars.contains("UNDERTOW")) {
-      assumeBoot3();
-    }
     try (ChildJvm without = start(jars);
         ChildJvm with = start(jars + " ADMIN", "--registrar.admin.port=" + adminPort)) {
       for (ChildJvm application : List.of(without, with)) {
@@ -54,29 +47,7 @@ class OwnServerOnBootTest {
     }
   }
 
-  @ParameterizedTest(name = "[{0}]")
-  @CsvSource({"MVC ADMIN", "WEBFLUX JETTY NETTY ADMIN"})
-  void jettyServesIfItIsWantedOrTheOnlyServer(String jars) throws Exception {
-    assumeBoot3();
-    try (ChildJvm application = start(jars)) {
-      awaitServer(application, "Jetty");
-    }
-  }
-
-  @Test
-  void aWorkerMayAskForAServer() throws Exception {
-    assumeBoot3();
-    try (ChildJvm worker =
-        start("SPRING_WEB ADMIN", "--spring.main.web-application-type=servlet")) {
-      awaitServer(worker, "Jetty");
-    }
-  }
-
-  private static void assumeBoot3() {
-    assumeTrue(SpringBootVersion.getVersion().startsWith("3."), "needs Boot 3");
-  }
-
-  private static ChildJvm start(String jars, String... more) throws IOException {
+  static ChildJvm start(String jars, String... more) throws IOException {
     List<String> classPath = Jars.classPath(words(jars).map(Jars::valueOf).toList());
     List<String> arguments = new ArrayList<>(List.of(String.join(File.pathSeparator, classPath)));
     arguments.add("--registrar.storage=in_memory");
@@ -87,7 +58,7 @@ class OwnServerOnBootTest {
   }
 
   /** Returns its port. */
-  private static String awaitServer(ChildJvm application, String expected) throws Exception {
+  static String awaitServer(ChildJvm application, String expected) throws Exception {
     List<String> said = words(application.await("runs ")).toList();
     assertThat(said.get(1)).isEqualTo(expected);
     return said.get(2);

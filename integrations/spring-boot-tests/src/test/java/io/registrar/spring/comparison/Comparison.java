@@ -81,7 +81,9 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
   private boolean isOddFormThatAFilterAnswered() {
     Body body = sample.get(BODY);
     int status = direct.reply().status();
-    boolean malformed = status == 400 && Set.of(Body.MALFORMED_FORM, Body.LATIN_FORM, Body.GZIP_FORM).contains(body);
+    boolean malformed =
+        status == 400
+            && Set.of(Body.MALFORMED_FORM, Body.LATIN_FORM, Body.GZIP_FORM).contains(body);
     boolean otherErrorPage =
         status >= 400
             && status == forwarded.reply().status()
@@ -91,7 +93,7 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
         && forwarded.calls().isEmpty()
         && forwarded.callsOnStandby() == 0
         && Set.of(302, 401, 403, 500).contains(forwarded.reply().status())
- && !forwarded.reply().text().contains("outcome")
+        && !forwarded.reply().text().contains("outcome")
         && (malformed || otherErrorPage);
   }
 
