@@ -1,6 +1,7 @@
 package io.registrar.spring;
 
 import java.util.List;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -31,6 +32,10 @@ final class WorkerWithoutServer
         // A test has prepared for the type that it deduced, and opens a server only on request.
         && !RegistrarProperties.isTest()) {
       application.setWebApplicationType(WebApplicationType.NONE);
+      LoggerFactory.getLogger(getClass())
+          .info(
+              "this application has no web server but the admin port's Jetty, and so opens none;"
+                  + " spring.main.web-application-type=servlet overrides that");
     }
   }
 }
