@@ -113,7 +113,7 @@ public final class JdbcStorageProvider implements StorageProvider {
   /** Chooses the dialect. */
   static DatabaseAddress readUrl(String text) {
     String url = text.strip();
-    if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&])?password=.*")) {
+    if (url.split("[?&]", -1)[0].contains("@") || url.matches("(?is)(.*[?&;])?password=.*")) {
       throw new UseOtherOptionException(
           "a URL is visible in process lists and must not hold a password: leave it out, and give"
               + " {jdbc_password_file}=PATH");

@@ -40,6 +40,10 @@ class StartupErrorsTest {
         "jdbc:oracle://host/db",
         "jdbc:postgresql://host:notaport/db",
         "jdbc:postgresql://host/db?user=u&password=wrong secret",
+        "jdbc:postgresql://host/db;user=u;password=wrong secret",
+        "jdbc:h2:mem:db;PWD=wrong secret",
+        "jdbc:p6spy:postgresql://host/db?sslpassword=wrong secret",
+        "postgres://u:wrong secret?@host/db",
         "jdbc:postgresql://u:wrong secret@host/db"
       })
   void invalidUrlOrUrlWithPassword(String url) throws Exception {

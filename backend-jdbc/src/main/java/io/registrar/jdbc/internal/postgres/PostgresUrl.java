@@ -50,12 +50,17 @@ record PostgresUrl(String url) {
     if (parts == null) {
       throw new IllegalArgumentException(
           "'"
-              + url
+              + withoutSecrets(url)
               + "' is not a URL such as "
               + FORM
               + ", or the same with jdbc:mariadb: or jdbc:mysql:");
     }
     return parts;
+  }
+
+  /** Each driver has its own way to write a password, so only the plainest is quoted whole. */
+  private static String withoutSecrets(String url) {
+    return url.matches("(?s).*[?;@=].*") ? url.replaceFirst("(?s)[/?;@=].*", "...") : url;
   }
 
   private static List<Endpoint> endpoints(Properties parts) {
