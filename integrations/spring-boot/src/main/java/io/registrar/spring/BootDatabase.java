@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -71,23 +73,38 @@ final class BootDatabase {
     return Optional.ofNullable((String) ReflectionUtils.invokeMethod(method, bean));
   }
 
-  /** Without them, the tables could land in another schema, or the connections lack TLS. */
+  /**
+   * Without them, the tables could land in another database or schema, or the connections lack TLS.
+   */
   private static void warnOfPoolSettings(Binder settings) {
     String pool = "spring.datasource.hikari.";
-    if (settings.bind(pool + "data-source-properties", Map.class).isBound()
-        || settings.bind(pool + "schema", String.class).isBound()) {
-      LOG.warn(
-          "Registrar opens its own connections, without the schema and data-source-properties of"
-              + " {}*; put those that it needs into {}",
-          pool,
-          URL);
-    }
+    Stream.concat(
+            Stream.of("jdbc-url", "username", "password", "schema")
+                .filter(name -> settings.bind(pool + name, String.class).isBound()),
+            Stream.of("data-source-properties")
+                .filter(name -> settings.bind(pool + name, Map.class).isBound()))
+        .forEach(
+            name ->
+                LOG.warn(
+                    "Registrar opens its own connections, and ignores {}{}. If it needs that, say"
+                        + " the same in spring.datasource.url, username or password.",
+                    pool,
+                    name));
   }
 
+  /** The messages do not quote it, since it may hold a password in any form. */
   LoginUrl url() {
     String missing = "registrar.storage=jdbc needs " + URL + " or registrar.options.jdbc-url";
-    return new LoginUrl(
-        details.apply(Detail.URL).orElseThrow(() -> new IllegalArgumentException(missing)).strip());
+    String url =
+        details.apply(Detail.URL).orElseThrow(() -> new IllegalArgumentException(missing)).strip();
+    Assert.isTrue(
+        url.matches("(?s)jdbc:(postgresql|mariadb|mysql):[^@;?]*(\\?.*)?"),
+        "Registrar cannot use "
+            + URL
+            + ". Write it as jdbc:postgresql://HOST/DATABASE, or with mariadb or mysql, and the login"
+            + " in spring.datasource.username and password; or give Registrar a URL of its own in"
+            + " registrar.options.jdbc-url");
+    return new LoginUrl(url);
   }
 
   Optional<String> user() {

@@ -1,7 +1,10 @@
 package io.registrar.spring;
 
 import io.registrar.leader.LeaderElector;
+import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
@@ -10,15 +13,45 @@ import org.springframework.core.env.Environment;
 
 /** Keeps the JVM of an application without a web server running: the elector has only daemons. */
 final class KeepAlive {
+  private static final Set<LeaderEnd.Reason> FAILURES =
+      EnumSet.complementOf(EnumSet.of(LeaderEnd.Reason.CLOSED, LeaderEnd.Reason.RESIGNED));
+
   private KeepAlive() {}
 
   static void untilTheEnd(LeaderElector elector, ApplicationContext context) {
     Environment settings = context.getEnvironment();
     boolean needed = !settings.containsProperty("local.server.port") && !isOneOff(context);
     if (needed && settings.getProperty("spring.main.keep-alive", Boolean.class, true)) {
-      Thread thread = new Thread(elector.ended()::join, "registrar-keep-alive");
+      Thread starter = Thread.currentThread();
+      boolean isTest = RegistrarProperties.isTest();
+      Runnable keep =
+          () -> {
+            if (FAILURES.contains(elector.ended().join().reason()) && !isTest) {
+              failIfLast(starter);
+            }
+          };
+      Thread thread = new Thread(keep, "registrar-keep-alive");
       thread.setDaemon(false);
       thread.start();
+    }
+  }
+
+  /** If the JVM would now end with status 0, a supervisor would not restart it. */
+  private static void failIfLast(Thread starter) {
+    try {
+      if (!starter.isDaemon()) { // it may still be on its way out of main
+        starter.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return;
+    }
+    boolean last =
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(other -> !other.isDaemon() && !other.equals(Thread.currentThread()))
+            .allMatch(other -> other.getName().equals("DestroyJavaVM"));
+    if (last) {
+      System.exit(1);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -32,6 +33,20 @@ class StarterLoginUrlTest {
   void aMalformedPasswordIsNotQuoted() {
     assertThatThrownBy(of("jdbc:postgresql://h/d?password=50%xy")::login)
         .hasMessageContaining("%25")
+        .hasMessageNotContaining("xy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jdbc:h2:mem:x;PASSWORD=xy",
+        "postgres://u:xy@h/d",
+        "jdbc:postgresql://u:xy@h/d",
+        "jdbc:postgresql://h/d;password=xy"
+      })
+  void norIsAUrlOfAnotherForm(String url) {
+    assertThatThrownBy(of(url)::url)
+        .hasMessageContaining("spring.datasource.username")
         .hasMessageNotContaining("xy");
   }
 
