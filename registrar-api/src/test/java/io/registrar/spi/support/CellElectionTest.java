@@ -1,0 +1,141 @@
+package io.registrar.spi.support;
+
+import static java.time.Duration.ZERO;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.spi.Candidate;
+import io.registrar.spi.ClosedException;
+import io.registrar.spi.Leadership;
+import io.registrar.spi.UnavailableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the simulation leaves out: threads, hung calls and closing. */
+@Timeout(60)
+class CellElectionTest {
+  private static final Candidate A = new Candidate("a", "http://a");
+  private static final Candidate B = new Candidate("b", "http://b");
+  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration NEVER = Duration.ofHours(1);
+  private static final Duration BRIEF = Duration.ofMillis(50);
+
+  private final AtomicReference<String> content = new AtomicReference<>("");
+  private final CompletableFuture<Boolean> hung = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
+  private final List<CellElection> elections = new ArrayList<>();
+
+  private final class Cell implements ElectionCell {
+    volatile Runnable afterWrite = () -> {};
+
+    @Override
+    public Optional<Tagged> read(Duration timeout) {
+      return Optional.ofNullable(content.get())
+          .filter(hex -> !hex.isEmpty())
+          .map(hex -> new Tagged(HexFormat.of().parseHex(hex), hex));
+    }
+
+    @Override
+    public boolean create(byte[] bytes, Duration timeout) {
+      return replace("", bytes, timeout);
+    }
+
+    @Override
+    public boolean replace(String tag, byte[] bytes, Duration timeout) {
+      String hex = HexFormat.of().formatHex(bytes);
+      boolean wrote = hex.equals(content.updateAndGet(old -> old.equals(tag) ? hex : old));
+      afterWrite.run();
+      return wrote;
+    }
+  }
+
+  private void hang() {
+    hung.complete(true);
+    healed.join();
+  }
+
+  private CellElection open(Cell cell, Duration lease) {
+    elections.add(new CellElection(cell, "memory", lease));
+    return elections.get(elections.size() - 1);
+  }
+
+  @AfterEach
+  void noThreadOutlivesItsElection() {
+    healed.complete(true);
+    elections.forEach(CellElection::close);
+    assertThat(Thread.getAllStackTraces().keySet())
+        .filteredOn(thread -> thread.getName().startsWith("registrar-cell-"))
+        .allMatch(thread -> Uninterruptibly.join(Deadline.after(Duration.ofSeconds(5)), thread));
+  }
+
+  @Test
+  void aHungBidEndsTheCampaignInTimeAndTheNextOneCollectsIt() throws Exception {
+    Cell cell = new Cell();
+    cell.afterWrite = this::hang;
+    CellElection election = open(cell, NEVER);
+    while (!hung.isDone()) {
+      assertThatThrownBy(() -> election.campaign(A, BRIEF))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("at memory within");
+    }
+    assertThat(election.campaign(A, LONG)).isPresent();
+  }
+
+  @Test
+  void anInterruptedThreadResignsAtOnceAndKeepsItsFlag() throws Exception {
+    Leadership first = open(new Cell(), NEVER).campaign(A, LONG).orElseThrow();
+    Thread.currentThread().interrupt();
+    first.resign();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(open(new Cell(), NEVER).campaign(B, LONG)).isPresent();
+  }
+
+  @Test
+  void aNewWatcherNamesASilentHolderForOneOfItsLeases() throws Exception {
+    CellNote dead = new CellNote(new UUID(1, 1), 1, Duration.ofMillis(200), Optional.of(A));
+    content.set(HexFormat.of().formatHex(CellNoteCodec.encode(dead)));
+    CellElection watcher = open(new Cell(), NEVER);
+    Deadline lease = Deadline.after(dead.lease());
+    assertThat(watcher.leader(LONG)).contains(A);
+    while (watcher.leader(LONG).isPresent()) {
+      Thread.yield();
+    }
+    assertThat(lease.hasPassed()).isTrue();
+  }
+
+  @Test
+  void closingResignsAndFailsLaterCalls() throws Exception {
+    CellElection election = open(new Cell(), NEVER);
+    Leadership first = election.campaign(A, LONG).orElseThrow();
+    election.close();
+    assertThat(first.awaitEnd(ZERO)).isTrue();
+    first.resign();
+    assertThatThrownBy(() -> election.campaign(A, LONG)).isInstanceOf(ClosedException.class);
+    assertThatThrownBy(() -> election.leader(LONG)).isInstanceOf(ClosedException.class);
+    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
+  }
+
+  @Test
+  void closingEndsAHungCampaignAndWithdrawsItsBid() throws Exception {
+    Cell cell = new Cell();
+    cell.afterWrite = this::hang;
+    CellElection election = open(cell, NEVER);
+    FutureTask<?> campaign = new FutureTask<>(() -> election.campaign(A, NEVER));
+    new Thread(campaign, "campaign").start();
+    hung.get();
+    cell.afterWrite = () -> {};
+    election.close();
+    assertThatThrownBy(campaign::get).hasCauseInstanceOf(ClosedException.class);
+    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
+  }
+}
