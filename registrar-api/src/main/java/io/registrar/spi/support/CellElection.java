@@ -68,16 +68,12 @@ public final class CellElection implements Election, AutoCloseable {
         if (term.isPresent()) {
           return Optional.of(CellLeadership.start(seat, holding, term.get()));
         }
-        seat.pause(deadline.atMost(POLL).atMost(seat.lease().dividedBy(10)));
-      } while (!deadline.hasPassed());
+      } while (pause(deadline));
     } catch (UnavailableException e) {
       // A last look that the deadline cut short is no outage.
       if (!answered || !deadline.hasPassed()) {
         throw e;
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new UnavailableException("interrupted while campaigning at " + seat.place(), e);
     }
     return Optional.empty();
   }
@@ -85,13 +81,39 @@ public final class CellElection implements Election, AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>The cell does not tell its age. A leader that has died is therefore named until one lease
-   * after this election first read its last write, however long ago that was written.
+   * <p>The cell does not tell its age. An election that has not read it lately therefore watches it
+   * until the holder renews, which takes up to a third of its lease, or for the whole lease if it
+   * has died. If the timeout ends first, the holder is named; the next call goes on from there.
    */
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
     Deadline deadline = Deadline.after(timeout);
-    return seat.round(asking, deadline.length(), deadline, (state, now) -> state.rest()).leader();
+    CellProtocol known = look(deadline);
+    try {
+      while (known.doubtsLeader() && pause(deadline)) {
+        known = look(deadline);
+      }
+    } catch (UnavailableException e) {
+      if (!deadline.hasPassed()) {
+        throw e;
+      }
+    }
+    return known.leader();
+  }
+
+  private CellProtocol look(Deadline deadline) throws StorageException {
+    return seat.round(asking, deadline.length(), deadline, (state, now) -> state.rest()).read();
+  }
+
+  /** Waits for the next read, and returns whether there is time for it. */
+  private boolean pause(Deadline deadline) throws StorageException {
+    try {
+      seat.pause(deadline.atMost(POLL).atMost(seat.lease().dividedBy(10)));
+      return !deadline.hasPassed();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted while watching the lease at " + seat.place(), e);
+    }
   }
 
   /**

@@ -99,6 +99,11 @@ record CellProtocol(
     return own().filter(this::isVoid).isPresent() ? Optional.empty() : seen.holder();
   }
 
+  /** Whether {@link #leader} may have died more than a lease ago, for all that was seen. */
+  boolean doubtsLeader() {
+    return leader().isPresent() && !seen.isRecent();
+  }
+
   /** How long the term lasts without a renewal; 0 or less once it has ended. */
   long leftOf(long term, long now) {
     return held.filter(it -> it.number == term).map(it -> endOf(it.proven) - now).orElse(0L);

@@ -24,8 +24,8 @@ final class CellSeat {
   private CellProtocol state;
   private boolean closed;
 
-  /** How a round ended; the leader is as of its read. */
-  record Round(Optional<Candidate> leader, boolean triedToWrite, boolean wrote) {}
+  /** How a round ended; {@code read} is the state after its read. */
+  record Round(CellProtocol read, boolean triedToWrite, boolean wrote) {}
 
   CellSeat(ElectionCell cell, String place, Duration lease) {
     this.cell = cell;
@@ -49,17 +49,16 @@ final class CellSeat {
         found.isEmpty()
             ? Optional.empty()
             : Optional.of(CellNoteCodec.decode(found.get().bytes(), place));
-    Optional<Candidate> leader;
+    CellProtocol informed;
     Step step;
     synchronized (this) {
       long now = now();
-      CellProtocol informed = state.saw(note, asked, now);
-      leader = informed.leader();
+      informed = state.saw(note, asked, now);
       step = rule.apply(informed, now);
       become(step.next());
     }
     if (step.write().isEmpty()) {
-      return new Round(leader, false, false);
+      return new Round(informed, false, false);
     }
     byte[] bytes = CellNoteCodec.encode(step.write().get());
     boolean wrote =
@@ -75,7 +74,7 @@ final class CellSeat {
         become(state.saw(step.write(), asked, now()));
       }
     }
-    return new Round(leader, true, wrote);
+    return new Round(informed, true, wrote);
   }
 
   /** The number of the term that this call has begun, if any. */

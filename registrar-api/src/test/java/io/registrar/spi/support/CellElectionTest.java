@@ -100,17 +100,32 @@ class CellElectionTest {
     assertThat(open(new Cell(), NEVER).campaign(B, LONG)).isPresent();
   }
 
+  /** The command asks once, and refuses to migrate a registry that has a leader. */
   @Test
-  void aNewWatcherNamesASilentHolderForOneOfItsLeases() throws Exception {
-    CellNote dead = new CellNote(new UUID(1, 1), 1, Duration.ofMillis(200), Optional.of(A));
-    content.set(HexFormat.of().formatHex(CellNoteCodec.encode(dead)));
-    CellElection watcher = open(new Cell(), NEVER);
-    Deadline lease = Deadline.after(dead.lease());
-    assertThat(watcher.leader(LONG)).contains(A);
-    while (watcher.leader(LONG).isPresent()) {
-      Thread.yield();
-    }
+  void aNewWatcherWaitsOutADeadHoldersLease() throws Exception {
+    Deadline lease = Deadline.after(Duration.ofMillis(200));
+    leaveNote(lease.length());
+    assertThat(open(new Cell(), NEVER).leader(LONG)).isEmpty();
     assertThat(lease.hasPassed()).isTrue();
+  }
+
+  @Test
+  void aNewWatcherThatRunsOutOfTimeNamesTheHolder() throws Exception {
+    leaveNote(NEVER);
+    assertThat(open(new Cell(), Duration.ofMillis(100)).leader(Duration.ofSeconds(1))).contains(A);
+  }
+
+  @Test
+  void aWatcherThatSawTheNoteArriveDoesNotWait() throws Exception {
+    CellElection watcher = open(new Cell(), NEVER);
+    assertThat(watcher.leader(LONG)).isEmpty();
+    leaveNote(NEVER);
+    assertThat(watcher.leader(NEVER)).contains(A);
+  }
+
+  private void leaveNote(Duration lease) {
+    CellNote note = new CellNote(new UUID(1, 1), 1, lease, Optional.of(A));
+    content.set(HexFormat.of().formatHex(CellNoteCodec.encode(note)));
   }
 
   @Test

@@ -115,6 +115,7 @@ class CellProtocolTest {
               () -> leader().isEmpty() || one.term() != term || !one.leads());
       assertThat(lost).as("an unhindered leader lost its lease").isFalse();
       assertThat(all).allMatch(it -> it.state.leader().equals(Optional.of(one.candidate)));
+      assertThat(all).noneMatch(it -> it.state.doubtsLeader());
     }
 
     private void run(long time) {
