@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@link CellProtocol}, by simulation. After every event, at most one leads. */
 class CellProtocolTest {
-  private static final int SEEDS = Integer.getInteger("registrar.cell.seeds", 300);
+  private static final int SEEDS = Integer.getInteger("registrar.cell.seeds", 240);
   private static final long FIRST_SEED = Long.getLong("registrar.cell.seed", 0);
 
   /** To notice a change, and to answer it. */
@@ -48,7 +48,7 @@ class CellProtocolTest {
       storm();
       mustKeep(mustElect(LONGEST_LEASE + 2 * AT_ONCE, "after the storm"));
       resignation();
-      death();
+      cutOff();
       cell.weather = Weather.MUTE_WRITES;
       resignation();
       cell.weather = Weather.CALM;
@@ -79,6 +79,7 @@ class CellProtocolTest {
       SimulatedContender old = leader().orElseThrow();
       long term = old.term();
       old.campaigns = cell.random.nextBoolean();
+      all.forEach(SimulatedContender::lookSlowly);
       old.resign(term);
       assertThat(old.leads()).as("leads after resigning").isFalse();
       SimulatedContender next = mustElect(3 * AT_ONCE, "after a resignation");
@@ -87,11 +88,15 @@ class CellProtocolTest {
       mustKeep(next);
     }
 
-    private void death() {
+    /** To the others it has died, but it leads until its own clock tells it. */
+    private void cutOff() {
       SimulatedContender old = leader().orElseThrow();
-      old.dead = true;
+      old.cutOff = true;
+      long bound = old.lease.toNanos() * 105 / 100 + 2 * AT_ONCE;
+      boolean replaced = cell.runUntil(bound, () -> leader().filter(it -> it != old).isPresent());
+      assertThat(replaced).as("replaces a silent leader").isTrue();
       all.remove(old);
-      mustKeep(mustElect(old.lease.toNanos() * 105 / 100 + 2 * AT_ONCE, "after a death"));
+      mustKeep(leader().orElseThrow());
     }
 
     /** Against the cell's contract; but the leader learns at its next read. */

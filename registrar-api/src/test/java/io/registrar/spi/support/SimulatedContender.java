@@ -17,6 +17,7 @@ final class SimulatedContender {
   final Duration lease;
   boolean campaigns = true;
   boolean dead;
+  boolean cutOff;
   CellProtocol state;
   private final SimulatedCell cell;
   private final long born;
@@ -57,6 +58,13 @@ final class SimulatedContender {
     round(Purpose.RELEASE);
   }
 
+  /** A read that finds what the cell holds now, and is answered a second later. */
+  void lookSlowly() {
+    long asked = clock();
+    Optional<CellNote> found = cell.content;
+    cell.after(1000 * MS, () -> state = state.saw(found, asked, clock()));
+  }
+
   private enum Purpose {
     BID,
     RENEW,
@@ -64,7 +72,7 @@ final class SimulatedContender {
   }
 
   private void poll() {
-    if (!dead) {
+    if (!dead && !cutOff) {
       round(leads() ? Purpose.RENEW : campaigns ? Purpose.BID : Purpose.RELEASE);
       cell.after(POLL / 2 + cell.random.nextLong(POLL / 2), this::poll);
     }
