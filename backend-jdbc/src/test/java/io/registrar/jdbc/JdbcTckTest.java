@@ -1,5 +1,7 @@
 package io.registrar.jdbc;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import io.registrar.spi.RegistryName;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
@@ -61,9 +63,16 @@ class JdbcTckTest extends StorageTck {
               String database = url.substring(url.lastIndexOf('/') + 1);
               return target.with("jdbc_url", PostgresServer.url(proxy, database));
             })
-        .withForgetting(target -> execute(target, "vacuum"))
+        .withErrorReply(request -> poolersError())
+.withForgetting(target -> execute(target, "vacuum"))
         .withForeignFormat(
             target -> execute(target, "create table registrar_record (name text, value text)"));
+  }
+
+  /** What a pooler such as PgBouncer says when it has lost the server. */
+  private static byte[] poolersError() {
+    byte[] fields = "SFATAL\0C08P01\0Mserver conn crashed?\0\0".getBytes(StandardCharsets.US_ASCII);
+    return ByteBuffer.allocate(5 + fields.length).put((byte) 'E').putInt(4 + fields.length).put(fields).array();
   }
 
   private static void execute(StorageTarget target, String sql) throws SQLException {

@@ -1,5 +1,8 @@
 package io.registrar.jdbc;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.Faults;
@@ -37,11 +40,19 @@ class MariaDbTckTest extends StorageTck {
         .withConnection(
             server().address(),
             (target, proxy) -> target.with("jdbc_url", server().url(database(target), proxy)))
-        .withForeignFormat(
+        .withErrorReply(MariaDbTckTest::proxysError)
+.withForeignFormat(
             target ->
                 server()
                     .sql(
                         database(target), "create table registrar_record (name text, value text)"));
+  }
+
+  /** What a proxy says when it has lost the server: error 2013, in the packet after the request. */
+  private static byte[] proxysError(byte[] request) {
+    byte[] text = "#HY000Lost connection to server during query".getBytes(StandardCharsets.US_ASCII);
+    int sequence = request.length > 3 ? request[3] + 1 : 1;
+    return ByteBuffer.allocate(7 + text.length).order(ByteOrder.LITTLE_ENDIAN).putInt((3 + text.length) | (sequence << 24)).put((byte) 0xFF).putShort((short) 2013).put(text).array();
   }
 
   private static String database(StorageTarget target) {

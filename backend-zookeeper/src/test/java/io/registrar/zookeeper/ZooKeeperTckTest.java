@@ -1,5 +1,7 @@
 package io.registrar.zookeeper;
 
+import org.apache.zookeeper.KeeperException;
+import java.nio.ByteBuffer;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
@@ -44,7 +46,8 @@ class ZooKeeperTckTest extends StorageTck {
                         .options()
                         .get("zk")
                         .replace(server.connectString(), "127.0.0.1:" + proxy.getPort())))
-        .withForeignFormat(
+        .withErrorReply(ZooKeeperTckTest::timedOut)
+.withForeignFormat(
             target -> {
               String path = target.options().get("zk").replaceFirst("zk://[^/]*", "") + "/registry";
               try (CuratorFramework client =
@@ -57,5 +60,12 @@ class ZooKeeperTckTest extends StorageTck {
                     .forPath(path, "of others".getBytes(StandardCharsets.UTF_8));
               }
             });
+  }
+
+  /** A reply that says "operation timeout"; a handshake or a ping has no number to answer to. */
+  private static byte[] timedOut(byte[] request) {
+    int number = request.length < 8 ? 0 : ByteBuffer.wrap(request).getInt(4);
+    int code = KeeperException.Code.OPERATIONTIMEOUT.intValue();
+    return number <= 0 ? new byte[0] : ByteBuffer.allocate(20).putInt(16).putInt(number).putLong(0).putInt(code).array();
   }
 }

@@ -3,14 +3,17 @@ package io.registrar.tck;
 import io.registrar.spi.Capability;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.MergedChanges;
+import io.registrar.tck.network.Engine;
 import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
 import io.registrar.tck.network.SpiCall;
+import io.registrar.tck.report.TckReport;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -21,7 +24,10 @@ interface ConnectionRules extends RuleGroup {
   /** The time allowed for a few commits on a healthy connection. */
   Duration WORKS = Duration.ofSeconds(20);
 
-  /** The system property for how long each test begins further trials; {@code all} for no end. */
+  /**
+   * The system property for how long each test begins trials beyond its minimum; {@code all} for no
+   * end.
+   */
   String SECONDS = "registrar.tck.networkSeconds";
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -92,6 +98,18 @@ interface ConnectionRules extends RuleGroup {
 
   @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   @Rule(
+      value = "6.2",
+      expects =
+          "opening a storage and closing a session harm no commit and no session, beside a rival or a network fault",
+      lookAt =
+          "a registry that is created without a condition, or left half made; a close that tidies up after an unknown outcome")
+  default void rule_6_2_openingAndClosingAreHarmlessAtEveryExchange() throws Exception {
+    enumerate(
+        "opens and closes", SpiCall.OPEN.to(SpiCall.SESSION_CLOSE), EnumSet.allOf(Fate.class));
+  }
+
+  @Timeout(value = 6, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Rule(
       value = "7.3",
       expects =
           "a commit whose engine goes out of reach ends in time and is told truly, and nothing acknowledged is lost",
@@ -146,11 +164,23 @@ interface ConnectionRules extends RuleGroup {
     Faults.Connection connection = underTest().offeredConnection();
     // The first to open an engine may set it up; the trials then open it all at once.
     underTest().open().close();
-    FaultEnumeration.Route route =
-        new FaultEnumeration.Route(connection.engine(), connection.detour()::through);
+    Faults faults = underTest().faults();
+    AtomicInteger untouched = new AtomicInteger();
+    Engine engine =
+        new Engine(
+            underTest().target(),
+            () ->
+                underTest().targetIn(underTest().directory("first" + untouched.incrementAndGet())),
+            connection.engine(),
+            connection.detour(),
+            faults.errors(),
+            faults.forgetting());
+    underTest()
+        .found(
+            TckReport.ERROR_REPLIES,
+            faults.errors().isPresent() ? "tested" : TckReport.NOT_OFFERED);
     FaultEnumeration enumeration =
-        new FaultEnumeration(
-            underTest().target(), route, HistoryRules.SEED, time(System.getProperty(SECONDS, "8")));
+        new FaultEnumeration(engine, HistoryRules.SEED, time(System.getProperty(SECONDS, "8")));
     underTest().found("network faults of " + what, enumeration.run(calls, fates));
   }
 

@@ -11,10 +11,11 @@ import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import io.registrar.tck.fault.internal.TooLate;
+import io.registrar.tck.history.PatientOpen;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Assertions;
 
 /** Rule 8.2: a leader that is suspended, or cannot reach its engine, while another is elected. */
 interface CutOffRules extends RuleGroup {
@@ -58,7 +59,9 @@ interface CutOffRules extends RuleGroup {
       try (ElectedCandidate next = won.get()) {
         long millis = lease.plus(Deadline.scaled(OutcomeRules.GRACE)).toMillis();
         String ended = TargetProcess.tell(child, "await-end " + millis, "ended ");
-        Assertions.assertEquals("ended true", ended, "a leader that was replaced while suspended");
+        TooLate.unless(
+            ended.equals("ended true"),
+            () -> "a leader that was replaced while suspended leads on");
         child.send("resign");
         TargetProcess.tell(child, "close", "closed");
         // Only here is the lease's length known; rule 8.1 does not outlast a long one.
@@ -72,7 +75,7 @@ interface CutOffRules extends RuleGroup {
     Faults.Connection connection = underTest().offeredConnection();
     Election direct = underTest().open(target).election();
     try (TcpProxy proxy = TcpProxy.to(connection.engine());
-        Storage far = connection.detour().through(target, proxy.address()).open();
+        Storage far = PatientOpen.of(connection.detour().through(target, proxy.address()));
         ElectedCandidate first = ElectedCandidate.of(far.election(), FIRST)) {
       // Silence, and not an error: only its own clock can tell the leader.
       proxy.hold(Direction.TO_SERVER);
@@ -81,7 +84,7 @@ interface CutOffRules extends RuleGroup {
       boolean knows = won.isEmpty() || first.leadership().awaitEnd(Deadline.scaled(LONGEST_LEASE));
       proxy.heal();
       won.ifPresent(ElectedCandidate::close);
-      Assertions.assertTrue(knows, "a leader whose engine is silent was replaced, and leads on");
+      TooLate.unless(knows, () -> "a leader whose engine is silent was replaced, and leads on");
       return true;
     }
   }

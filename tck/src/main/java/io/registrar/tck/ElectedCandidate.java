@@ -6,6 +6,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -28,14 +29,14 @@ record ElectedCandidate(Candidate candidate, Leadership leadership) implements A
   static ElectedCandidate of(Election election, Candidate candidate) throws StorageException {
     Duration time = ElectionRules.LONGEST_LEASE;
     return within(time, election, candidate)
-        .orElseThrow(() -> new AssertionError(candidate.id() + " has not led within " + time));
+        .orElseThrow(() -> new TooLate(candidate.id() + " has not led within " + time));
   }
 
   /** Repeats a trial that answers whether its leader kept the lead, until one has. */
   static void mustKeepTheLead(String when, Callable<Boolean> trial) throws Exception {
     for (int attempt = 1; !trial.call(); attempt++) {
-      Assertions.assertTrue(
-          attempt < ATTEMPTS, "a leader lost its lease " + when + ", " + attempt + " times");
+      TooLate.unless(
+          attempt < ATTEMPTS, () -> "a leader lost its lease " + when + ", " + ATTEMPTS + " times");
     }
   }
 

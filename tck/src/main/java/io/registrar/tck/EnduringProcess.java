@@ -3,6 +3,7 @@ package io.registrar.tck;
 import io.registrar.spi.Storage;
 import io.registrar.tck.OutcomeRules.Outcome;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.history.PatientOpen;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -45,7 +46,7 @@ public final class EnduringProcess {
    */
   public static void main(String[] arguments) throws Exception {
     EnduringProcess process =
-        new EnduringProcess(StorageTarget.fromArguments(List.of(arguments)).open());
+        new EnduringProcess(PatientOpen.of(StorageTarget.fromArguments(List.of(arguments))));
     BufferedReader commands =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = commands.readLine(); line != null; line = commands.readLine()) {

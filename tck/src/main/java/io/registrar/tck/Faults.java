@@ -12,25 +12,28 @@ import org.jspecify.annotations.Nullable;
  * reason. Immutable.
  */
 public final class Faults {
-  private static final Faults NONE = new Faults(null, 0, null, null, null);
+  private static final Faults NONE = new Faults(null, 0, null, null, null, null);
 
   private final @Nullable Place files;
   private final long diskBytes;
   private final @Nullable Disguise foreign;
   private final @Nullable Connection connection;
   private final @Nullable Forgetting forgetting;
+  private final @Nullable ErrorReply errors;
 
   private Faults(
       @Nullable Place files,
       long diskBytes,
       @Nullable Disguise foreign,
       @Nullable Connection connection,
-      @Nullable Forgetting forgetting) {
+      @Nullable Forgetting forgetting,
+      @Nullable ErrorReply errors) {
     this.files = files;
     this.diskBytes = diskBytes;
     this.foreign = foreign;
     this.connection = connection;
     this.forgetting = forgetting;
+    this.errors = errors;
   }
 
   /** No faults: the kit cannot access the engine. */
@@ -43,7 +46,7 @@ public final class Faults {
    * delete and roll back any of them while the storage is closed (rule 7.1).
    */
   public Faults withFiles(Place place) {
-    return new Faults(place, diskBytes, foreign, connection, forgetting);
+    return new Faults(place, diskBytes, foreign, connection, forgetting, errors);
   }
 
   /**
@@ -53,12 +56,12 @@ public final class Faults {
    * @param bytes a size on which the storage opens and has room for some megabytes of records
    */
   public Faults withFullDisk(long bytes) {
-    return new Faults(files, bytes, foreign, connection, forgetting);
+    return new Faults(files, bytes, foreign, connection, forgetting, errors);
   }
 
   /** How to put something of another format in the registry's place (rule 7.2). */
   public Faults withForeignFormat(Disguise disguise) {
-    return new Faults(files, diskBytes, disguise, connection, forgetting);
+    return new Faults(files, diskBytes, disguise, connection, forgetting, errors);
   }
 
   /**
@@ -69,15 +72,30 @@ public final class Faults {
    * @param detour how a target is reached through the proxy
    */
   public Faults withConnection(InetSocketAddress engine, Detour detour) {
-    return new Faults(files, diskBytes, foreign, new Connection(engine, detour), forgetting);
+    return new Faults(
+        files, diskBytes, foreign, new Connection(engine, detour), forgetting, errors);
   }
 
   /**
    * The engine keeps old versions for a while, and snapshots or feeds read them: the kit may have
-   * it forget them at once, as a compaction does, while those are open (rules 4.3, 9.2, 9.4).
+   * it forget them at once, as a compaction does, while those are open, and between the requests of
+   * a call (rules 4.2, 4.3, 9.2, 9.4).
    */
   public Faults withForgetting(Forgetting how) {
-    return new Faults(files, diskBytes, foreign, connection, how);
+    return new Faults(files, diskBytes, foreign, connection, how, errors);
+  }
+
+  /**
+   * A gateway or pooler before the engine may answer with an error although the request takes
+   * effect, as with HTTP's 504: the kit's proxy may send that error in the place of a reply, and
+   * then close the connection (rules 5.1, 5.2). Needs {@link #withConnection}.
+   */
+  public Faults withErrorReply(ErrorReply error) {
+    return new Faults(files, diskBytes, foreign, connection, forgetting, error);
+  }
+
+  Optional<ErrorReply> errors() {
+    return Optional.ofNullable(errors);
   }
 
   Optional<Forgetting> forgetting() {
@@ -121,6 +139,18 @@ public final class Faults {
      * that affects other registries too, the rules must not run in parallel.
      */
     void forget(StorageTarget target) throws Exception;
+  }
+
+  /** Words an error in the engine's protocol. Called by several threads. */
+  @FunctionalInterface
+  public interface ErrorReply {
+    /**
+     * The bytes of an error that leaves open whether the request takes effect; none if the protocol
+     * has no such answer to it. Must not block or throw.
+     *
+     * @param request the first bytes of the request as the client sent them, at least one
+     */
+    byte[] to(byte[] request);
   }
 
   /** Routes a target's connections through a proxy. */

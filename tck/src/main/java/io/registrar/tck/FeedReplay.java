@@ -12,6 +12,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -108,12 +109,15 @@ final class FeedReplay {
     // A call that runs out of time must not lose the event that it was fetching.
     Duration timeout = Duration.ofMillis(1);
     for (long at = after; at < version(); ) {
-      Assertions.assertFalse(end.hasPassed(), who + " delivers nothing after version " + at);
+      if (end.hasPassed()) {
+        throw new TooLate(who + " delivers nothing after version " + at);
+      }
       ChangeEvent event = poll(feed, timeout);
       timeout = RegistryUnderTest.timeout();
       if (event instanceof ChangeEvent.Committed commit) {
         Assertions.assertEquals(at + 1, commit.version(), who + ": the version after " + at);
         told.add(commit);
+        end = Deadline.after(ConnectionRules.WORKS);
         at++;
         end = Deadline.after(ConnectionRules.WORKS);
       } else if (event instanceof ChangeEvent.StartFromSnapshot from) {

@@ -5,6 +5,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Limits;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
+import io.registrar.tck.history.PatientOpen;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -52,7 +53,7 @@ interface LargeStepRules extends RuleGroup {
       FeedKind kind, FullBatch shape, String name, Function<Storage, Limits> limits)
       throws Exception {
     Path directory = underTest().directory(shape.name() + "-" + name);
-    try (Storage own = underTest().targetIn(directory).open()) {
+    try (Storage own = PatientOpen.of(underTest().targetIn(directory))) {
       return follows(kind, own, shape.within(limits.apply(own)), "a feed of " + shape);
     }
   }

@@ -10,6 +10,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -102,7 +103,9 @@ interface MergedChangeRules extends RuleGroup {
         LockSupport.parkNanos(brief.toNanos() / 2);
         RegistryUnderTest.commit(session, Samples.put("a", "value " + n));
         began = System.nanoTime();
-        Assertions.assertInstanceOf(ChangeEvent.Committed.class, Workers.result(waiting));
+        ChangeEvent told = Workers.result(waiting);
+        TooLate.unless(!(told instanceof ChangeEvent.Quiet), () -> "a commit did not end the wait");
+        Assertions.assertInstanceOf(ChangeEvent.Committed.class, told);
         OutcomeRules.mustBeInTime("next, after a commit,", Duration.ZERO, began);
       }
     }

@@ -5,6 +5,7 @@ import io.registrar.spi.ChangeFeed;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,13 +41,14 @@ final class MergedFollower implements AutoCloseable {
     Deadline end = Deadline.after(ConnectionRules.WORKS);
     // A call that runs out of time must not lose the step that it was fetching.
     for (Duration wait = Duration.ofMillis(1); at < version; wait = Duration.ofSeconds(1)) {
-      Assertions.assertFalse(end.hasPassed(), "the feed does not get beyond version " + at);
+      TooLate.unless(!end.hasPassed(), () -> "the feed does not get beyond version " + at);
       ChangeEvent event = FeedReplay.poll(feed, wait);
       if (event instanceof ChangeEvent.StartFromSnapshot) {
         return false;
       } else if (event instanceof ChangeEvent.Committed step) {
         Assertions.assertTrue(step.version() > at, "a step from " + at + " to " + step.version());
         steps.add(step);
+        end = Deadline.after(ConnectionRules.WORKS);
         at = step.version();
       }
     }

@@ -10,6 +10,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -251,7 +252,7 @@ interface OutcomeRules extends RuleGroup {
 
   static void mustBeInTime(String what, Duration timeout, long began) {
     Duration took = Duration.ofNanos(System.nanoTime() - began);
-    Assertions.assertTrue(
+    TooLate.unless(
         took.compareTo(timeout.plus(Deadline.scaled(GRACE))) < 0,
         () -> what + " took " + took + " with a timeout of " + timeout);
   }

@@ -6,6 +6,7 @@ import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Assertions;
@@ -97,8 +98,8 @@ interface ReadingRules extends RuleGroup {
         Assertions.assertEquals(last, state.version(), "batch n is version n");
         Assertions.assertEquals(last, Markers.in(state).size(), "records of batches 1 to " + last);
         Assertions.assertTrue(last >= before, () -> "batch " + before + " had been acknowledged");
-        Assertions.assertFalse(
-            load.gaveUp() && took.compareTo(Deadline.scaled(LONGEST_READ)) >= 0,
+        TooLate.unless(
+            !load.gaveUp() || took.compareTo(Deadline.scaled(LONGEST_READ)) < 0,
             () ->
                 "a read ended after " + took + ", when " + load.acknowledged() + " commits ended");
         reads++;

@@ -10,6 +10,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.history.PatientOpen;
 import io.registrar.tck.report.TckReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ final class RegistryUnderTest {
   }
 
   private RetryingStorage viewed(StorageTarget which) throws StorageException {
-    return new RetryingStorage((Storage) view.apply(which.open()), CommitTrail.of(which));
+    return new RetryingStorage((Storage) view.apply(PatientOpen.of(which)), CommitTrail.of(which));
   }
 
   /** A fresh registry that is called through a view; the caller closes it. */
@@ -130,7 +131,7 @@ final class RegistryUnderTest {
   }
 
   Storage openUnwrapped(StorageTarget which) throws StorageException {
-    return keep(which.open());
+    return keep(PatientOpen.of(which));
   }
 
   private Storage keep(Storage storage) {
@@ -203,7 +204,7 @@ final class RegistryUnderTest {
         return latest.capabilities();
       }
     }
-    try (Storage storage = target().open()) {
+    try (Storage storage = PatientOpen.of(target())) {
       return storage.capabilities();
     }
   }

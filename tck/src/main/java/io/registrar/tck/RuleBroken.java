@@ -1,5 +1,6 @@
 package io.registrar.tck;
 
+import io.registrar.tck.history.Finding;
 import java.util.Optional;
 
 /**
@@ -14,8 +15,9 @@ public final class RuleBroken extends AssertionError {
   RuleBroken(Rule rule, String test, String repeat, Throwable cause, Optional<String> because) {
     super(
         "rule "
-            + rule.value()
+            + broken(rule, cause)
             + " is broken ("
+            + (broken(rule, cause).equals(rule.value()) ? "" : "found by ")
             + test
             + ")\n  expected: "
             + rule.expects()
@@ -28,7 +30,19 @@ public final class RuleBroken extends AssertionError {
             + "\n  repeat:   "
             + repeat,
         cause);
-    this.rule = rule.value();
+    this.rule = broken(rule, cause);
+  }
+
+  /**
+   * A generated trial is judged by all rules, so it may show another than its test is named for.
+   */
+  private static String broken(Rule tested, Throwable cause) {
+    return Finding.in(cause)
+        .map(Finding::rules)
+        .filter(
+            rules -> !rules.contains(tested.value()) && !tested.value().equals(HistoryRules.NUMBER))
+        .map(rules -> rules.get(0))
+        .orElse(tested.value());
   }
 
   /** The number of the rule in the storage contract. */

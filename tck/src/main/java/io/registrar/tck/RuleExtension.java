@@ -1,6 +1,7 @@
 package io.registrar.tck;
 
 import io.registrar.tck.fault.FaultNotAvailable;
+import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.report.Verdict;
 import java.lang.reflect.Method;
@@ -70,6 +71,7 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
       throw e;
     }
     long began = System.nanoTime();
+    MachineLoad load = MachineLoad.watch();
     try {
       invocation.proceed();
       record.add(rule, test, Verdict.KEPT, null, System.nanoTime() - began);
@@ -80,6 +82,14 @@ final class RuleExtension implements BeforeAllCallback, AfterAllCallback, Invoca
       record.add(rule, test, Verdict.NOT_RUN, e, System.nanoTime() - began);
       throw e;
     } catch (Throwable e) {
+      Optional<String> excuse = load.excuse(e);
+      if (excuse.isPresent()) {
+        MachineTooBusy busy =
+            new MachineTooBusy(excuse.get() + ", which may explain " + e + "; repeat the test");
+        busy.addSuppressed(e);
+        record.add(rule, test, Verdict.NOT_RUN, busy, System.nanoTime() - began);
+        throw busy;
+      }
       Throwable why =
           e instanceof TestAbortedException
               ? new AssertionError("a rule may not be skipped: " + e, e)

@@ -35,8 +35,8 @@ final class RunRecord {
   synchronized void add(
       Rule rule, String test, Verdict verdict, @Nullable Throwable why, long nanos) {
     String detail = why == null ? "" : String.valueOf(why.getMessage());
-    results.add(
-        new RuleResult(rule.value(), test, rule.expects(), verdict, detail, nanos / 1_000_000));
+    String number = why instanceof RuleBroken broken ? broken.rule() : rule.value();
+    results.add(new RuleResult(number, test, rule.expects(), verdict, detail, nanos / 1_000_000));
   }
 
   /** Collects the storage's description, once, and the test's findings. */

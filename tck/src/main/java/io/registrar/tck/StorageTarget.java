@@ -5,6 +5,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageProvider;
 import io.registrar.spi.StorageSettings;
+import io.registrar.tck.history.PatientOpen;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ public record StorageTarget(
 
   /** Opens it for rules about failed commits: other calls are retried, but commits are not. */
   RetryingStorage openPatiently() throws StorageException {
-    return new RetryingStorage(open(), CommitTrail.of(this));
+    return new RetryingStorage(PatientOpen.of(this), CommitTrail.of(this));
   }
 
   /** A new provider. */

@@ -85,7 +85,13 @@ public abstract class StorageTck
 
   /** The command that runs a single test, shown in its failure message. */
   protected String repeat(String test) {
-    return "mvn -Dtest=" + getClass().getSimpleName() + "#" + test + " test";
+    return "mvn -Dtest="
+        + getClass().getSimpleName()
+        + "#"
+        + test
+        + " -Dregistrar.tck.seed="
+        + HistoryRules.SEED
+        + " test";
   }
 
   @BeforeEach

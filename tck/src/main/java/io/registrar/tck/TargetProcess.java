@@ -11,6 +11,7 @@ import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.tck.fault.ChildJvm;
+import io.registrar.tck.fault.internal.TooLate;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -85,7 +86,7 @@ public final class TargetProcess {
     // Ignore the storage's own output, such as its log.
     while (!line.startsWith(beginning)) {
       if (line.startsWith("failed ")) {
-        throw new AssertionError("where '" + beginning + "' was to come, a process said: " + line);
+        throw TooLate.orWorse("where '" + beginning + "' was to come, a process said: " + line);
       }
       line = process.readLine();
     }

@@ -38,6 +38,7 @@ final class StorageByName extends StorageTck {
 
   @Override
   protected String repeat(String test) {
-    return "the same command with --only=" + test;
+    String seed = super.repeat(test).replaceFirst(".*seed=(\\S+).*", "$1");
+ return "the same command with --only=" + test + " --seed=" + seed;
   }
 }

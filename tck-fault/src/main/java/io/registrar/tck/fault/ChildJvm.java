@@ -1,6 +1,7 @@
 package io.registrar.tck.fault;
 
 import io.registrar.internal.Daemons;
+import io.registrar.tck.fault.internal.TooLate;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -166,7 +167,7 @@ public final class ChildJvm implements AutoCloseable {
         return line;
       }
       if (!process.isAlive() && hasReadAll() && output.isEmpty()) {
-        throw new AssertionError(
+        throw TooLate.orWorse(
             this
                 + " ended with status "
                 + process.exitValue()
@@ -174,7 +175,7 @@ public final class ChildJvm implements AutoCloseable {
                 + errorSuffix());
       }
     }
-    throw new AssertionError(this + " wrote no line before its deadline" + errorSuffix());
+    throw new TooLate(this + " wrote no line before its deadline" + errorSuffix());
   }
 
   /**

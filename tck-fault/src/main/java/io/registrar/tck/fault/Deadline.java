@@ -1,5 +1,6 @@
 package io.registrar.tck.fault;
 
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -69,7 +70,7 @@ public final class Deadline {
   public void awaitUninterrupted(String what, BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       if (hasPassed()) {
-        throw new AssertionError("did not happen within " + end.length() + ": " + what);
+        throw new TooLate("did not happen within " + end.length() + ": " + what);
       }
       LockSupport.parkNanos(POLL_NANOS);
     }

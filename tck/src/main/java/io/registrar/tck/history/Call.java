@@ -1,5 +1,10 @@
 package io.registrar.tck.history;
 
+import io.registrar.record.Digest;
+import io.registrar.spi.RecordKey;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * One call of a client, with the times of the monotonic clock at which it was made and had ended,
  * in nanoseconds; {@link #NEVER} if it was not seen to end.
@@ -15,8 +20,19 @@ sealed interface Call {
 
   /**
    * What a snapshot showed: its label, its records' digest, and the batch that its header names.
+   *
+   * @param byKey the digest of each record, to name one that differs; another process sends none
    */
-  record Seen(long version, io.registrar.record.Digest records, long headOp) {}
+  record Seen(long version, Digest records, long headOp, Optional<Map<RecordKey, Digest>> byKey) {
+    Seen(long version, Digest records, long headOp) {
+      this(version, records, headOp, Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+      return "version " + version + " with the header of batch " + headOp;
+    }
+  }
 
   /** An acquire that gave a session. */
   record Acquired(int client, long invoked, long completed, long epoch, Seen seen)
@@ -49,7 +65,8 @@ sealed interface Call {
       implements Call {}
 
   /** A step of a feed; it shows what all steps so far have made of the follower's copy. */
-  record Step(int client, long invoked, long completed, Seen seen) implements Call {}
+  record Step(int client, long invoked, long completed, Seen seen, ObservedFeed.Kind kind)
+      implements Call {}
 
   /** A confirm that returned, or said that its session is fenced. */
   record Confirm(int client, long epoch, long invoked, long completed, boolean fenced)

@@ -77,6 +77,6 @@ final class Chain {
   }
 
   private void broken(String what) {
-    violations.add(new Violation("H1", what));
+    violations.add(new Violation("H1", what, null));
   }
 }

@@ -23,7 +23,7 @@ final class FenceCheck {
     for (Call.Acquired acquired : history.acquires()) {
       Call.Acquired other = byEpoch.put(acquired.epoch(), acquired);
       if (other != null) {
-        broken("H9", "two sessions of one epoch: " + other + " and " + acquired);
+        broken("H9", "has the epoch of " + other, acquired);
       }
     }
     epochsInRealTime();
@@ -41,7 +41,7 @@ final class FenceCheck {
     long latestInvoked = Long.MIN_VALUE;
     for (Call.Acquired acquired : byEpoch.values()) {
       if (acquired.completed() < latestInvoked) {
-        broken("H9", "had ended before an acquire of a lesser epoch began: " + acquired);
+        broken("H9", "had ended before an acquire of a lesser epoch began", acquired);
       }
       latestInvoked = Math.max(latestInvoked, acquired.invoked());
     }
@@ -59,9 +59,8 @@ final class FenceCheck {
               + ", after the fence of epoch "
               + next.getKey()
               + " at version "
-              + next.getValue().seen().version()
-              + ": "
-              + commit);
+              + next.getValue().seen().version(),
+          commit);
     }
   }
 
@@ -71,8 +70,7 @@ final class FenceCheck {
         && next != null
         && next.getValue().completed() < commit.invoked()) {
       broken(
-          "H9",
-          "began after the acquire of epoch " + next.getKey() + ", and ended well: " + commit);
+          "H9", "began after the acquire of epoch " + next.getKey() + ", and ended well", commit);
     }
   }
 
@@ -106,7 +104,7 @@ final class FenceCheck {
           long by =
               Math.min(start(successors.higherEntry(epoch)), start(failures.ceilingEntry(since)));
           if (by > call.completed()) {
-            broken("H8", "fenced, and nobody had acquired since its own acquire began: " + call);
+            broken("H8", "fenced, and nobody had acquired since its own acquire began", call);
           }
         });
   }
@@ -119,13 +117,12 @@ final class FenceCheck {
     for (Call.Acquired later : byEpoch.tailMap(confirm.epoch(), false).values()) {
       if (!confirm.fenced() && later.completed() < confirm.invoked()) {
         broken(
-            "H9",
-            "began after the acquire of epoch " + later.epoch() + ", and returned: " + confirm);
+            "H9", "began after the acquire of epoch " + later.epoch() + ", and returned", confirm);
       }
     }
   }
 
-  private void broken(String rule, String what) {
-    violations.add(new Violation(rule, what));
+  private void broken(String rule, String what, Call call) {
+    violations.add(new Violation(rule, what, call));
   }
 }

@@ -42,7 +42,7 @@ final class HistoryCheck {
   }
 
   /**
-   * Everything that is wrong with a history; empty if nothing is.
+   * Everything that is wrong with a history, the earliest first; empty if nothing is.
    *
    * @param longest the time limit of a call
    */
@@ -55,7 +55,7 @@ final class HistoryCheck {
     check.fences();
     check.contents();
     history.calls().forEach(check::ended);
-    return check.violations;
+    return check.violations.stream().sorted(Violation.EARLIEST_FIRST).toList();
   }
 
   private void outcome(Call.Commit commit) {
@@ -63,14 +63,14 @@ final class HistoryCheck {
     switch (commit.outcome()) {
       case COMMITTED -> {
         if (position == 0) {
-          broken("H2", "acknowledged, and not there: " + commit);
+          broken("H2", "acknowledged, and not there", commit);
         } else if (position != commit.version()) {
-          broken("H2", "acknowledged, and at version " + position + ": " + commit);
+          broken("H2", "acknowledged, and at version " + position, commit);
         }
       }
       case NO_EFFECT, FENCED -> {
         if (position != 0) {
-          broken("H3", "told as without effect, and at version " + position + ": " + commit);
+          broken("H3", "told as without effect, and at version " + position, commit);
         }
       }
       case UNKNOWN -> {
@@ -83,7 +83,7 @@ final class HistoryCheck {
     long latestInvoked = Long.MIN_VALUE;
     for (Call.Commit commit : chain.inOrder()) {
       if (commit.outcome() == Call.Outcome.COMMITTED && commit.completed() < latestInvoked) {
-        broken("H5", "had ended before a commit began that comes before it: " + commit);
+        broken("H5", "had ended before a commit began that comes before it", commit);
       }
       latestInvoked = Math.max(latestInvoked, commit.invoked());
     }
@@ -108,9 +108,9 @@ final class HistoryCheck {
       long atMost = most == null ? first : most.getValue();
       long version = snap.seen.version();
       if (version < atLeast && !(snap.call instanceof Call.Step)) {
-        broken("H6", "version " + atLeast + " had been acknowledged before: " + snap.call);
+        broken("H6", "version " + atLeast + " had been acknowledged before", snap.call);
       } else if (version > atMost) {
-        broken("H6", "no commit beyond version " + atMost + " had begun: " + snap.call);
+        broken("H6", "no commit beyond version " + atMost + " had begun", snap.call);
       }
     }
   }
@@ -132,7 +132,7 @@ final class HistoryCheck {
       if (version > 0) {
         Long before = seen.put(call.client(), version);
         if (before != null && before > version) {
-          broken("H7", "the client had seen version " + before + " before: " + call);
+          broken("H7", "the client had seen version " + before + " before", call);
         }
       }
     }
@@ -164,9 +164,12 @@ final class HistoryCheck {
     }
     byVersion
         .values()
-        .forEach(snaps -> broken("H10", "a version that never was: " + snaps.get(0).call));
+        .forEach(snaps -> broken("H10", "a version that never was", snaps.get(0).call));
     if (!state.digest().equals(history.after().digest())) {
-      broken("H10", "the last state holds other records than its " + state.version() + " commits");
+      String what = "the last state holds other records than its " + state.version() + " commits";
+      violations.add(
+          new Violation(
+              "H10", what + Difference.between(state.records(), history.after().records()), null));
     }
   }
 
@@ -176,16 +179,18 @@ final class HistoryCheck {
     }
     for (Snap snap : snaps) {
       if (!(snap.call instanceof Call.HeadRead) && !snap.seen.records().equals(state.digest())) {
-        broken("H10", "other records than those of its version: " + snap.call);
+        String key =
+            snap.seen.byKey().map(shown -> Difference.between(state.records(), shown)).orElse("");
+        broken("H10", "other records than those of its version" + key, snap.call);
       } else if (snap.seen.headOp() != state.headOp()) {
-        broken("H10", "another header than that of batch " + state.headOp() + ": " + snap.call);
+        broken("H10", "another header than that of batch " + state.headOp(), snap.call);
       }
     }
   }
 
   private void ended(Call call) {
     if (call.completed() != Call.NEVER && call.completed() - call.invoked() > longest.toNanos()) {
-      broken("H11", "took longer than " + longest + ": " + call);
+      broken("H11", "took longer than " + longest, call);
     }
   }
 
@@ -203,7 +208,7 @@ final class HistoryCheck {
     return snaps;
   }
 
-  private void broken(String rule, String what) {
-    violations.add(new Violation(rule, what));
+  private void broken(String rule, String what, Call call) {
+    violations.add(new Violation(rule, what, call));
   }
 }

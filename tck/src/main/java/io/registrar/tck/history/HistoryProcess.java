@@ -27,7 +27,8 @@ public final class HistoryProcess {
   public static void main(String[] arguments) throws Exception {
     List<String> all = List.of(arguments);
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    try (Storage storage = StorageTarget.fromArguments(all.subList(4, all.size())).open()) {
+    try (Storage storage =
+        PatientOpen.of(StorageTarget.fromArguments(all.subList(4, all.size())))) {
       Workload workload =
           new Workload(
               new AtomicInteger(Integer.parseInt(all.get(0))),

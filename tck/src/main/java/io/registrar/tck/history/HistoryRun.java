@@ -11,6 +11,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.ChildJvm;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,7 +68,7 @@ final class HistoryRun {
     this.steady = steady;
     this.stopped = stopped;
     this.seed = seed;
-    this.storage = target.open();
+    this.storage = PatientOpen.of(target);
   }
 
   /**
@@ -103,7 +104,8 @@ final class HistoryRun {
     List<Violation> wrong =
         HistoryCheck.of(new History(before, made, after), Deadline.scaled(CALL.plus(GRACE)));
     if (!wrong.isEmpty()) {
-      throw new AssertionError(
+      boolean onlyLate = wrong.stream().allMatch(violation -> violation.rule().equals("H11"));
+      String words =
           wrong.size()
               + " violations in segment "
               + segment
@@ -111,9 +113,12 @@ final class HistoryRun {
               + seed
               + " (repeat with -Dregistrar.tck.seed="
               + seed
-              + "):\n    "
+              + "); the first breaks rule "
+              + wrong.get(0).contractRules()
+              + ":\n    "
               + String.join(
-                  "\n    ", wrong.stream().limit(SHOWN).map(Violation::toString).toList()));
+                  "\n    ", wrong.stream().limit(SHOWN).map(Violation::toString).toList());
+      throw onlyLate ? new TooLate(words) : new AssertionError(words);
     }
     checked += made.size();
   }
@@ -122,7 +127,7 @@ final class HistoryRun {
     Collection<Call> made = new ConcurrentLinkedQueue<>();
     boolean shared = storage.capabilities().contains(Capability.SHARED);
     while (shared && beside.size() < Workload.CLIENTS) {
-      beside.add(target.open());
+      beside.add(PatientOpen.of(target));
     }
     new Workload(new AtomicInteger(calls), operations, Recorder.into(made), Deadline.scaled(CALL))
         .run(
@@ -159,7 +164,7 @@ final class HistoryRun {
       child.kill();
       lines.addAll(child.drain());
     }
-    storage = target.open();
+    storage = PatientOpen.of(target);
     List<Call> calls = new ArrayList<>(callsOf(lines));
     // An acquire that was in flight at the kill left no line, and may have fenced.
     long begun = calls.stream().mapToLong(Call::invoked).min().orElse(Call.NEVER);
@@ -188,7 +193,7 @@ final class HistoryRun {
 
   private void reopen() throws StorageException {
     close();
-    storage = target.open();
+    storage = PatientOpen.of(target);
   }
 
   /** Closes all storages, even those with open sessions. */

@@ -24,12 +24,17 @@ public final class ObservedFeed {
   private @Nullable ChangeFeed feed;
   private State copy;
   private boolean gaveUp;
+  private volatile boolean forgotten;
   private String lastAnswer = "none";
 
   /** [Internal] The two kinds of feed. */
   public enum Kind {
     EACH_COMMIT,
-    MERGED
+    MERGED;
+
+    String rules() {
+      return this == MERGED ? "9.3, 9.5" : "9.1";
+    }
   }
 
   /**
@@ -61,11 +66,12 @@ public final class ObservedFeed {
         long by = step.version() - copy.version();
         if (by < 1 || (by > 1 && kind == Kind.EACH_COMMIT)) {
           throw ObservedRegistry.broken(
-              rule(), "a step from " + copy.version() + " to " + step.version());
+              kind.rules(), "a step from " + copy.version() + " to " + step.version());
         }
         copy = copy.after(step.batch(), step.version());
         registry.add(
-            new Call.Step(ObservedRegistry.client(), invoked, System.nanoTime(), copy.seen()));
+            new Call.Step(
+                ObservedRegistry.client(), invoked, System.nanoTime(), copy.seen(), kind));
         return true;
       }
     } catch (StorageException e) {
@@ -73,6 +79,11 @@ public final class ObservedFeed {
       registry.mustBeAllowed("a feed", storage, e);
     }
     return false;
+  }
+
+  /** The engine is about to forget what the feed needs. Any thread may say so. */
+  public void mayGiveUp() {
+    forgotten = true;
   }
 
   /** Takes steps up to a version, or until a call brings none. */
@@ -94,8 +105,8 @@ public final class ObservedFeed {
       if (step(Deadline.scaled(Duration.ofSeconds(2)))) {
         end = io.registrar.spi.support.Deadline.after(time);
       } else if (end.hasPassed()) {
-        throw ObservedRegistry.broken(
-            rule(),
+        throw ObservedRegistry.late(
+            kind.rules(),
             "the feed stays at version "
                 + copy.version()
                 + " of "
@@ -108,14 +119,10 @@ public final class ObservedFeed {
         LockSupport.parkNanos(5_000_000);
       }
     }
-    if (gaveUp && largest == BatchKind.SMALL && latest - copy.version() <= KEPT) {
+    if (gaveUp && !forgotten && largest == BatchKind.SMALL && latest - copy.version() <= KEPT) {
       throw ObservedRegistry.broken(
-          rule(), "the feed gave up at version " + copy.version() + " of " + latest);
+          kind.rules(), "the feed gave up at version " + copy.version() + " of " + latest);
     }
-  }
-
-  private String rule() {
-    return kind == Kind.MERGED ? "9.3, 9.5" : "9.1";
   }
 
   private ChangeFeed open() throws StorageException {

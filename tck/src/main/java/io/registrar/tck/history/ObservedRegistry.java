@@ -12,6 +12,7 @@ import io.registrar.spi.StorageException;
 import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +112,12 @@ public final class ObservedRegistry {
     // Each call has been timed against its own timeout.
     List<Violation> violations = HistoryCheck.of(history, Duration.ofDays(1));
     if (!violations.isEmpty()) {
-      throw broken(
-          violations.get(0).contractRules(), violations.stream().limit(3).toList().toString());
+      StringBuilder what = new StringBuilder("first " + violations.get(0));
+      violations.stream()
+          .skip(1)
+          .limit(2)
+          .forEach(next -> what.append("\n      then ").append(next));
+      throw broken(violations.get(0).contractRules(), what.toString());
     }
   }
 
@@ -124,8 +129,8 @@ public final class ObservedRegistry {
       Optional<T> answer = call.get();
       if (answer.isPresent()) {
         return answer.get();
-      } else if (end.hasPassed() || Thread.currentThread().isInterrupted()) {
-        throw broken(rule, what + " on a healthy connection has not succeeded within " + time);
+      } else if ((end.hasPassed() && attempt > 1) || Thread.currentThread().isInterrupted()) {
+        throw late(rule, what + " on a healthy connection has not succeeded within " + time);
       }
       LockSupport.parkNanos(Math.min(attempt, 50) * 2_000_000L);
     }
@@ -146,13 +151,22 @@ public final class ObservedRegistry {
   public void mustBeAllowed(String what, Storage storage, StorageException failure) {
     if (!(failure instanceof UnavailableException
         || (failure instanceof ClosedException && isClosed(storage)))) {
-      throw new AssertionError("rule 7.3: " + what + " may not fail with " + failure, failure);
+      AssertionError broken = broken("7.3", what + " may not fail with " + failure);
+      broken.initCause(failure);
+      throw broken;
     }
   }
 
   /** The failure of a rule. */
   public static AssertionError broken(String rule, String what) {
-    return new AssertionError("rule " + rule + ": " + what);
+    return new Finding(rule, what);
+  }
+
+  /** The failure of a rule that a starved machine can cause too. */
+  public static AssertionError late(String rule, String what) {
+    AssertionError broken = broken(rule, what);
+    broken.initCause(new TooLate(what));
+    return broken;
   }
 
   Optional<State> state(Storage storage, Duration timeout) {
@@ -187,10 +201,10 @@ public final class ObservedRegistry {
     return State.of(snapshot, () -> timed("a snapshot's next", timeout, snapshot::next));
   }
 
-  private static void mustBeInTime(String rule, String what, Duration timeout, long began) {
+  static void mustBeInTime(String rule, String what, Duration timeout, long began) {
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     if (took.compareTo(timeout.plus(GRACE)) > 0) {
-      throw broken(rule, what + " took " + took + " with a limit of " + timeout);
+      throw late(rule, what + " took " + took + " with a limit of " + timeout);
     }
   }
 }

@@ -22,6 +22,7 @@ public final class ObservedSession {
   private final StorageSession session;
   private final Floor floor;
   private long known;
+  private boolean closed;
   private @Nullable StorageException end;
 
   ObservedSession(
@@ -39,6 +40,9 @@ public final class ObservedSession {
 
   /** Commits a new batch; the answer is its version, if it was acknowledged. */
   public synchronized Optional<Long> commit(BatchKind kind, Duration timeout) {
+    if (closed) {
+      return Optional.empty();
+    }
     long base = known;
     int op = registry.number(kind, base, storage.limits());
     Batch batch = kind.batch(op, base, storage.limits());
@@ -69,6 +73,9 @@ public final class ObservedSession {
   }
 
   public synchronized void confirm(Duration timeout) {
+    if (closed) {
+      return;
+    }
     long invoked = System.nanoTime();
     boolean fenced = false;
     try {
@@ -91,9 +98,17 @@ public final class ObservedSession {
             ObservedRegistry.client(), session.epoch(), invoked, System.nanoTime(), fenced));
   }
 
-  /** Whether it has been told that it is over. */
+  /** Closes it; later calls are not made. */
+  public synchronized void close() {
+    closed = true;
+    long began = System.nanoTime();
+    session.close();
+    ObservedRegistry.mustBeInTime("6.1", "a session's close", Duration.ofSeconds(10), began);
+  }
+
+  /** Whether it is closed, or has been told that it is over. */
   public synchronized boolean hasEnded() {
-    return end != null;
+    return end != null || closed;
   }
 
   private Call.Outcome failed(String call, StorageException e) {

@@ -57,7 +57,7 @@ record State(
   }
 
   Call.Seen seen() {
-    return new Call.Seen(version, digest, headOp);
+    return new Call.Seen(version, digest, headOp, Optional.of(new HashMap<>(records)));
   }
 
   /** The state after a batch; it takes ownership of this state's map. */

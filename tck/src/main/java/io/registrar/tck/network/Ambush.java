@@ -65,6 +65,13 @@ final class Ambush {
     return struckAt > 0;
   }
 
+  /** Counts a fault that needs no exchange as struck. */
+  synchronized void strikeNow() {
+    struckAt = Math.max(1, count);
+    landed.complete(false);
+    struck.complete(true);
+  }
+
   synchronized int count() {
     return count;
   }

@@ -1,10 +1,12 @@
 package io.registrar.tck.network;
 
 import io.registrar.internal.Daemons;
+import io.registrar.tck.Faults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,12 +15,16 @@ import java.util.concurrent.ConcurrentHashMap;
 final class AmbushProxy implements AutoCloseable {
   final Ambush ambush;
   private final InetSocketAddress engine;
+  private final Optional<Faults.ErrorReply> errors;
   private final ServerSocket listener;
   private final Set<AmbushedLink> links = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
   private volatile Fate.Sequel trouble = Fate.Sequel.NONE;
+  private volatile boolean forged;
 
-  AmbushProxy(InetSocketAddress engine, Ambush ambush) throws IOException {
+  AmbushProxy(InetSocketAddress engine, Ambush ambush, Optional<Faults.ErrorReply> errors)
+      throws IOException {
+    this.errors = errors;
     this.engine = engine;
     this.ambush = ambush;
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -35,6 +41,32 @@ final class AmbushProxy implements AutoCloseable {
     if (isOut()) {
       links.stream().filter(link -> !link.equals(struck)).forEach(AmbushedLink::cut);
     }
+  }
+
+  /** Begins an outage without waiting for an exchange. */
+  void strikeBetweenExchanges() {
+    trouble = Fate.Sequel.OUTAGE;
+    cutAll();
+    ambush.strikeNow();
+  }
+
+  void cutAll() {
+    links.forEach(AmbushedLink::cut);
+  }
+
+  /** The error that the fate gives in answer to this request; no bytes for none. */
+  byte[] errorFor(byte[] request) {
+    if (ambush.fate.sequel != Fate.Sequel.ERROR) {
+      return new byte[0];
+    }
+    byte[] error = errors.orElseThrow().to(request.clone());
+    forged = error.length > 0;
+    return error;
+  }
+
+  /** False if the fate has an error, and none fitted the exchange. */
+  boolean hasDoneItsPart() {
+    return forged || ambush.fate.sequel != Fate.Sequel.ERROR;
   }
 
   /** Ends the outage or silence. A held request stays held. */
@@ -63,7 +95,7 @@ final class AmbushProxy implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
-    links.forEach(AmbushedLink::cut);
+    cutAll();
     giveWay();
   }
 

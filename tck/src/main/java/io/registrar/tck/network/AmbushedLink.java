@@ -30,6 +30,12 @@ final class AmbushedLink {
   private volatile boolean abandoned;
   private volatile boolean holds;
 
+  /** The first bytes that the client has sent since the engine last sent any. */
+  private volatile byte[] unanswered = new byte[0];
+
+  /** Whether the engine's last bytes filled the buffer, and so may have ended within a message. */
+  private volatile boolean withinAReply;
+
   AmbushedLink(AmbushProxy proxy, Socket client) {
     this.proxy = proxy;
     this.ambush = proxy.ambush;
@@ -95,6 +101,9 @@ final class AmbushedLink {
 
   /** Answers whether this direction goes on. */
   private boolean carry(Direction direction, byte[] bytes, Socket to) throws IOException {
+    if (direction == Direction.TO_SERVER && unanswered.length == 0) {
+      unanswered = bytes;
+    }
     Ambush.Order order = ambush.meet(this, direction, bytes.length);
     if (order == Ambush.Order.STRIKE) {
       return strike(direction, bytes, to);
@@ -105,6 +114,10 @@ final class AmbushedLink {
       land(ambush);
     }
     proxy.awaitEndOfSilence();
+    if (direction == Direction.TO_CLIENT) {
+      unanswered = new byte[0];
+      withinAReply = bytes.length == Ambush.STREAM_BYTES;
+    }
     to.getOutputStream().write(bytes);
     return true;
   }
@@ -130,6 +143,7 @@ final class AmbushedLink {
       return true;
     } else if (holds) {
       abandoned = true;
+      sendError();
       close(client);
       ambush.released.join();
       server.getOutputStream().write(whole);
@@ -137,9 +151,23 @@ final class AmbushedLink {
       land(ambush);
     } else if (fate.harm == Fate.Harm.TORN) {
       to.getOutputStream().write(bytes, 0, bytes.length / 2);
+    } else {
+      sendError();
     }
     cut();
     return false;
+  }
+
+  /** Only where a reply would begin: anywhere else the client would take it for data. */
+  private void sendError() {
+    byte[] request = unanswered;
+    try {
+      if (request.length > 0 && !withinAReply) {
+        client.getOutputStream().write(proxy.errorFor(request));
+      }
+    } catch (IOException clientHasGone) {
+      return;
+    }
   }
 
   private byte[] withTheRest(byte[] first) throws IOException {

@@ -1,10 +1,18 @@
 package io.registrar.tck.network;
 
-/** One item of each of the four lists. */
-record Combination(SpiCall call, Exchange exchange, Fate fate, Meanwhile meanwhile) {
+import io.registrar.tck.history.Finding;
+import java.util.List;
+
+/** One item of each of the five lists. */
+record Combination(
+    SpiCall call, Situation situation, Exchange exchange, Fate fate, Meanwhile meanwhile) {
+  /** What the model concludes from a registry that has been set back, or fenced by nobody. */
+  private static final List<String> SYMPTOMS =
+      List.of("2.1", "2.2", "2.3", "3.1", "3.4", "4.1", "4.2");
+
   /** The call without a fault. */
-  static Combination unharmed(SpiCall call) {
-    return new Combination(call, Exchange.NONE, Fate.REQUEST_WAITS, Meanwhile.NOTHING);
+  static Combination unharmed(SpiCall call, Situation situation) {
+    return new Combination(call, situation, Exchange.NONE, Fate.REQUEST_WAITS, Meanwhile.NOTHING);
   }
 
   /** Whether it differs from every other combination in what it can show. */
@@ -13,22 +21,41 @@ record Combination(SpiCall call, Exchange exchange, Fate fate, Meanwhile meanwhi
     boolean ordered = !meanwhile.followsTheCall() || fate.outlastsTheCall();
     boolean happens =
         meanwhile != Meanwhile.NOTHING || fate.harm != Fate.Harm.WAITS || fate.cutsOff();
-    return ordered && happens && !(call.isOfAnElection() && meanwhile.commits());
+    boolean possible =
+        !(call.isOfAnElection() && meanwhile.commits())
+            && !(call == SpiCall.OPEN && meanwhile == Meanwhile.CLOSED)
+            && !(situation == Situation.NEVER_OPENED && meanwhile == Meanwhile.HOLDER_COMMITS)
+            && (!exchange.equals(Exchange.BETWEEN) || fate == Fate.REPLY_LOST_IN_AN_OUTAGE);
+    return ordered && happens && possible;
   }
 
   /** Names the combination, and what it broke. */
   AssertionError failed(Throwable why, long seed) {
-    String rule =
-        why instanceof AssertionError ? why.getMessage() : "rule 7.3: a call ended in " + why;
+    Throwable cause = blamed(why);
     return new AssertionError(
         String.join(
             "\n    ",
             "a network fault (registrar.tck.seed=" + seed + ")",
             "call:      " + call,
+            "state:     " + situation,
             "exchange:  " + exchange,
             "fate:      " + (exchange.equals(Exchange.NONE) ? "none" : fate),
             "meanwhile: " + meanwhile,
-            "broke:     " + rule),
-        why);
+            "broke:     " + cause.getMessage()),
+        cause);
+  }
+
+  private Throwable blamed(Throwable why) {
+    if (!(why instanceof AssertionError)) {
+      return new Finding("7.3", "a call ended in " + why).initCause(why);
+    }
+    // These calls answer nothing, so the harm that they do shows in the answers of healthy ones.
+    boolean mute = call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE;
+    return mute
+            && why instanceof Finding finding
+            && finding.getCause() == null
+            && SYMPTOMS.contains(finding.rules().get(0))
+        ? finding.of("6.2")
+        : why;
   }
 }

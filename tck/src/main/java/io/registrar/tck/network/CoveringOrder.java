@@ -12,22 +12,22 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Orders combinations so that a run which is cut short has seen the most: first every item of each
- * list, then the races, then pairs, then triples, then the rest.
- *
- * @param all every combination, in that order
- * @param least how many of the first cover every call and every fate
+ * Orders combinations so that a run which is cut short has seen the most: first the races, then
+ * pairs, then triples, then the rest.
  */
-record CoveringOrder(List<Combination> all, int least) {
+final class CoveringOrder {
   private static final Function<Combination, List<Object>> RACES = CoveringOrder::race;
 
   private static final List<Function<Combination, List<Object>>> ROUNDS =
       List.of(
-          it -> List.of(it.call(), it.fate()),
           RACES,
           it ->
               List.of(
-                  List.of(it.fate(), it.meanwhile()), List.of(it.call(), it.exchange().number())),
+                  List.of(it.fate(), it.meanwhile()),
+                  List.of(it.call(), it.exchange().number()),
+                  List.of(it.call(), it.situation()),
+                  List.of(it.situation(), it.fate()),
+                  List.of(it.situation(), it.meanwhile())),
           it ->
               List.of(
                   List.of(it.exchange().of() - it.exchange().number(), it.fate(), it.meanwhile())),
@@ -35,13 +35,15 @@ record CoveringOrder(List<Combination> all, int least) {
           it -> List.of(List.of(it.call(), it.exchange().number(), it.meanwhile())),
           List::of);
 
-  static CoveringOrder of(List<Combination> combinations, Random random) {
+  private CoveringOrder() {}
+
+  static List<Combination> of(List<Combination> combinations, Random random) {
     List<Combination> shuffled = new ArrayList<>(combinations);
     Collections.shuffle(shuffled, random);
     List<Combination> shortestFirst = new ArrayList<>(shuffled);
     shortestFirst.sort(Comparator.comparingInt(it -> it.exchange().of()));
     Set<Combination> ordered = new LinkedHashSet<>();
-    int least = 0;
+
     for (Function<Combination, List<Object>> round : ROUNDS) {
       Set<Object> covered = new HashSet<>();
       ordered.forEach(taken -> covered.addAll(round.apply(taken)));
@@ -50,9 +52,8 @@ record CoveringOrder(List<Combination> all, int least) {
           ordered.add(next);
         }
       }
-      least = least == 0 ? ordered.size() : least;
     }
-    return new CoveringOrder(List.copyOf(ordered), least);
+    return List.copyOf(ordered);
   }
 
   /**
@@ -67,11 +68,12 @@ record CoveringOrder(List<Combination> all, int least) {
     boolean alone =
         it.meanwhile() == Meanwhile.NOTHING && !fate.cutsOff() && !it.call().isOfAnElection();
     boolean wanted = alone || it.meanwhile() == rival;
-    if (!wanted || it.call().size() != BatchKind.SMALL || fate.hasASecondPart()) {
+    boolean usual = it.situation() == Situation.USUAL || it.situation().reshapes(it.call());
+    if (!wanted || !usual || it.call().size() != BatchKind.SMALL || fate.hasASecondPart()) {
       return List.of();
     }
     Object kind =
         fate.cutsOff() ? fate.sequel : List.of(fate.strikes, fate.harm == Fate.Harm.WAITS);
-    return List.of(List.of(it.call(), it.exchange().number(), kind, alone));
+    return List.of(List.of(it.call(), it.situation(), it.exchange().number(), kind, alone));
   }
 }

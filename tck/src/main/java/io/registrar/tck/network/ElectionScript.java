@@ -49,12 +49,13 @@ final class ElectionScript implements TrialScript {
   }
 
   @Override
-  public void prepare() {
+  public boolean prepare() {
     if (combination.call() == SpiCall.CAMPAIGN_IN_VAIN) {
       mustWin(near, RIVAL);
     } else if (combination.call() != SpiCall.CAMPAIGN) {
       mustWin(far, FAR);
     }
+    return true;
   }
 
   @Override
@@ -128,7 +129,7 @@ final class ElectionScript implements TrialScript {
     try {
       Optional<Candidate> named = near.election().leader(PATIENT);
       if (!named.equals(Optional.of(term.candidate())) && leads(term, NOTICE)) {
-        throw ObservedRegistry.broken(
+        throw ObservedRegistry.late(
             "8.1, 8.3", term.candidate().id() + " leads, and the leader is told as " + named);
       }
     } catch (StorageException e) {
@@ -174,7 +175,7 @@ final class ElectionScript implements TrialScript {
     for (Term other : terms) {
       boolean differs = !other.candidate().equals(won.candidate());
       if (differs && leads(other, NOTICE) && leads(won, Duration.ZERO)) {
-        throw ObservedRegistry.broken(
+        throw ObservedRegistry.late(
             "8.1", other.candidate().id() + " and " + won.candidate().id() + " lead at once");
       }
     }

@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * The second list: where in a call a fault strikes. An exchange is what a client sends on one
+ * The third list: where in a call a fault strikes. An exchange is what a client sends on one
  * connection until the engine answers, with that answer; or what the engine sends unasked. A long
  * stream counts as several.
  *
@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
 record Exchange(int number, int of, int later) {
   /** Is never reached, so that the exchanges are only counted. */
   static final Exchange NONE = new Exchange(0, 0, 0);
+
+  /** While a feed waits, when there may be no exchange to strike. */
+  static final Exchange BETWEEN = new Exchange(-1, 0, 0);
 
   /** All numbers up to a count; of too many the first, the last two, and others by chance. */
   static List<Integer> sample(int count, int most, Random random) {
@@ -29,6 +32,9 @@ record Exchange(int number, int of, int later) {
 
   @Override
   public String toString() {
+    if (number < 0) {
+      return "none; the connections are idle";
+    }
     return number == 0
         ? "none"
         : number + " of " + of + (later == 0 ? "" : ", and number " + later + " after it");

@@ -4,7 +4,7 @@ import io.registrar.tck.fault.Direction;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** [Internal] The third list: what becomes of an exchange. */
+/** [Internal] The fourth list: what becomes of an exchange. */
 public enum Fate {
   REQUEST_WAITS(Direction.TO_SERVER, Harm.WAITS, Sequel.NONE, "the request waits, then arrives"),
   REPLY_WAITS(Direction.TO_CLIENT, Harm.WAITS, Sequel.NONE, "the reply waits, then arrives"),
@@ -25,6 +25,11 @@ public enum Fate {
       "the reply is lost, and only its connection cut"),
   REPLY_TORN(
       Direction.TO_CLIENT, Harm.TORN, Sequel.NONE, "only its connection is cut, within the reply"),
+  ERROR_AFTER_THE_EFFECT(
+      Direction.TO_CLIENT,
+      Harm.LOST,
+      Sequel.ERROR,
+      "the request arrives, and an error comes in the place of its reply"),
   TWO_REPLIES_LOST(
       Direction.TO_CLIENT,
       Harm.LOST,
@@ -35,6 +40,11 @@ public enum Fate {
       Harm.LATE,
       Sequel.NONE,
       "the request is held, its connection cut, and it arrives much later"),
+  ERROR_BEFORE_THE_EFFECT(
+      Direction.TO_SERVER,
+      Harm.LATE,
+      Sequel.ERROR,
+      "the request is held, answered with an error, and arrives much later"),
   REQUEST_OVERTAKEN(
       Direction.TO_SERVER,
       Harm.LATE,
@@ -74,6 +84,7 @@ public enum Fate {
   /** What happens to the rest of the call. */
   enum Sequel {
     NONE,
+    ERROR,
     REPLY_LOST,
     LANDS,
     OUTAGE,

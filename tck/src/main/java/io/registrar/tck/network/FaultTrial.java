@@ -1,15 +1,10 @@
 package io.registrar.tck.network;
 
-import io.registrar.spi.Storage;
-import io.registrar.tck.StorageTarget;
+import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Runs one combination on a fresh registry: the call stands at its exchange while the rest of the
@@ -17,126 +12,114 @@ import java.util.concurrent.TimeoutException;
  * judges.
  */
 final class FaultTrial {
-  /** After this, a call that has not ended never will. */
-  private static final Duration FOR_EVER = TrialScript.PATIENT.multipliedBy(4);
+  /** For how long a waiting feed gets no commit. */
+  private static final Duration QUIET = TrialScript.BRIEF.dividedBy(8);
 
-  /**
-   * How a trial went that broke no rule.
-   *
-   * @param exchanges how many the call made
-   * @param struck false if the call ended before the exchange, as it may on any run
-   */
-  record Passed(int exchanges, boolean struck) {}
+  /** How a trial went that broke no rule. */
+  enum Course {
+    /** As its combination says. */
+    STRUCK,
+    /** The call ended before the exchange, as it may on any run. */
+    MISSED,
+    /** The storage did not get into the state. */
+    UNPREPARED,
+    /** It went otherwise than planned, or was late, while the machine was starved. */
+    STARVED
+  }
+
+  /** A course, and how many exchanges the call made. */
+  record Passed(Course course, int exchanges) {}
 
   private final Combination combination;
+  private final Stage stage;
   private final AmbushProxy proxy;
   private final Ambush ambush;
   private final ExecutorService threads;
+  private final TrialScript script;
 
-  private FaultTrial(Combination combination, AmbushProxy proxy, ExecutorService threads) {
+  FaultTrial(Combination combination, Stage stage, ExecutorService threads) {
     this.combination = combination;
-    this.proxy = proxy;
+    this.stage = stage;
+    this.proxy = stage.proxy;
     this.ambush = proxy.ambush;
     this.threads = threads;
+    this.script =
+        combination.call().isOfAnElection()
+            ? new ElectionScript(stage.registry, combination, stage.far(), stage.near(), ambush)
+            : new RecordScript(stage, combination);
   }
 
-  static Passed run(
-      Combination combination,
-      StorageTarget target,
-      FaultEnumeration.Route route,
-      ExecutorService threads)
-      throws Exception {
-    Ambush ambush = new Ambush(combination.exchange(), combination.fate());
-    ObservedRegistry registry = new ObservedRegistry();
-    try (AmbushProxy proxy = new AmbushProxy(route.engine(), ambush);
-        Storage near = target.open();
-        Storage far = route.detour().apply(target, proxy.address()).open()) {
-      try {
-        return new FaultTrial(combination, proxy, threads)
-            .play(
-                combination.call().isOfAnElection()
-                    ? new ElectionScript(registry, combination, far, near, ambush)
-                    : new RecordScript(registry, combination, far, near));
-      } finally {
-        proxy.giveWay();
-      }
+  Passed play() throws Exception {
+    if (!script.prepare()) {
+      return new Passed(Course.UNPREPARED, 0);
     }
-  }
-
-  private Passed play(TrialScript script) throws Exception {
-    script.prepare();
-    ambush.arm();
-    CompletableFuture<Boolean> call = start(script::call);
-    endsWithin(CompletableFuture.anyOf(call, ambush.struck), FOR_EVER);
+    MachineLoad load = MachineLoad.watch();
+    Part call = beginTheCall();
     boolean follows = combination.meanwhile().followsTheCall();
-    CompletableFuture<Boolean> other = CompletableFuture.completedFuture(true);
-    if (ambush.struck.isDone() && !follows) {
-      other = start(script::interfere);
-    }
+    Part other = ambush.struck.isDone() && !follows ? start(script::interfere) : Part.NONE;
     // An outage begins at once; otherwise the client learns of its fault only afterwards.
     boolean outage = combination.fate().sequel == Fate.Sequel.OUTAGE;
-    endsWithin(other, outage ? Duration.ZERO : script.standstill());
+    boolean inOrder = outage || other.endsWithin(script.standstill());
     ambush.resumed.complete(true);
-    // A call that waits for the network beyond this is late, and its own timing says so.
-    endsWithin(call, script.timeout().plus(ObservedRegistry.GRACE).plus(TrialScript.BRIEF));
-    endsWithin(other, outage ? script.standstill() : Duration.ZERO);
+    if (!combination.exchange().equals(Exchange.BETWEEN)) {
+      // A call that waits for the network beyond this is late, and its own timing says so.
+      call.endsWithin(script.timeout().plus(ObservedRegistry.GRACE).plus(TrialScript.BRIEF));
+    }
+    other.endsWithin(outage ? script.standstill() : Duration.ZERO);
     proxy.heal();
-    if (!call.isDone()) {
+    if (!call.endsWithin(Duration.ZERO)) {
       ambush.released.complete(true);
     }
-    mustEnd(call, "the call");
-    Passed passed = new Passed(ambush.count(), ambush.disarm());
-    if (passed.struck() && follows) {
+    call.mustEnd("the call");
+    int exchanges = ambush.count();
+    boolean struck = ambush.disarm();
+    if (struck && follows) {
       other = start(script::interfere);
       // It may wait for a lock that the held request's connection has.
-      endsWithin(
-          other, TrialScript.BRIEF.multipliedBy(combination.call().isOfAnElection() ? 14 : 3));
+      inOrder =
+          other.endsWithin(
+              TrialScript.BRIEF.multipliedBy(combination.call().isOfAnElection() ? 14 : 3));
     }
-    if (passed.struck()) {
-      AmbushedLink.land(ambush);
+    stage.land();
+    other.mustEnd("what happened meanwhile");
+    // Some wait for the call by design: a close, and a rival whose campaign is in vain.
+    boolean waits =
+        combination.meanwhile() == Meanwhile.CLOSED || combination.call().isOfAnElection();
+    boolean hurried = !inOrder && !waits && load.starvation().isPresent();
+    start(script::judge).mustEnd("a call after the fault");
+    boolean asPlanned = struck && proxy.hasDoneItsPart();
+    return new Passed(
+        hurried ? Course.STARVED : asPlanned ? Course.STRUCK : Course.MISSED, exchanges);
+  }
+
+  /** Returns when the call stands at its fault, or has ended. */
+  private Part beginTheCall() throws Exception {
+    boolean cut = combination.situation() == Situation.CONNECTIONS_CUT;
+    if (cut) {
+      proxy.cutAll();
     }
-    mustEnd(other, "what happened meanwhile");
-    mustEnd(start(script::judge), "a call after the fault");
-    return passed;
-  }
-
-  /** A part of a script. */
-  private interface Part {
-    void play() throws Exception;
-  }
-
-  private CompletableFuture<Boolean> start(Part part) {
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
-    threads.execute(
-        () -> {
-          try {
-            part.play();
-            end.complete(true);
-          } catch (Exception | Error e) {
-            end.completeExceptionally(e);
-          }
-        });
-    return end;
-  }
-
-  /** Waits for a part, and throws what it threw. */
-  private static boolean endsWithin(Future<?> part, Duration time) throws Exception {
-    try {
-      part.get(time.toNanos(), TimeUnit.NANOSECONDS);
-      return true;
-    } catch (TimeoutException e) {
-      return false;
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
+    ambush.arm();
+    Part call =
+        start(
+            () -> {
+              script.call();
+              // The first may only have found out that its connection is gone.
+              if (cut && ambush.count() == 0) {
+                script.call();
+              }
+            });
+    Part stands = new Part(CompletableFuture.anyOf(call.end(), ambush.struck));
+    if (combination.situation() == Situation.WAITING) {
+      if (!stands.endsWithin(QUIET) && combination.exchange().equals(Exchange.BETWEEN)) {
+        proxy.strikeBetweenExchanges();
       }
-      throw e.getCause() instanceof Exception cause ? cause : e;
+      start(script::endTheWait).mustEnd("a commit beside a waiting feed");
     }
+    stands.mustEnd("the call");
+    return call;
   }
 
-  private static void mustEnd(Future<?> part, String what) throws Exception {
-    if (!endsWithin(part, FOR_EVER)) {
-      throw ObservedRegistry.broken("5.4", what + " has not ended within " + FOR_EVER);
-    }
+  private Part start(Part.Body body) {
+    return Part.start(threads, body);
   }
 }

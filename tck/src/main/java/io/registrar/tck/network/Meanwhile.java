@@ -3,7 +3,7 @@ package io.registrar.tck.network;
 import java.util.EnumSet;
 
 /**
- * The fourth list: what else happens, either while the call stands at its fault or after it has
+ * The fifth list: what else happens, either while the call stands at its fault or after it has
  * ended. A held request lands after all of these. In an election, to acquire is to campaign.
  */
 enum Meanwhile {
@@ -12,6 +12,7 @@ enum Meanwhile {
   RIVAL_ACQUIRES("another acquires"),
   RIVAL_COMMITS("another session acquires, and commits the same version"),
   MANY_COMMITS("another session acquires, and commits many times"),
+  FORGETS("another session commits, and the engine forgets the earlier versions"),
   CLOSED("the storage is closed"),
   THEN_RIVAL_ACQUIRES("after the call, another acquires"),
   THEN_RIVAL_COMMITS("after the call, another session acquires and commits"),
@@ -28,12 +29,12 @@ enum Meanwhile {
   }
 
   boolean commits() {
-    return EnumSet.of(HOLDER_COMMITS, RIVAL_COMMITS, MANY_COMMITS, THEN_RIVAL_COMMITS)
+    return EnumSet.of(HOLDER_COMMITS, RIVAL_COMMITS, MANY_COMMITS, FORGETS, THEN_RIVAL_COMMITS)
         .contains(this);
   }
 
   boolean acquiresDuringTheCall() {
-    return EnumSet.range(RIVAL_ACQUIRES, MANY_COMMITS).contains(this);
+    return EnumSet.range(RIVAL_ACQUIRES, FORGETS).contains(this);
   }
 
   @Override

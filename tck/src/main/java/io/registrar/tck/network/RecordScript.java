@@ -11,74 +11,93 @@ import io.registrar.tck.history.ObservedFeed;
 import io.registrar.tck.history.ObservedRegistry;
 import io.registrar.tck.history.ObservedSession;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The script of the calls that write or read records. */
+/** The script of the calls that write or read records, or must leave them alone. */
 final class RecordScript implements TrialScript {
   /** More than a feed must keep, so that a short journal wraps. */
   private static final int MANY = 110;
 
   private static final Floor FLOOR = new Floor(7, 50);
 
+  private final Stage stage;
   private final ObservedRegistry registry;
   private final Combination combination;
   private final SpiCall call;
-  private final Storage far;
-  private final Storage near;
-  private final List<ObservedSession> sessions = new CopyOnWriteArrayList<>();
-  private volatile @Nullable ObservedSession holder;
+  private final Writers writers;
   private volatile @Nullable ObservedSession own;
   private volatile @Nullable ObservedFeed feed;
   private volatile @Nullable ObservedFeed bystander;
-  private volatile long committed;
 
-  /**
-   * A script on two storages of one fresh registry.
-   *
-   * @param far makes the call, through the proxy
-   * @param near reaches the engine directly
-   */
-  RecordScript(ObservedRegistry registry, Combination combination, Storage far, Storage near) {
-    this.registry = registry;
+  /** The version that a waiting feed waits for. */
+  private volatile long awaited;
+
+  RecordScript(Stage stage, Combination combination) {
+    this.stage = stage;
+    this.registry = stage.registry;
     this.combination = combination;
     this.call = combination.call();
-    this.far = far;
-    this.near = near;
+    this.writers = new Writers(stage);
   }
 
   @Override
-  public void prepare() {
-    if (call == SpiCall.FIRST_ACQUIRE) {
-      return;
+  public boolean prepare() {
+    if (combination.situation() == Situation.NEVER_OPENED) {
+      return true;
     }
-    boolean follows = SpiCall.FEED_LIVE.to(SpiCall.MERGED_LARGE).contains(call);
-    holder = lead(near, Floor.NONE);
-    commitNear(follows || call.isACommit() ? BatchKind.SMALL : call.size());
-    if (follows) {
+    stage.near();
+    if (call != SpiCall.OPEN) {
+      stage.far();
+    }
+    if (call == SpiCall.FIRST_ACQUIRE) {
+      return true;
+    }
+    writers.commitNear(call.isOfAFeed() || call.isACommit() ? BatchKind.SMALL : call.size());
+    if (combination.situation().followsAnUnknownOutcome()) {
+      ObservedSession inDoubt = writers.lead(stage.far(), Floor.NONE);
+      inDoubt.commit(BatchKind.SMALL, PATIENT);
+      if (!stage.leaveInDoubt(inDoubt)) {
+        return false;
+      }
+      // Shows the outcome, and lets the storage connect again.
+      ObservedRegistry.patiently(
+          "7.3", "a read", PATIENT, () -> registry.read(stage.far(), PATIENT));
+      if (call == SpiCall.SESSION_CLOSE) {
+        own = inDoubt;
+      }
+      if (!call.isOfAFeed() && (!call.isOfASession() || own != null)) {
+        return true;
+      }
+    }
+    prepareTheCall();
+    return true;
+  }
+
+  private void prepareTheCall() {
+    if (call.isOfAFeed()) {
       prepareFeed();
     } else if (call == SpiCall.COMMIT_AFTER_FLOOR) {
-      own = lead(far, FLOOR);
-    } else if (SpiCall.COMMIT.to(SpiCall.CONFIRM_FENCED).contains(call)) {
-      ObservedSession session = lead(far, Floor.NONE);
+      own = writers.lead(stage.far(), FLOOR);
+    } else if (call.isOfASession()) {
+      ObservedSession session = writers.lead(stage.far(), Floor.NONE);
       own = session;
       // Leaves behind what a backend remembers of its last commit.
       session.commit(BatchKind.SMALL, PATIENT);
       if (call == SpiCall.CONFIRM_FENCED) {
-        holder = lead(near, Floor.NONE);
+        writers.leadNear();
       } else if (call.isACommit() && combination.meanwhile() != Meanwhile.MANY_COMMITS) {
-        prepareBystander();
+        prepareBystander(stage.near());
       }
-    } else {
+    } else if (call != SpiCall.OPEN) {
       // Leaves behind what a backend may cache, and makes it stale.
-      registry.read(far, PATIENT);
-      commitNear(BatchKind.SMALL);
+      registry.read(stage.far(), PATIENT);
+      writers.commitNear(BatchKind.SMALL);
     }
   }
 
   /** What a struck commit leaves for feeds may be wrong, although its records are right. */
-  private void prepareBystander() {
+  private void prepareBystander(Storage near) {
     if (near.capabilities().contains(Capability.CHANGES)) {
       bystander = new ObservedFeed(registry, near, ObservedFeed.Kind.EACH_COMMIT, near, PATIENT);
     } else if (near instanceof MergedChanges) {
@@ -89,19 +108,16 @@ final class RecordScript implements TrialScript {
   private void prepareFeed() {
     boolean merged = call.compareTo(SpiCall.MERGED_LIVE) >= 0;
     ObservedFeed.Kind kind = merged ? ObservedFeed.Kind.MERGED : ObservedFeed.Kind.EACH_COMMIT;
-    ObservedFeed follower = new ObservedFeed(registry, far, kind, near, PATIENT);
+    ObservedFeed follower = new ObservedFeed(registry, stage.far(), kind, stage.near(), PATIENT);
     feed = follower;
-    commitNear(call.size());
-    if (isLive()) {
-      follower.mustReach(committed, call.size(), PATIENT);
+    writers.commitNear(call.size());
+    if (call.isALiveFeed()) {
+      follower.mustReach(writers.committed(), call.size(), PATIENT);
+      awaited = writers.committed() + 1;
     } else {
-      commitNear(BatchKind.SMALL);
-      commitNear(BatchKind.SMALL);
+      writers.commitNear(BatchKind.SMALL);
+      writers.commitNear(BatchKind.SMALL);
     }
-  }
-
-  private boolean isLive() {
-    return call == SpiCall.FEED_LIVE || call == SpiCall.MERGED_LIVE;
   }
 
   @Override
@@ -112,53 +128,73 @@ final class RecordScript implements TrialScript {
 
   @Override
   public void call() {
-    call(timeout());
+    ObservedFeed follower = feed;
+    if (follower != null && combination.situation() == Situation.WAITING) {
+      follower.follow(awaited, timeout());
+    } else {
+      call(timeout());
+    }
+  }
+
+  @Override
+  public void endTheWait() {
+    writers.commitAsHolder();
   }
 
   private void call(Duration timeout) {
     ObservedSession session = own;
     ObservedFeed follower = feed;
     if (follower != null) {
-      for (int n = 0; isLive() && n < 2; n++) {
-        commitAsHolder();
+      for (int n = 0; call.isALiveFeed() && n < 2; n++) {
+        writers.commitAsHolder();
       }
-      follower.follow(committed, timeout);
+      follower.follow(writers.committed(), timeout);
     } else if (session != null && call.isACommit()) {
       session.commit(call.size(), timeout);
+    } else if (session != null && call == SpiCall.SESSION_CLOSE) {
+      session.close();
     } else if (session != null) {
       session.confirm(timeout);
+    } else if (call == SpiCall.OPEN) {
+      stage.openFar(timeout);
     } else if (call == SpiCall.READ_HEAD) {
-      registry.readHead(far, timeout);
+      registry.readHead(stage.far(), timeout);
     } else if (call == SpiCall.READ_PAGES || call == SpiCall.READ_LARGE_VALUES) {
-      registry.read(far, timeout);
+      registry.read(stage.far(), timeout);
     } else {
-      Floor floor = call == SpiCall.ACQUIRE_PAGES ? FLOOR : Floor.NONE;
-      registry.acquire(far, floor, timeout).ifPresent(sessions::add);
+      writers.tryToLeadFar(call == SpiCall.ACQUIRE_PAGES ? FLOOR : Floor.NONE, timeout);
     }
   }
 
   @Override
-  public void interfere() {
+  public void interfere() throws Exception {
     switch (combination.meanwhile()) {
       case NOTHING -> {}
-      case HOLDER_COMMITS -> commitAsHolder();
-      case RIVAL_ACQUIRES, THEN_RIVAL_ACQUIRES -> holder = lead(near, Floor.NONE);
+      case HOLDER_COMMITS -> writers.commitAsHolder();
+      case RIVAL_ACQUIRES, THEN_RIVAL_ACQUIRES -> writers.leadNear();
       case RIVAL_COMMITS, THEN_RIVAL_COMMITS -> {
-        holder = lead(near, Floor.NONE);
-        commitNear(feed == null ? call.size() : BatchKind.SMALL);
+        writers.leadNear();
+        writers.commitNear(feed == null ? call.size() : BatchKind.SMALL);
       }
       case MANY_COMMITS -> {
-        holder = lead(near, Floor.NONE);
+        writers.leadNear();
         Deadline enough = Deadline.after(Duration.ofSeconds(1));
         for (int n = 0; n < MANY && (n < 5 || !enough.hasPassed()); n++) {
-          commitNear(BatchKind.SMALL);
+          writers.commitNear(BatchKind.SMALL);
         }
       }
-      case CLOSED -> registry.close(far);
+      case FORGETS -> {
+        writers.leadNear();
+        // Replaces the records that the call reads, so that there is something to forget.
+        writers.commitNear(call.size());
+        Stream.of(feed, bystander).filter(it -> it != null).forEach(ObservedFeed::mayGiveUp);
+        stage.forget();
+      }
+      case CLOSED -> registry.close(stage.far());
       case THEN_GOES_ON -> {
         ObservedSession session = own;
         if (session != null && session.hasEnded()) {
-          registry.acquire(far, Floor.NONE, BRIEF).ifPresent(sessions::add);
+          writers.tryToLeadFar(Floor.NONE, BRIEF);
         } else {
           call(BRIEF);
         }
@@ -175,71 +211,40 @@ final class RecordScript implements TrialScript {
     }
     // A holder that stands in a commit must not block an acquire (3.4); other calls may.
     boolean suspended = call.isACommit() && combination.fate().harm == Fate.Harm.WAITS;
-    return BRIEF.multipliedBy(suspended && meanwhile.acquiresDuringTheCall() ? 25 : 2);
+    boolean slow = meanwhile == Meanwhile.FORGETS || call == SpiCall.OPEN;
+    return BRIEF.multipliedBy(suspended && meanwhile.acquiresDuringTheCall() ? 25 : slow ? 4 : 2);
   }
 
   @Override
   public void judge() {
-    // Before anybody commits again, which could hide what a late request has done.
-    registry.read(near, PATIENT);
-    for (ObservedSession session : sessions) {
-      // Either may be the first to meet the fence.
-      if (combination.exchange().number() % 2 == 0) {
-        session.confirm(BRIEF);
-      }
-      session.commit(BatchKind.SMALL, BRIEF);
-      session.confirm(BRIEF);
+    Storage far = stage.far();
+    ObservedFeed follower = registry.isClosed(far) ? null : feed;
+    if (combination.situation() == Situation.WAITING) {
+      // The next commit would wake a feed that has slept through the last.
+      mustKeepUp(follower);
     }
-    holder = lead(near, Floor.NONE);
-    commitNear(BatchKind.SMALL);
-    ObservedFeed unharmed = bystander;
-    if (unharmed != null) {
-      unharmed.mustReach(committed, call.size(), PATIENT);
+    writers.tryAll(combination.exchange().number());
+    if (call == SpiCall.OPEN) {
+      // What a struck open has left half made may still be good enough to read.
+      writers.lead(far, Floor.NONE).commit(BatchKind.SMALL, PATIENT);
     }
+    writers.leadNear();
+    writers.commitNear(BatchKind.SMALL);
+    mustKeepUp(bystander);
+    mustKeepUp(follower);
     if (!registry.isClosed(far)) {
-      ObservedFeed follower = feed;
-      if (follower != null) {
-        follower.mustReach(committed, call.size(), PATIENT);
-      }
       // A reply that was left on a connection would be taken for one of these.
       if (far instanceof HeadLookup) {
         registry.readHead(far, BRIEF);
       }
       registry.read(far, BRIEF);
     }
-    registry.mustBeExplained(near, PATIENT);
+    registry.mustBeExplained(stage.near(), PATIENT);
   }
 
-  private ObservedSession lead(Storage storage, Floor floor) {
-    ObservedSession session =
-        ObservedRegistry.patiently(
-            "3.4", "an acquire", PATIENT, () -> registry.acquire(storage, floor, PATIENT));
-    sessions.add(session);
-    return session;
-  }
-
-  /** One try, by a session that may have been fenced. */
-  private void commitAsHolder() {
-    ObservedSession session = holder;
-    if (session != null) {
-      session.commit(BatchKind.SMALL, PATIENT).ifPresent(version -> committed = version);
+  private void mustKeepUp(@Nullable ObservedFeed follower) {
+    if (follower != null) {
+      follower.mustReach(writers.committed(), call.size(), PATIENT);
     }
-  }
-
-  /** Commits until one is acknowledged, with a new session if need be. */
-  private void commitNear(BatchKind kind) {
-    committed =
-        ObservedRegistry.patiently(
-            "7.3",
-            "a commit",
-            PATIENT.multipliedBy(2),
-            () -> {
-              ObservedSession session = holder;
-              if (session == null || session.hasEnded()) {
-                session = lead(near, Floor.NONE);
-                holder = session;
-              }
-              return session.commit(kind, PATIENT);
-            });
   }
 }

@@ -4,8 +4,10 @@ import io.registrar.tck.history.BatchKind;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** [Internal] The first list: the calls that reach the engine, each in the states that matter. */
+/** [Internal] The first list: the calls that reach the engine. */
 public enum SpiCall {
+  OPEN("an open"),
+  SESSION_CLOSE("the close of a session"),
   FIRST_ACQUIRE("the first acquire of a registry"),
   ACQUIRE("an acquire"),
   ACQUIRE_PAGES("an acquire with a floor, and the pages of its snapshot"),
@@ -42,6 +44,23 @@ public enum SpiCall {
 
   boolean isOfAnElection() {
     return CAMPAIGN.to(RESIGN).contains(this);
+  }
+
+  boolean isOfAFeed() {
+    return FEED_LIVE.to(MERGED_LARGE).contains(this);
+  }
+
+  boolean isALiveFeed() {
+    return this == FEED_LIVE || this == MERGED_LIVE;
+  }
+
+  boolean isOfASession() {
+    return this == SESSION_CLOSE || COMMIT.to(CONFIRM_FENCED).contains(this);
+  }
+
+  /** Whether a correct storage may make it without its engine. */
+  boolean mayBeMute() {
+    return this == OPEN || this == SESSION_CLOSE || this == RENEWAL;
   }
 
   boolean isACommit() {

@@ -11,14 +11,17 @@ interface TrialScript {
   /** The timeout of a call that is expected to run out of time, or may. */
   Duration BRIEF = Deadline.scaled(Duration.ofSeconds(1));
 
-  /** Brings the registry into the state that the call needs. */
-  void prepare() throws Exception;
+  /** Brings the registry into the state that the call needs; false if that did not come about. */
+  boolean prepare() throws Exception;
 
   /** The timeout that the call is given. */
   Duration timeout();
 
   /** Makes the call that is to be struck. */
   void call() throws Exception;
+
+  /** Brings about what a waiting call waits for. */
+  default void endTheWait() {}
 
   /** Does what happens meanwhile; the call may be in flight. */
   void interfere() throws Exception;

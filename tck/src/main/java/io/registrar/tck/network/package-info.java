@@ -1,6 +1,7 @@
 /**
- * Generated network faults: each call of the SPI, at each of its exchanges, with each fate and each
- * thing that may happen meanwhile. Nothing here knows a protocol; the histories' model judges.
+ * Generated network faults: each call of the SPI, in each state, at each of its exchanges, with
+ * each fate and each thing that may happen meanwhile. Nothing here knows a protocol; the histories'
+ * model judges.
  *
  * <p>Internal: any release may change it.
  */

@@ -38,6 +38,12 @@ public record TckReport(
   /** Why a test is not applicable that needs the kit's proxy in front of the engine. */
   public static final String NO_CONNECTION = "the backend offers no connection to cut";
 
+  /** The fact that says whether requests were answered with errors although they took effect. */
+  public static final String ERROR_REPLIES = "errors after the effect";
+
+  /** The value of that fact if they were not. */
+  public static final String NOT_OFFERED = "not tested: the backend offers no error reply";
+
   public TckReport {
     results = List.copyOf(results);
   }
@@ -79,7 +85,12 @@ public record TckReport(
               + " tests were not run."
               + unfinished();
     }
+    String errors =
+        NOT_OFFERED.equals(facts.get(ERROR_REPLIES))
+            ? "Not tested: errors after the effect (the kit needs Faults.withErrorReply). "
+            : "";
     return withoutProxy()
+        + errors
         + durable
         + verdict
         + (excluded > 0 ? " " + excluded + " were excluded." : "");

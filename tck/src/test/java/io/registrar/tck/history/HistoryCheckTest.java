@@ -200,9 +200,11 @@ class HistoryCheckTest {
   @Test
   void aStepMayBeOldButNotOfTwoVersions() {
     State old = State.empty().after(NumberedBatch.batch(1, 0), 1);
-    calls.add(new Call.Step(2, ++clock, ++clock, old.seen()));
+    calls.add(new Call.Step(2, ++clock, ++clock, old.seen(), ObservedFeed.Kind.MERGED));
     assertThat(check()).isEmpty();
-    calls.add(new Call.Step(2, ++clock, ++clock, new Call.Seen(1, after.digest(), 1)));
+    calls.add(
+        new Call.Step(
+            2, ++clock, ++clock, new Call.Seen(1, after.digest(), 1), ObservedFeed.Kind.MERGED));
     assertThat(rules()).containsExactly("H10");
   }
 
@@ -241,7 +243,10 @@ class HistoryCheckTest {
     calls.add(new Call.AcquireFailed(2, 1, 2));
     told(1, 1, 3, 2, Outcome.FENCED);
     assertThat(calls.stream().map(CallText::write)).allMatch(CallText::isWhole);
-    assertThat(calls.stream().map(CallText::write).map(CallText::read).toList()).isEqualTo(calls);
+    assertThat(calls.stream().map(CallText::write).map(CallText::read).toList())
+        .usingRecursiveComparison()
+        .ignoringFields("seen.byKey")
+        .isEqualTo(calls);
   }
 
   private List<Violation> check() {

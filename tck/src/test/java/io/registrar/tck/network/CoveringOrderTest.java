@@ -22,7 +22,9 @@ class CoveringOrderTest {
       for (int number = 1; number <= 3; number++) {
         for (Fate fate : Fate.values()) {
           for (Meanwhile meanwhile : Meanwhile.values()) {
-            product.add(new Combination(call, new Exchange(number, 3, 0), fate, meanwhile));
+            product.add(
+                new Combination(
+                    call, Situation.USUAL, new Exchange(number, 3, 0), fate, meanwhile));
           }
         }
       }
@@ -31,23 +33,19 @@ class CoveringOrderTest {
 
   @Test
   void theOrderIsOfTheWholeProductAndFollowsTheSeed() {
-    List<Combination> order = CoveringOrder.of(product, new Random(1)).all();
-    assertThat(order)
-        .hasSameSizeAs(product)
-        .isEqualTo(CoveringOrder.of(product, new Random(1)).all());
+    List<Combination> order = CoveringOrder.of(product, new Random(1));
+    assertThat(order).hasSameSizeAs(product).isEqualTo(CoveringOrder.of(product, new Random(1)));
     assertThat(new HashSet<>(order)).isEqualTo(new HashSet<>(product));
-    assertThat(order).isNotEqualTo(CoveringOrder.of(product, new Random(2)).all());
+    assertThat(order).isNotEqualTo(CoveringOrder.of(product, new Random(2)));
   }
 
   @Test
-  void everyCallAndFateComesFirstAndThenEveryPair() {
-    CoveringOrder order = CoveringOrder.of(product, new Random(1));
-    List<Combination> least = order.all().subList(0, order.least());
-    assertThat(least).hasSizeLessThan(20).extracting(Combination::fate).contains(Fate.values());
-    assertThat(least).extracting(Combination::call).containsAll(SpiCall.COMMIT.to(SpiCall.CONFIRM));
+  void everyPairFollowsTheRaces() {
+    List<Combination> order = CoveringOrder.of(product, new Random(1));
+
     int pairs = Fate.values().length * Meanwhile.values().length;
     assertThat(
-            order.all().stream()
+            order.stream()
                 .limit(pairs + 35L + RACES)
                 .map(it -> List.of(it.fate(), it.meanwhile()))
                 .distinct())
@@ -56,10 +54,10 @@ class CoveringOrderTest {
 
   @Test
   void everyExchangeOfASmallCallMeetsARivalBeforeThePairs() {
-    CoveringOrder order = CoveringOrder.of(product, new Random(1));
+    List<Combination> order = CoveringOrder.of(product, new Random(1));
     assertThat(
-            order.all().stream()
-                .limit(order.least() + RACES)
+            order.stream()
+                .limit(RACES)
                 .filter(it -> it.meanwhile() == Meanwhile.RIVAL_COMMITS)
                 .filter(it -> it.call().size() == BatchKind.SMALL)
                 .filter(it -> it.fate().sequel == Fate.Sequel.OUTAGE)

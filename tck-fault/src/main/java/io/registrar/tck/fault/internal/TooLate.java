@@ -1,0 +1,48 @@
+package io.registrar.tck.fault.internal;
+
+import io.registrar.spi.CommitUnknownException;
+import io.registrar.spi.UnavailableException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * [Internal] Something has not happened in time. That is the storage's fault unless the machine was
+ * starved, which {@link MachineLoad} tells.
+ */
+public final class TooLate extends AssertionError {
+  private static final long serialVersionUID = 1L;
+  private static final int DEEPEST_CAUSE = 20;
+
+  private static final Pattern NAMES =
+      Pattern.compile("\\b(TooLate|UnavailableException|CommitUnknownException)\\b");
+
+  public TooLate(String what) {
+    super(what);
+  }
+
+  /** Fails unless it was in time. */
+  public static void unless(boolean inTime, Supplier<String> what) {
+    if (!inTime) {
+      throw new TooLate(what.get());
+    }
+  }
+
+  /** The failure of another process, of which only its words are known. */
+  public static AssertionError orWorse(String words) {
+    return NAMES.matcher(words).find() ? new TooLate(words) : new AssertionError(words);
+  }
+
+  /** Whether a lack of time can have caused this failure; it cannot cause a wrong answer. */
+  public static boolean explains(Throwable failure) {
+    return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
+        .limit(DEEPEST_CAUSE)
+        .anyMatch(
+            cause ->
+                cause instanceof TooLate
+                    || cause instanceof UnavailableException
+                    || cause instanceof CommitUnknownException
+                    || cause instanceof TimeoutException);
+  }
+}

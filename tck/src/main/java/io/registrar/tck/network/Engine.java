@@ -1,0 +1,29 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.Faults;
+import io.registrar.tck.StorageTarget;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * [Internal] What a backend offers to the trials.
+ *
+ * @param target has been opened once; the trials' registries are named after it
+ * @param untouched gives a registry that shares with the others no more than the backend's tests do
+ * @param address where the engine listens
+ */
+public record Engine(
+    StorageTarget target,
+    Supplier<StorageTarget> untouched,
+    InetSocketAddress address,
+    Faults.Detour detour,
+    Optional<Faults.ErrorReply> errors,
+    Optional<Faults.Forgetting> forgetting) {
+
+  /** Whether the backend has the hooks that the combination needs. */
+  boolean allows(Combination it) {
+    return (it.fate().sequel != Fate.Sequel.ERROR || errors.isPresent())
+        && (it.meanwhile() != Meanwhile.FORGETS || forgetting.isPresent());
+  }
+}

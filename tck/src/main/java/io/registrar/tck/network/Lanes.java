@@ -1,0 +1,69 @@
+package io.registrar.tck.network;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Runs several trials at a time, until one has failed. */
+record Lanes(ExecutorService threads, Trials trials) {
+  /** Most of a trial is waiting. Each has two storages open. */
+  private static final int LANES = 8;
+
+  /** Tries them in about this order, as long as more are wanted. */
+  void run(List<Combination> order, BooleanSupplier wanted, Consumer<Combination> trial)
+      throws Exception {
+    // Trials that wait for a timeout have lanes of their own, or they would soon fill all.
+    Queue<Combination> waiting = new ConcurrentLinkedQueue<>();
+    Queue<Combination> quick = new ConcurrentLinkedQueue<>();
+    Queue<Combination> alone = new ConcurrentLinkedQueue<>();
+    for (Combination it : order) {
+      boolean waits = it.fate().cutsOff() || it.situation().followsAnUnknownOutcome();
+      (it.meanwhile() == Meanwhile.FORGETS ? alone : waits ? waiting : quick).add(it);
+    }
+    List<Callable<Boolean>> lanes = new ArrayList<>();
+    for (int lane = 0; lane < LANES; lane++) {
+      Queue<Combination> first = lane % 2 == 0 ? quick : waiting;
+      Queue<Combination> second = lane % 2 == 0 ? waiting : quick;
+      lanes.add(() -> drain(first, wanted, trial) && drain(second, wanted, trial));
+    }
+    together(lanes);
+    // An engine may forget for all its registries at once, which another trial would not expect.
+    drain(alone, wanted, trial);
+    trials.mustHavePassed();
+  }
+
+  /** Waits for all, so that nobody still uses a registry when the test is over. */
+  <T> List<T> together(List<Callable<T>> tasks) throws Exception {
+    List<Future<T>> ended = threads.invokeAll(tasks);
+    trials.mustHavePassed();
+    List<T> results = new ArrayList<>();
+    try {
+      for (Future<T> task : ended) {
+        results.add(task.get());
+      }
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+    return results;
+  }
+
+  /** Answers whether it has emptied the queue. */
+  private boolean drain(
+      Queue<Combination> queue, BooleanSupplier wanted, Consumer<Combination> trial) {
+    while (wanted.getAsBoolean() && !trials.haveFailed() && !threads.isShutdown()) {
+      Combination next = queue.poll();
+      if (next == null) {
+        return true;
+      }
+      trial.accept(next);
+    }
+    return false;
+  }
+}

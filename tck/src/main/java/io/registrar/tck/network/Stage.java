@@ -1,0 +1,146 @@
+package io.registrar.tck.network;
+
+import io.registrar.spi.Storage;
+import io.registrar.spi.StorageException;
+import io.registrar.spi.StorageProvider;
+import io.registrar.spi.StorageSettings;
+import io.registrar.spi.UnavailableException;
+import io.registrar.tck.StorageTarget;
+import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.Finding;
+import io.registrar.tck.history.ObservedRegistry;
+import io.registrar.tck.history.ObservedSession;
+import io.registrar.tck.history.PatientOpen;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network and the two storages of one trial: the far one makes the call through the proxy, and
+ * the near one reaches the engine directly. Each is opened when it is first needed. Thread-safe.
+ */
+final class Stage implements AutoCloseable {
+  final ObservedRegistry registry = new ObservedRegistry();
+  final AmbushProxy proxy;
+
+  private final Engine engine;
+  private final StorageTarget target;
+
+  /** Stands before the other, and makes a commit's outcome unknown before the call. */
+  private final @Nullable AmbushProxy prelude;
+
+  private final Deque<Storage> opened = new ConcurrentLinkedDeque<>();
+  private final AtomicReference<@Nullable Storage> near = new AtomicReference<>();
+  private final AtomicReference<@Nullable Storage> far = new AtomicReference<>();
+
+  /**
+   * Starts the proxies.
+   *
+   * @param decisive the exchange at which a small commit takes effect
+   */
+  Stage(Engine engine, StorageTarget target, Combination it, int decisive) throws IOException {
+    this.engine = engine;
+    this.target = target;
+    proxy =
+        new AmbushProxy(engine.address(), new Ambush(it.exchange(), it.fate()), engine.errors());
+    boolean arrives = it.situation() == Situation.UNKNOWN_ARRIVED;
+    Fate fate = arrives ? Fate.REPLY_LOST_IN_AN_OUTAGE : Fate.LATE_IN_AN_OUTAGE;
+    Ambush doubt = new Ambush(new Exchange(decisive, decisive, 0), fate);
+    prelude =
+        it.situation().followsAnUnknownOutcome()
+            ? new AmbushProxy(proxy.address(), doubt, engine.errors())
+            : null;
+  }
+
+  Storage near() {
+    return once(near, target);
+  }
+
+  Storage far() {
+    return once(far, detoured());
+  }
+
+  /** One try to open the far storage, which may be unavailable. */
+  void openFar(Duration timeout) {
+    StorageTarget way = detoured();
+    StorageProvider provider = way.newProvider();
+    StorageSettings settings =
+        StorageSettings.read(provider, way.registry(), way.workDirectory(), way.options());
+    try {
+      far.set(
+          ObservedRegistry.timed("open", timeout, () -> kept(provider.open(settings, timeout))));
+    } catch (UnavailableException allowed) {
+      return;
+    } catch (StorageException e) {
+      throw mayNotFail(e);
+    }
+  }
+
+  /** Has a session of the far storage commit into an outage; answers whether that has ended it. */
+  boolean leaveInDoubt(ObservedSession session) {
+    if (prelude != null) {
+      prelude.ambush.resumed.complete(true);
+      prelude.ambush.arm();
+      session.commit(BatchKind.SMALL, TrialScript.BRIEF);
+      prelude.ambush.disarm();
+      prelude.heal();
+    }
+    return session.hasEnded();
+  }
+
+  /** Lets the held requests arrive. */
+  void land() {
+    for (AmbushProxy each : new AmbushProxy[] {proxy, prelude}) {
+      if (each != null && each.ambush.struck.isDone()) {
+        AmbushedLink.land(each.ambush);
+      }
+    }
+  }
+
+  void forget() throws Exception {
+    engine.forgetting().orElseThrow().forget(target);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (proxy;
+        AmbushProxy first = prelude) {
+      proxy.giveWay();
+      if (first != null) {
+        first.giveWay();
+      }
+      opened.forEach(Storage::close);
+    }
+  }
+
+  private StorageTarget detoured() {
+    return engine.detour().through(target, (prelude == null ? proxy : prelude).address());
+  }
+
+  private Storage once(AtomicReference<@Nullable Storage> slot, StorageTarget way) {
+    synchronized (slot) {
+      try {
+        Storage known = slot.get();
+        Storage storage = known == null ? kept(PatientOpen.of(way)) : known;
+        slot.set(storage);
+        return storage;
+      } catch (StorageException e) {
+        throw mayNotFail(e);
+      }
+    }
+  }
+
+  private Storage kept(Storage storage) {
+    opened.push(storage);
+    return storage;
+  }
+
+  private static Finding mayNotFail(StorageException e) {
+    Finding finding = new Finding("7.3", "open may not fail with " + e);
+    finding.initCause(e);
+    return finding;
+  }
+}

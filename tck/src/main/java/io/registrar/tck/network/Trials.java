@@ -1,0 +1,97 @@
+package io.registrar.tck.network;
+
+import io.registrar.tck.StorageTarget;
+import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.network.FaultTrial.Course;
+import io.registrar.tck.network.FaultTrial.Passed;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each trial its registry, and keeps the first failure that load cannot explain. */
+final class Trials {
+  private final Engine engine;
+  private final long seed;
+  private final ExecutorService threads;
+  private final AtomicInteger registries = new AtomicInteger();
+  private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
+  private int exchangesOfACommit;
+
+  /** How many exchanges of a small commit follow the one at which it takes effect. */
+  private volatile int afterTheEffect;
+
+  Trials(Engine engine, long seed, ExecutorService threads) {
+    this.engine = engine;
+    this.seed = seed;
+    this.threads = threads;
+  }
+
+  Passed attempt(Combination it) {
+    MachineLoad load = MachineLoad.watch();
+    Passed passed = it.situation().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
+    boolean counted =
+        it.exchange().equals(Exchange.NONE)
+            && passed.course() == Course.MISSED
+            && (passed.exchanges() > 0 || it.call().mayBeMute());
+    return passed.course() == Course.STRUCK || counted || load.starvation().isEmpty()
+        ? passed
+        : new Passed(Course.STARVED, passed.exchanges());
+  }
+
+  boolean haveFailed() {
+    return failure.get() != null;
+  }
+
+  void mustHavePassed() {
+    AssertionError first = failure.get();
+    if (first != null) {
+      throw first;
+    }
+  }
+
+  /** Looks for the exchange at which an outage leaves a commit in doubt, from the last one back. */
+  private Passed afterADoubt(Combination it) {
+    int count = exchangesOfACommit();
+    int first = afterTheEffect;
+    Passed passed = new Passed(Course.UNPREPARED, 0);
+    for (int n = 0; n < count && passed.course() == Course.UNPREPARED; n++) {
+      int after = (first + n) % count;
+      passed = attempt(it, count - after);
+      afterTheEffect = passed.course() == Course.UNPREPARED ? first : after;
+    }
+    return passed;
+  }
+
+  private synchronized int exchangesOfACommit() {
+    if (exchangesOfACommit == 0) {
+      exchangesOfACommit =
+          attempt(Combination.unharmed(SpiCall.COMMIT, Situation.USUAL)).exchanges();
+    }
+    return exchangesOfACommit;
+  }
+
+  private Passed attempt(Combination it, int decisive) {
+    MachineLoad load = MachineLoad.watch();
+    try (Stage stage = new Stage(engine, registryFor(it), it, decisive)) {
+      return new FaultTrial(it, stage, threads).play();
+    } catch (Exception | AssertionError e) {
+      if (load.excuse(e).isPresent()) {
+        return new Passed(Course.STARVED, 0);
+      }
+      failure.compareAndSet(null, it.failed(e, seed));
+      return new Passed(Course.MISSED, 0);
+    }
+  }
+
+  private StorageTarget registryFor(Combination it) {
+    if (it.situation() == Situation.NEVER_OPENED) {
+      // A first open may also create what all registries of a database share.
+      return engine.untouched().get();
+    }
+    String name = engine.target().registry().text();
+    // The end of a name is what tells it from its neighbours.
+    String stem = name.substring(Math.max(0, name.length() - 54));
+    return engine.target().named(stem + "-" + registries.incrementAndGet());
+  }
+}

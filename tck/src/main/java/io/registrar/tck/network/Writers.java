@@ -1,0 +1,101 @@
+package io.registrar.tck.network;
+
+import static io.registrar.tck.network.TrialScript.BRIEF;
+import static io.registrar.tck.network.TrialScript.PATIENT;
+
+import io.registrar.spi.Floor;
+import io.registrar.spi.Storage;
+import io.registrar.tck.history.BatchKind;
+import io.registrar.tck.history.ObservedRegistry;
+import io.registrar.tck.history.ObservedSession;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** The sessions of a trial; the holder is the latest one of the near storage. Thread-safe. */
+final class Writers {
+  private final Stage stage;
+  private final List<ObservedSession> sessions = new CopyOnWriteArrayList<>();
+  private volatile @Nullable ObservedSession holder;
+  private volatile long committed;
+
+  Writers(Stage stage) {
+    this.stage = stage;
+  }
+
+  /** The version of the holder's last acknowledged commit. */
+  long committed() {
+    return committed;
+  }
+
+  ObservedSession lead(Storage storage, Floor floor) {
+    ObservedSession session =
+        ObservedRegistry.patiently(
+            "3.4", "an acquire", PATIENT, () -> stage.registry.acquire(storage, floor, PATIENT));
+    sessions.add(session);
+    return session;
+  }
+
+  ObservedSession leadNear() {
+    ObservedSession session = lead(stage.near(), Floor.NONE);
+    holder = session;
+    return session;
+  }
+
+  void tryToLeadFar(Floor floor, Duration timeout) {
+    stage.registry.acquire(stage.far(), floor, timeout).ifPresent(sessions::add);
+  }
+
+  /** One try, by a session that may have been fenced. */
+  void commitAsHolder() {
+    ObservedSession session = holder;
+    if (session != null) {
+      session.commit(BatchKind.SMALL, PATIENT).ifPresent(version -> committed = version);
+    }
+  }
+
+  /** Commits until one is acknowledged, with a new session if need be. */
+  void commitNear(BatchKind kind) {
+    committed =
+        ObservedRegistry.patiently(
+            "7.3",
+            "a commit",
+            PATIENT.multipliedBy(2),
+            () -> {
+              ObservedSession session = holder;
+              return (session == null || session.hasEnded() ? leadNear() : session)
+                  .commit(kind, PATIENT);
+            });
+  }
+
+  /**
+   * Has every session commit and confirm once more. Those that know of their end come first and are
+   * closed, before another's commit could hide what that does.
+   *
+   * @param turn decides which of the two calls is the first to meet a fence
+   */
+  void tryAll(int turn) {
+    List<ObservedSession> ended = sessions.stream().filter(ObservedSession::hasEnded).toList();
+    long before = stage.registry.read(stage.near(), PATIENT).orElse(0L);
+    for (ObservedSession session : ended) {
+      tryOnce(session, turn);
+      session.close();
+    }
+    long after =
+        ended.isEmpty() ? before : stage.registry.read(stage.near(), PATIENT).orElse(before);
+    if (after < before) {
+      throw ObservedRegistry.broken(
+          "6.2", "closing a session took the registry from version " + before + " to " + after);
+    }
+    sessions.stream().filter(it -> !ended.contains(it)).forEach(it -> tryOnce(it, turn));
+  }
+
+  private static void tryOnce(ObservedSession session, int turn) {
+    if (turn % 2 == 0) {
+      session.confirm(BRIEF);
+    }
+    session.commit(BatchKind.SMALL, BRIEF);
+    session.confirm(BRIEF);
+  }
+}
