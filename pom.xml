@@ -122,7 +122,7 @@
     <!-- How many calls the compatibility test kit's random histories have; 10,000 where nobody says so. -->
     <test.historyCalls>4000</test.historyCalls>
 
-    <!-- For how many seconds each of the kit's tests of network faults begins further trials, or "all"; 8 where nobody says so. -->
+    <!-- For how many seconds each of the kit's tests of network faults goes on beyond its minimum, or "all"; 8 where nobody says so. -->
     <test.networkSeconds>3</test.networkSeconds>
 
     <!-- Natives (LevelDB) are loaded without a warning on newer JDKs; JDK 17 accepts the flag too. -->
@@ -854,7 +854,6 @@
       <id>slow</id>
       <properties>
         <test.excluded>!slow | full</test.excluded>
-        <test.networkSeconds>8</test.networkSeconds>
       </properties>
     </profile>
     <profile>

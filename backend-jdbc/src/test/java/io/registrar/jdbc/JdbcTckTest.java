@@ -1,11 +1,11 @@
 package io.registrar.jdbc;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
 import io.registrar.spi.RegistryName;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -64,7 +64,7 @@ class JdbcTckTest extends StorageTck {
               return target.with("jdbc_url", PostgresServer.url(proxy, database));
             })
         .withErrorReply(request -> poolersError())
-.withForgetting(target -> execute(target, "vacuum"))
+        .withForgetting(target -> execute(target, "vacuum"))
         .withForeignFormat(
             target -> execute(target, "create table registrar_record (name text, value text)"));
   }
@@ -72,7 +72,11 @@ class JdbcTckTest extends StorageTck {
   /** What a pooler such as PgBouncer says when it has lost the server. */
   private static byte[] poolersError() {
     byte[] fields = "SFATAL\0C08P01\0Mserver conn crashed?\0\0".getBytes(StandardCharsets.US_ASCII);
-    return ByteBuffer.allocate(5 + fields.length).put((byte) 'E').putInt(4 + fields.length).put(fields).array();
+    return ByteBuffer.allocate(5 + fields.length)
+        .put((byte) 'E')
+        .putInt(4 + fields.length)
+        .put(fields)
+        .array();
   }
 
   private static void execute(StorageTarget target, String sql) throws SQLException {

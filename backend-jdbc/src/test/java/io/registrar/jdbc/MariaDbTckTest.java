@@ -1,13 +1,13 @@
 package io.registrar.jdbc;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageProvider;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +41,7 @@ class MariaDbTckTest extends StorageTck {
             server().address(),
             (target, proxy) -> target.with("jdbc_url", server().url(database(target), proxy)))
         .withErrorReply(MariaDbTckTest::proxysError)
-.withForeignFormat(
+        .withForeignFormat(
             target ->
                 server()
                     .sql(
@@ -50,9 +50,16 @@ class MariaDbTckTest extends StorageTck {
 
   /** What a proxy says when it has lost the server: error 2013, in the packet after the request. */
   private static byte[] proxysError(byte[] request) {
-    byte[] text = "#HY000Lost connection to server during query".getBytes(StandardCharsets.US_ASCII);
+    byte[] text =
+        "#HY000Lost connection to server during query".getBytes(StandardCharsets.US_ASCII);
     int sequence = request.length > 3 ? request[3] + 1 : 1;
-    return ByteBuffer.allocate(7 + text.length).order(ByteOrder.LITTLE_ENDIAN).putInt((3 + text.length) | (sequence << 24)).put((byte) 0xFF).putShort((short) 2013).put(text).array();
+    return ByteBuffer.allocate(7 + text.length)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putInt((3 + text.length) | (sequence << 24))
+        .put((byte) 0xFF)
+        .putShort((short) 2013)
+        .put(text)
+        .array();
   }
 
   private static String database(StorageTarget target) {

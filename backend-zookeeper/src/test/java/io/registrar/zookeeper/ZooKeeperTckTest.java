@@ -1,19 +1,19 @@
 package io.registrar.zookeeper;
 
-import org.apache.zookeeper.KeeperException;
-import java.nio.ByteBuffer;
 import io.registrar.tck.Faults;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.StorageTck;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
@@ -47,7 +47,7 @@ class ZooKeeperTckTest extends StorageTck {
                         .get("zk")
                         .replace(server.connectString(), "127.0.0.1:" + proxy.getPort())))
         .withErrorReply(ZooKeeperTckTest::timedOut)
-.withForeignFormat(
+        .withForeignFormat(
             target -> {
               String path = target.options().get("zk").replaceFirst("zk://[^/]*", "") + "/registry";
               try (CuratorFramework client =
@@ -66,6 +66,8 @@ class ZooKeeperTckTest extends StorageTck {
   private static byte[] timedOut(byte[] request) {
     int number = request.length < 8 ? 0 : ByteBuffer.wrap(request).getInt(4);
     int code = KeeperException.Code.OPERATIONTIMEOUT.intValue();
-    return number <= 0 ? new byte[0] : ByteBuffer.allocate(20).putInt(16).putInt(number).putLong(0).putInt(code).array();
+    return number <= 0
+        ? new byte[0]
+        : ByteBuffer.allocate(20).putInt(16).putInt(number).putLong(0).putInt(code).array();
   }
 }

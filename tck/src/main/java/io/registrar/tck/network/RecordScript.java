@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
@@ -219,9 +220,8 @@ final class RecordScript implements TrialScript {
   public void judge() {
     Storage far = stage.far();
     ObservedFeed follower = registry.isClosed(far) ? null : feed;
-    if (combination.situation() == Situation.WAITING) {
-      // The next commit would wake a feed that has slept through the last.
-      mustKeepUp(follower);
+    if (follower != null && combination.situation() == Situation.WAITING) {
+      mustWakeUp(follower);
     }
     writers.tryAll(combination.exchange().number());
     if (call == SpiCall.OPEN) {
@@ -240,6 +240,21 @@ final class RecordScript implements TrialScript {
       registry.read(far, BRIEF);
     }
     registry.mustBeExplained(stage.near(), PATIENT);
+  }
+
+  /** Comes before the next commit, which would wake a feed that has slept through the last. */
+  private void mustWakeUp(ObservedFeed follower) {
+    try {
+      mustKeepUp(follower);
+    } catch (AssertionError failure) {
+      if (TooLate.explains(failure)) {
+        // Load may excuse silence, but not the gap that another commit shows if a change was lost.
+        writers.commitNear(BatchKind.SMALL);
+        follower.follow(writers.committed(), PATIENT);
+        registry.mustBeExplained(stage.near(), PATIENT);
+      }
+      throw failure;
+    }
   }
 
   private void mustKeepUp(@Nullable ObservedFeed follower) {
