@@ -1,5 +1,6 @@
 package io.registrar.zookeeper;
 
+import io.registrar.internal.Daemons;
 import io.registrar.spi.ClosedException;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
@@ -71,8 +72,7 @@ final class EnsembleClient implements AutoCloseable {
       ConnectionSettings connection, int maxRequestBytes, Deadline deadline)
       throws UnavailableException {
     EnsembleClient ensemble = start(CuratorClient.of(connection, maxRequestBytes), connection);
-    if (!ensemble.awaitConnected(deadline)) {
-      ensemble.close();
+    if (!ensemble.awaitConnected(deadline)) { ensemble.abandon();
       throw new UnavailableException(
           ensemble.loginRefused
               ? ensemble.refusal()
@@ -231,9 +231,15 @@ final class EnsembleClient implements AutoCloseable {
     Uninterruptibly.sleep(Duration.ofNanos(BACK_OFF_NANOS));
   }
 
-  @Override
-  public void close() {
-    curator.close();
+  @Override public void close() { curator.close(); }
+
+  /**
+   * Closes it for a call that has failed and must end. ZooKeeper's client waits for a silent server
+   * up to its session timeout before it closes; that wait goes on in the background.
+   */
+  void abandon() {
+    Thread closing = Daemons.start("registrar-zookeeper-close", this::close);
+    Uninterruptibly.join(Deadline.after(Duration.ofSeconds(1)), closing);
   }
 
   @Override

@@ -117,8 +117,7 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     } catch (NoAnswerException e) {
       throw new ZooKeeperFailures(ensemble).unanswered("opening " + layout.root(), deadline, e);
     } finally {
-      if (opened == null) {
-        ensemble.close();
+      if (opened == null) { ensemble.abandon();
       }
     }
   }

@@ -36,9 +36,9 @@ class ConnectionRulesTest {
   @ParameterizedTest
   @CsvSource({
     "5.2, 5.2, CallsALostAnswerAFailure",
-    "5.2, 5.2 3.4, TakesALostAnswerForAFence",
-    "5.3, 5.3 5.1 2.2 2.3 3.2, WritesWithoutACondition",
-    "7.3, 5.1, SendsTheFailedWithTheNext",
+    "5.2, 5.2 3.3 3.4, TakesALostAnswerForAFence",
+    "5.3, 5.3 5.1 2.2 2.3 3.2 3.4, WritesWithoutACondition",
+    "7.3, 5.1 2.1 2.2 2.3 4.1 4.2, SendsTheFailedWithTheNext",
     "7.3, 5.4, ConnectsAgainWithoutADeadline"
   })
   void aBrokenOneIsRejectedByItsRule(String rule, String rules, String broken) throws Exception {

@@ -154,7 +154,7 @@ final class MemberPool implements AutoCloseable {
         StorageTarget.of(ReplicatedLogStorageProvider.class, workDirectory).named(registry);
     List<Loan> members = ensembles.get(wanted);
     if (members == null) {
-      retireOthers(workDirectory);
+      retireEnded();
       members = found(registry);
       ensembles.put(wanted, members);
     }
@@ -178,12 +178,11 @@ final class MemberPool implements AutoCloseable {
     return member;
   }
 
-  /** Those of other tests, which are over: the registries of one test lie in one directory. */
-  private void retireOthers(Path workDirectory) throws IOException, InterruptedException {
+  /** Those of tests whose directory is gone. Another that is idle may be between two opens. */
+  private void retireEnded() throws IOException, InterruptedException {
     for (Map.Entry<StorageTarget, List<Loan>> ensemble : List.copyOf(ensembles.entrySet())) {
       boolean idle = ensemble.getValue().stream().allMatch(member -> member.borrowers == 0);
-      Path beside = ensemble.getKey().workDirectory().getParent();
-      if (idle && !beside.equals(workDirectory.getParent())) {
+      if (idle && Files.notExists(ensemble.getKey().workDirectory())) {
         for (Loan member : ensemble.getValue()) {
           member.tellHost("leave", "left");
           FileDamage.deleteTree(member.target.workDirectory());

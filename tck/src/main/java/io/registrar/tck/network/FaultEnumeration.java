@@ -57,11 +57,13 @@ public final class FaultEnumeration {
     try {
       List<Combination> product = product(calls, fates);
       Optional<Deadline> end = time.map(Deadline::after);
-      reach(new Minimum(product, new Random(seed)));
+      Minimum minimum = new Minimum(product, new Random(seed));
+ reach(minimum);
       int least = struck.size();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
-        lanes.run(CoveringOrder.of(product, new Random(seed)), lasts, this::tryBeyondTheMinimum);
+        lanes.run(CoveringOrder.of(product, new Random(seed)), lasts, it -> tryBeyond(minimum, it));
+ reach(minimum);
       }
       if (struck.isEmpty() && !calls.stream().allMatch(SpiCall::mayBeMute)) {
         throw new AssertionError(
@@ -105,9 +107,9 @@ public final class FaultEnumeration {
     }
   }
 
-  private void tryBeyondTheMinimum(Combination it) {
-    if (!struck.contains(it) && attempt(it).course() != Course.STRUCK) {
-      attempt(it);
+  private void tryBeyond(Minimum minimum, Combination it) {
+    for (int attempt = 0; attempt < 2 && !struck.contains(it); attempt++) {
+      minimum.note(it, attempt(it));
     }
   }
 

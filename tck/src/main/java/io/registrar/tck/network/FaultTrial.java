@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
@@ -23,8 +24,10 @@ final class FaultTrial {
     MISSED,
     /** The storage did not get into the state. */
     UNPREPARED,
-    /** It went otherwise than planned, or was late, while the machine was starved. */
-    STARVED
+    /** It went otherwise than planned while the machine was starved. */
+ STARVED,
+ /** It failed in a way that the starved machine may explain, or may not. */
+ EXCUSED
   }
 
   /** A course, and how many exchanges the call made. */
@@ -51,10 +54,16 @@ final class FaultTrial {
 
   Passed play() throws Exception {
     if (!script.prepare()) {
+      // What it was told in the place of "unknown" may have been untrue.
+      stage.land();
+      start(script::judge).mustEnd("a call after the fault");
       return new Passed(Course.UNPREPARED, 0);
     }
     MachineLoad load = MachineLoad.watch();
+    Deadline early = Deadline.after(script.timeout().dividedBy(2));
     Part call = beginTheCall();
+    // A call that ends so soon has not missed its exchange for want of time.
+    boolean brisk = !early.hasPassed();
     boolean follows = combination.meanwhile().followsTheCall();
     Part other = ambush.struck.isDone() && !follows ? start(script::interfere) : Part.NONE;
     // An outage begins at once; otherwise the client learns of its fault only afterwards.
@@ -82,14 +91,17 @@ final class FaultTrial {
     }
     stage.land();
     other.mustEnd("what happened meanwhile");
-    // Some wait for the call by design: a close, and a rival whose campaign is in vain.
+    // Some wait for the call by design: a close, a campaign in vain, an open that needs a lock.
     boolean waits =
-        combination.meanwhile() == Meanwhile.CLOSED || combination.call().isOfAnElection();
-    boolean hurried = !inOrder && !waits && load.starvation().isPresent();
+        combination.meanwhile() == Meanwhile.CLOSED || combination.call().isOfAnElection() || combination.situation() == Situation.NEVER_OPENED; boolean counted =
+        combination.exchange().equals(Exchange.NONE)
+            && (exchanges > 0 || combination.call().mayBeMute());
+    boolean cut = combination.situation() == Situation.CONNECTIONS_CUT;
+ boolean asPlanned = struck ? inOrder || waits : brisk || counted || cut;
+    boolean starved = !asPlanned && load.starvation().isPresent();
     start(script::judge).mustEnd("a call after the fault");
-    boolean asPlanned = struck && proxy.hasDoneItsPart();
-    return new Passed(
-        hurried ? Course.STARVED : asPlanned ? Course.STRUCK : Course.MISSED, exchanges);
+    Course course = struck && proxy.hasDoneItsPart() ? Course.STRUCK : Course.MISSED;
+    return new Passed(starved ? Course.STARVED : course, exchanges);
   }
 
   /** Returns when the call stands at its fault, or has ended. */

@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import java.util.Comparator;
 import io.registrar.tck.history.BatchKind;
 import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
@@ -25,6 +26,10 @@ final class Minimum {
 
   private final List<Combination> product;
   private final Set<Object> met = new HashSet<>();
+  /** No other combination stands in for these, or load would hide a storage that is late. */
+  private final Set<Combination> suspect = new HashSet<>();
+
+  private final Set<Combination> missed = new HashSet<>();
   private final Map<Object, Integer> misses = new HashMap<>();
 
   Minimum(List<Combination> combinations, Random random) {
@@ -34,9 +39,16 @@ final class Minimum {
 
   /** Few trials that would meet all goals that are left; none when the minimum is reached. */
   synchronized List<Combination> missing() {
+    if (!missed.isEmpty()) {
+      product.sort(
+          Comparator.<Combination, Boolean>comparing(missed::contains)
+              .thenComparing(it -> it.exchange().number())
+              .thenComparing(it -> it.fate().cutsOff()));
+    }
     Set<Object> covered = new HashSet<>(met);
     List<Combination> chosen = new ArrayList<>();
-    // The races are fixed, and meet many other goals on the way.
+    suspect.forEach(it -> choose(it, chosen, covered));
+ // The races are fixed, and meet many other goals on the way.
     product.stream()
         .filter(it -> isARace(it) && !covered.contains(it))
         .forEach(it -> choose(it, chosen, covered));
@@ -52,9 +64,19 @@ final class Minimum {
   }
 
   synchronized void note(Combination it, Passed passed) {
+    if (passed.course() == Course.EXCUSED) { suspect.add(it); return; }
+    suspect.remove(it);
     if (passed.course() == Course.STRUCK) {
       met.addAll(goals(it));
-    } else if (passed.course() != Course.STARVED) {
+      return;
+    }
+    if (passed.course() == Course.MISSED && it.situation() == Situation.CONNECTIONS_CUT) {
+      // That state is a fault by itself, and a call may spend all its time on connecting again.
+      met.add(it.situation());
+    }
+    // Its goals go to another combination if there is one, and to one that is hard to miss.
+    missed.add(it);
+    if (passed.course() != Course.STARVED) {
       // What background traffic added to the count of a call's exchanges does not come again.
       Object place = passed.exchanges() == 0 ? state(it) : place(it);
       if (misses.merge(place, 1, Integer::sum) == MISSES) {

@@ -65,7 +65,7 @@ record Survey(Trials trials, Set<Fate> fates, long seed, int most) {
     // A call that ran out of time before its first exchange would drop out of the product.
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Passed passed = trials.attempt(unharmed);
-      if (passed.course() != Course.STARVED) {
+      if (passed.course() != Course.STARVED && passed.course() != Course.EXCUSED) {
         return passed.exchanges();
       }
     }

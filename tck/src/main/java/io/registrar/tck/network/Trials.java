@@ -1,5 +1,7 @@
 package io.registrar.tck.network;
 
+import org.slf4j.LoggerFactory;
+import java.util.Optional;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.network.FaultTrial.Course;
@@ -30,11 +32,8 @@ final class Trials {
   Passed attempt(Combination it) {
     MachineLoad load = MachineLoad.watch();
     Passed passed = it.situation().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
-    boolean counted =
-        it.exchange().equals(Exchange.NONE)
-            && passed.course() == Course.MISSED
-            && (passed.exchanges() > 0 || it.call().mayBeMute());
-    return passed.course() == Course.STRUCK || counted || load.starvation().isEmpty()
+    
+    return passed.course() != Course.UNPREPARED || load.starvation().isEmpty()
         ? passed
         : new Passed(Course.STARVED, passed.exchanges());
   }
@@ -76,8 +75,10 @@ final class Trials {
     try (Stage stage = new Stage(engine, registryFor(it), it, decisive)) {
       return new FaultTrial(it, stage, threads).play();
     } catch (Exception | AssertionError e) {
-      if (load.excuse(e).isPresent()) {
-        return new Passed(Course.STARVED, 0);
+      Optional<String> excuse = load.excuse(e);
+      if (excuse.isPresent()) {
+        LoggerFactory.getLogger(Trials.class).warn("A trial does not count, because {}: {}", excuse.get(), it.failed(e, seed).getMessage());
+        return new Passed(Course.EXCUSED, 0);
       }
       failure.compareAndSet(null, it.failed(e, seed));
       return new Passed(Course.MISSED, 0);

@@ -35,7 +35,7 @@ class MinimumTest {
       least.forEach(it -> minimum.note(it, new Passed(Course.STARVED, 0)));
     }
 
-    assertThat(minimum.missing()).isEqualTo(least);
+    assertThat(minimum.missing()).extracting(Combination::fate).contains(Fate.values());
   }
 
   @Test
@@ -51,6 +51,16 @@ class MinimumTest {
         .doesNotContain(race)
         .extracting(Combination::fate)
         .contains(race.fate());
+  }
+
+  @Test
+  void aTrialThatFailedUnderLoadMustItselfBeRepeated() {
+    List<Combination> least = minimum.missing();
+    least.forEach(it -> minimum.note(it, new Passed(Course.STRUCK, 3)));
+
+    minimum.note(least.get(0), new Passed(Course.EXCUSED, 0));
+
+    assertThat(minimum.missing()).containsExactly(least.get(0));
   }
 
   private static List<Combination> product() {

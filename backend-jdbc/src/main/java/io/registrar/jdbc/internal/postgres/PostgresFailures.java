@@ -26,6 +26,12 @@ final class PostgresFailures {
   /** Login refused: password, no such user, not allowed from here, no such database. */
   private static final Set<String> LOGIN_REFUSED = Set.of("28000", "28P01", "3D000", "08004");
 
+  /**
+   * The driver's words for a connection that breaks while the server lists its SCRAM mechanisms. It
+   * gives that the state of a refusal and no cause, so nothing else tells the two apart.
+   */
+  private static final String CUT_AT_LOGIN = "Invalid SCRAM client initialization";
+
   /** SQLState classes: connection, insufficient resources, operator intervention, system error. */
   private static final Set<String> TROUBLE = Set.of("08", "53", "57", "58");
 
@@ -44,7 +50,7 @@ final class PostgresFailures {
 
   static Dialect.FailureKind kindOf(SQLException e) {
     String state = String.valueOf(e.getSQLState());
-    if (LOGIN_REFUSED.contains(state)) {
+    if (LOGIN_REFUSED.contains(state) && !CUT_AT_LOGIN.equals(e.getMessage())) {
       return Dialect.FailureKind.LOGIN_REFUSED;
     } else if (DOWN.contains(state) || state.startsWith("08")) {
       return Dialect.FailureKind.OUTAGE;

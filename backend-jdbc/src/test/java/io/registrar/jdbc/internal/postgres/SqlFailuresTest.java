@@ -1,5 +1,12 @@
 package io.registrar.jdbc.internal.postgres;
 
+import io.registrar.jdbc.internal.Dialect;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.sql.DriverManager;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -26,6 +33,20 @@ class SqlFailuresTest {
     SQLException diskFull = new PSQLException(new ServerErrorMessage("SPANIC\0C53100\0Mfull\0"));
     diskFull.setNextException(fatal.getNextException());
     assertThat(PostgresFailures.isRolledBack(diskFull)).isFalse();
+  }
+
+  @Test
+  void aConnectionThatBreaksAsTheLoginBeginsIsAnOutage() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String url = "jdbc:postgresql://127.0.0.1:" + server.getLocalPort() + "/x?sslmode=disable";
+      CompletableFuture<SQLException> failure = CompletableFuture.supplyAsync(() -> catchThrowableOfType(SQLException.class, () -> DriverManager.getConnection(url, "u", "p").close()));
+      try (Socket client = server.accept()) {
+        // AuthenticationSASL, torn within the name of its mechanism.
+        client.getOutputStream().write(new byte[] {'R', 0, 0, 0, 23, 0, 0, 0, 10, 'S', 'C', 'R'});
+        client.shutdownOutput();
+        assertThat(PostgresFailures.kindOf(failure.get(1, TimeUnit.MINUTES))).isEqualTo(Dialect.FailureKind.OUTAGE);
+      }
+    }
   }
 
   private static SQLException failureOf(String sql) throws SQLException {
