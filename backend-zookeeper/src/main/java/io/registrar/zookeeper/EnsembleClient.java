@@ -72,7 +72,8 @@ final class EnsembleClient implements AutoCloseable {
       ConnectionSettings connection, int maxRequestBytes, Deadline deadline)
       throws UnavailableException {
     EnsembleClient ensemble = start(CuratorClient.of(connection, maxRequestBytes), connection);
-    if (!ensemble.awaitConnected(deadline)) { ensemble.abandon();
+    if (!ensemble.awaitConnected(deadline)) {
+      ensemble.abandon();
       throw new UnavailableException(
           ensemble.loginRefused
               ? ensemble.refusal()
@@ -231,7 +232,10 @@ final class EnsembleClient implements AutoCloseable {
     Uninterruptibly.sleep(Duration.ofNanos(BACK_OFF_NANOS));
   }
 
-  @Override public void close() { curator.close(); }
+  @Override
+  public void close() {
+    curator.close();
+  }
 
   /**
    * Closes it for a call that has failed and must end. ZooKeeper's client waits for a silent server

@@ -117,7 +117,8 @@ public final class ZooKeeperStorageProvider implements StorageProvider {
     } catch (NoAnswerException e) {
       throw new ZooKeeperFailures(ensemble).unanswered("opening " + layout.root(), deadline, e);
     } finally {
-      if (opened == null) { ensemble.abandon();
+      if (opened == null) {
+        ensemble.abandon();
       }
     }
   }

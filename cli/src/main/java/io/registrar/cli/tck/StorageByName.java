@@ -39,6 +39,6 @@ final class StorageByName extends StorageTck {
   @Override
   protected String repeat(String test) {
     String seed = super.repeat(test).replaceFirst(".*seed=(\\S+).*", "$1");
- return "the same command with --only=" + test + " --seed=" + seed;
+    return "the same command with --only=" + test + " --seed=" + seed;
   }
 }

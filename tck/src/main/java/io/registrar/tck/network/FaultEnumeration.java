@@ -58,12 +58,12 @@ public final class FaultEnumeration {
       List<Combination> product = product(calls, fates);
       Optional<Deadline> end = time.map(Deadline::after);
       Minimum minimum = new Minimum(product, new Random(seed));
- reach(minimum);
+      reach(minimum);
       int least = struck.size();
       BooleanSupplier lasts = () -> !end.map(Deadline::hasPassed).orElse(false);
       if (lasts.getAsBoolean()) {
         lanes.run(CoveringOrder.of(product, new Random(seed)), lasts, it -> tryBeyond(minimum, it));
- reach(minimum);
+        reach(minimum);
       }
       if (struck.isEmpty() && !calls.stream().allMatch(SpiCall::mayBeMute)) {
         throw new AssertionError(

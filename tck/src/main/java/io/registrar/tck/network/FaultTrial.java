@@ -25,9 +25,9 @@ final class FaultTrial {
     /** The storage did not get into the state. */
     UNPREPARED,
     /** It went otherwise than planned while the machine was starved. */
- STARVED,
- /** It failed in a way that the starved machine may explain, or may not. */
- EXCUSED
+    STARVED,
+    /** It failed in a way that the starved machine may explain, or may not. */
+    EXCUSED
   }
 
   /** A course, and how many exchanges the call made. */
@@ -93,11 +93,14 @@ final class FaultTrial {
     other.mustEnd("what happened meanwhile");
     // Some wait for the call by design: a close, a campaign in vain, an open that needs a lock.
     boolean waits =
-        combination.meanwhile() == Meanwhile.CLOSED || combination.call().isOfAnElection() || combination.situation() == Situation.NEVER_OPENED; boolean counted =
+        combination.meanwhile() == Meanwhile.CLOSED
+            || combination.call().isOfAnElection()
+            || combination.situation() == Situation.NEVER_OPENED;
+    boolean counted =
         combination.exchange().equals(Exchange.NONE)
             && (exchanges > 0 || combination.call().mayBeMute());
     boolean cut = combination.situation() == Situation.CONNECTIONS_CUT;
- boolean asPlanned = struck ? inOrder || waits : brisk || counted || cut;
+    boolean asPlanned = struck ? inOrder || waits : brisk || counted || cut;
     boolean starved = !asPlanned && load.starvation().isPresent();
     start(script::judge).mustEnd("a call after the fault");
     Course course = struck && proxy.hasDoneItsPart() ? Course.STRUCK : Course.MISSED;

@@ -1,11 +1,11 @@
 package io.registrar.tck.network;
 
-import java.util.Comparator;
 import io.registrar.tck.history.BatchKind;
 import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +26,7 @@ final class Minimum {
 
   private final List<Combination> product;
   private final Set<Object> met = new HashSet<>();
+
   /** No other combination stands in for these, or load would hide a storage that is late. */
   private final Set<Combination> suspect = new HashSet<>();
 
@@ -48,7 +49,7 @@ final class Minimum {
     Set<Object> covered = new HashSet<>(met);
     List<Combination> chosen = new ArrayList<>();
     suspect.forEach(it -> choose(it, chosen, covered));
- // The races are fixed, and meet many other goals on the way.
+    // The races are fixed, and meet many other goals on the way.
     product.stream()
         .filter(it -> isARace(it) && !covered.contains(it))
         .forEach(it -> choose(it, chosen, covered));
@@ -64,7 +65,10 @@ final class Minimum {
   }
 
   synchronized void note(Combination it, Passed passed) {
-    if (passed.course() == Course.EXCUSED) { suspect.add(it); return; }
+    if (passed.course() == Course.EXCUSED) {
+      suspect.add(it);
+      return;
+    }
     suspect.remove(it);
     if (passed.course() == Course.STRUCK) {
       met.addAll(goals(it));

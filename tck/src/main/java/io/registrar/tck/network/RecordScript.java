@@ -1,12 +1,12 @@
 package io.registrar.tck.network;
 
-import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Floor;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.TooLate;
 import io.registrar.tck.history.BatchKind;
 import io.registrar.tck.history.ObservedFeed;
 import io.registrar.tck.history.ObservedRegistry;

@@ -1,15 +1,15 @@
 package io.registrar.tck.network;
 
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
 import io.registrar.tck.StorageTarget;
 import io.registrar.tck.fault.internal.MachineLoad;
 import io.registrar.tck.network.FaultTrial.Course;
 import io.registrar.tck.network.FaultTrial.Passed;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Gives each trial its registry, and keeps the first failure that load cannot explain. */
 final class Trials {
@@ -32,7 +32,7 @@ final class Trials {
   Passed attempt(Combination it) {
     MachineLoad load = MachineLoad.watch();
     Passed passed = it.situation().followsAnUnknownOutcome() ? afterADoubt(it) : attempt(it, 0);
-    
+
     return passed.course() != Course.UNPREPARED || load.starvation().isEmpty()
         ? passed
         : new Passed(Course.STARVED, passed.exchanges());
@@ -77,7 +77,11 @@ final class Trials {
     } catch (Exception | AssertionError e) {
       Optional<String> excuse = load.excuse(e);
       if (excuse.isPresent()) {
-        LoggerFactory.getLogger(Trials.class).warn("A trial does not count, because {}: {}", excuse.get(), it.failed(e, seed).getMessage());
+        LoggerFactory.getLogger(Trials.class)
+            .warn(
+                "A trial does not count, because {}: {}",
+                excuse.get(),
+                it.failed(e, seed).getMessage());
         return new Passed(Course.EXCUSED, 0);
       }
       failure.compareAndSet(null, it.failed(e, seed));

@@ -1,17 +1,17 @@
 package io.registrar.jdbc.internal.postgres;
 
-import io.registrar.jdbc.internal.Dialect;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.sql.DriverManager;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.registrar.jdbc.TestDatabase;
+import io.registrar.jdbc.internal.Dialect;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,12 +39,18 @@ class SqlFailuresTest {
   void aConnectionThatBreaksAsTheLoginBeginsIsAnOutage() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String url = "jdbc:postgresql://127.0.0.1:" + server.getLocalPort() + "/x?sslmode=disable";
-      CompletableFuture<SQLException> failure = CompletableFuture.supplyAsync(() -> catchThrowableOfType(SQLException.class, () -> DriverManager.getConnection(url, "u", "p").close()));
+      CompletableFuture<SQLException> failure =
+          CompletableFuture.supplyAsync(
+              () ->
+                  catchThrowableOfType(
+                      SQLException.class,
+                      () -> DriverManager.getConnection(url, "u", "p").close()));
       try (Socket client = server.accept()) {
         // AuthenticationSASL, torn within the name of its mechanism.
         client.getOutputStream().write(new byte[] {'R', 0, 0, 0, 23, 0, 0, 0, 10, 'S', 'C', 'R'});
         client.shutdownOutput();
-        assertThat(PostgresFailures.kindOf(failure.get(1, TimeUnit.MINUTES))).isEqualTo(Dialect.FailureKind.OUTAGE);
+        assertThat(PostgresFailures.kindOf(failure.get(1, TimeUnit.MINUTES)))
+            .isEqualTo(Dialect.FailureKind.OUTAGE);
       }
     }
   }
