@@ -2,7 +2,8 @@
  * Preloaded into a process, gives it a disk, a clock and routes that the campaign controls (see Hardware.java).
  *
  *   MACHINE_DISK     the files whose paths begin with this are on that disk
- *   MACHINE_CONTROL  a directory with the file "control", which holds a struct control
+ *   MACHINE_CONTROL  a directory with the file "control", which holds a struct control,
+ *                    and the file "syncs", in which this library keeps a struct syncs
  *
  * So that a power loss can undo what was not synced, each write first appends the bytes that it replaces to
  * INODE.undo in that directory. INODE.file is a hard link to the file, which follows it through renames and keeps its
@@ -32,12 +33,15 @@ struct control {
   int32_t detour[65536]; /* by port: the port to connect to instead, or 0 */
 };
 
+struct syncs { int32_t begun, ended; };
+
 /* An undo file is this header, and then entries, each followed by the old bytes. Times are monotonic. */
 struct header { int64_t last_write, synced_before; };
 struct entry { int64_t time, offset, old_size, length; };
 
 static const struct control untouched;
 static const volatile struct control *control = &untouched;
+static struct syncs *syncs;
 static const char *disk, *directory;
 
 #define REAL(name) ({ static typeof(&name) real; real ? real : (real = dlsym(RTLD_NEXT, #name)); })
@@ -49,6 +53,11 @@ __attribute__((constructor)) static void attach(void) {
   int fd = open(path, O_RDONLY);
   control = mmap(NULL, sizeof *control, PROT_READ, MAP_SHARED, fd, 0);
   if (control == MAP_FAILED) abort();
+  close(fd);
+  snprintf(path, sizeof path, "%s/syncs", directory);
+  fd = open(path, O_RDWR);
+  syncs = mmap(NULL, sizeof *syncs, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+  if (syncs == MAP_FAILED) abort();
   close(fd);
   disk = strdup(getenv("MACHINE_DISK"));
 }
@@ -170,14 +179,17 @@ static int synced(int fd, int (*sync)(int)) {
   int undo = lock_undo(&file, &header);
   int64_t began = now();
   close(undo);
+  __atomic_add_fetch(&syncs->begun, 1, __ATOMIC_SEQ_CST);
   delay(&control->sync_millis, &control->syncs_stalled);
   if (control->syncs_fail) return errno = EIO, -1;
   if (sync(fd) != 0) return -1;
+  delay(&untouched.sync_millis, &control->syncs_stalled); /* a stall also catches a sync that is under way */
   undo = lock_undo(&file, &header);
   if (began > header.synced_before) header.synced_before = began;
   put(undo, &header, sizeof header, 0);
   if (header.last_write < began && REAL(ftruncate)(undo, sizeof header) != 0) abort();
   close(undo);
+  __atomic_add_fetch(&syncs->ended, 1, __ATOMIC_SEQ_CST);
   return 0;
 }
 

@@ -9,6 +9,7 @@ import io.registrar.campaign.cluster.Conversation;
 import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.Moment;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,7 @@ final class Campaign implements AutoCloseable {
   private final Operator operator;
   private final Clients clients;
   private final Random random;
+  private volatile CompletableFuture<Void> handOver = CompletableFuture.completedFuture(null);
   private Duration longestWait = Duration.ZERO;
 
   /**
@@ -71,6 +74,7 @@ final class Campaign implements AutoCloseable {
     moves = new Moves(cluster, home, schedule);
     operator = new Operator(cluster, home, history, schedule, moves);
     clients = new Clients(cluster, history, random.nextLong(), plan.pace());
+    cluster.moments().listen(clients::hear);
   }
 
   private void hear(String event) {
@@ -114,6 +118,9 @@ final class Campaign implements AutoCloseable {
           e.getMessage()
               + "\n"
               + plan
+              + ", after "
+              + TimeUnit.MICROSECONDS.toSeconds(history.now())
+              + " s"
               + "\nAll logs are in "
               + home
               + ". The schedule ends with:\n"
@@ -127,21 +134,26 @@ final class Campaign implements AutoCloseable {
     // The only master must be killed too, so it is spared for the second half alone.
     boolean spares = plan.length().compareTo(LONG) >= 0;
     Deadline firstHalf = Deadline.after(plan.length().dividedBy(2));
-    Nemesis nemesis =
-        new Nemesis(
-            cluster,
-            plan.faults(),
-            random.nextLong(),
-            schedule,
-            () ->
-                first.filter(
-                    it -> spares && (cluster.masters().size() > 1 || firstHalf.hasPassed())));
+    Supplier<Optional<Machine>> elder =
+        () -> first.filter(it -> spares && (cluster.masters().size() > 1 || firstHalf.hasPassed()));
+    Striker striker = new Striker(cluster, schedule, plan.faults(), elder);
+    Nemesis nemesis = new Nemesis(striker, random.nextLong(), this::provoke);
     int rounds = 0;
     for (Deadline end = Deadline.after(plan.length()); !end.hasPassed(); ) {
       schedule.note("ROUND " + ++rounds);
       round(nemesis);
     }
+    nemesis.endLimp();
     return rounds;
+  }
+
+  private void provoke(Moment moment) {
+    if (moment.isOfSnapshot()) {
+      clients.flood();
+    } else if (moment == Moment.LEASE_WON && plan.acts().contains(Operator.Act.HAND_OVER)) {
+      handOver =
+          schedule.after(0, () -> operator.act(Operator.Act.HAND_OVER, cluster.masters().get(0)));
+    }
   }
 
   private void round(Nemesis nemesis) throws Exception {
@@ -152,7 +164,8 @@ final class Campaign implements AutoCloseable {
       // Of three, not the first, whose process may have to live on.
       Master any =
           cluster.masters().get(Math.max(0, cluster.masters().size() - 1 - random.nextInt(2)));
-      CompletableFuture<Void> storm = nemesis.storm();
+      Nemesis.Storm faults = nemesis.storm();
+      CompletableFuture<Void> storm = faults.healed();
       Schedule.Task first = () -> operator.act(act, any);
       Schedule.Task again =
           () -> {
@@ -160,12 +173,13 @@ final class Campaign implements AutoCloseable {
               first.run();
             }
           };
-      CompletableFuture<Void> acted = schedule.after(random.nextInt(4_000), first);
+      int start = random.nextInt(5_000);
+      CompletableFuture<Void> acted = faults.open().thenCompose(it -> schedule.after(start, first));
       for (int i = 1; i < plan.pace(); i++) {
         acted = acted.thenCompose(done -> schedule.after(storm.isDone() ? 0 : 300, again));
       }
       storm.join();
-      await("the operator's command ends", acted::isDone);
+      await("the operator's command ends", CompletableFuture.allOf(acted, handOver)::isDone);
       schedule.note("a master must lead now");
       long healed = System.nanoTime();
       awaitLeader();

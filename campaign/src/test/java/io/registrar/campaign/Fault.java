@@ -4,6 +4,7 @@ import io.registrar.campaign.cluster.Hardware;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -20,11 +21,17 @@ enum Fault {
   POWER_LOSS(Aim.ANY) {
     @Override
     void strike(Blow blow) throws Exception {
-      blow.each(Machine::pause); // all at the same moment
+      // Signals take milliseconds, in which a sync would end. The knob takes microseconds.
+      blow.each(victim -> victim.hardware().turn(Hardware.Knob.SYNCS_STALLED, 1));
+      blow.each(Machine::pause);
       blow.each(Machine::cutPower);
       blow.each(Machine::resume);
+      blow.each(victim -> victim.hardware().turnBack(Hardware.Knob.SYNCS_STALLED, 1));
+      // Mostly, the others must go on without the last, which may know more than they do.
+      int early = blow.random().nextInt(4) == 0 ? 0 : Math.max(0, blow.victims().size() - 1);
+      blow.victims().subList(0, early).forEach(Machine::release);
       blow.last();
-      blow.each(Machine::release);
+      blow.victims().stream().skip(early).forEach(Machine::release);
     }
   },
   TERMINATE(Aim.MASTERS) {
@@ -131,6 +138,21 @@ enum Fault {
         blow.lastsAfter(blow.random().nextInt(50, 200));
         blow.links().forEach(TcpProxy::heal);
       } while (blow.lastsAfter(blow.random().nextInt(500, 3_500)));
+    }
+  },
+  /** Of up to 80 ms in each direction, for every 16 KiB. */
+  DELAY(Aim.LINKS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      for (Direction direction : Direction.values()) {
+        Duration by = Duration.ofMillis(blow.random().nextInt(5, 80));
+        blow.note("delay " + direction + " of " + by.toMillis() + " ms");
+        blow.links().forEach(link -> link.delay(direction, by));
+      }
+      blow.last();
+      for (Direction direction : Direction.values()) {
+        blow.links().forEach(link -> link.delay(direction, Duration.ZERO));
+      }
     }
   },
   /** In one direction or both. What was sent meanwhile arrives late, or is dropped. */

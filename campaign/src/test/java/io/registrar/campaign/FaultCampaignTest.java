@@ -1,7 +1,9 @@
 package io.registrar.campaign;
 
 import io.registrar.campaign.cluster.Engine;
+import io.registrar.campaign.cluster.Master;
 import io.registrar.tck.fault.FileDamage;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,9 +19,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The fault campaign on each storage; {@code docs/testing.md} describes it and its properties. */
 @Tag("full")
 class FaultCampaignTest {
-  static List<Engine> engines() {
+  private static final String MUTANT = System.getProperty("campaign.mutant", "");
+
+  static List<Engine> engines() throws IOException {
     // MySQL is not installed everywhere, so it runs only when it is named.
     boolean named = System.getProperty("campaign.storages") != null;
+    if (!named && !MUTANT.isEmpty()) {
+      return List.of(Mutant.named(MUTANT).engine());
+    }
     return chosen("campaign.storages", Engine.class).stream()
         .filter(it -> named || it != Engine.MYSQL)
         .toList();
@@ -40,6 +47,11 @@ class FaultCampaignTest {
     Path home = Files.createTempDirectory("registrar-campaign-").toRealPath();
     // A server may run as another user.
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
+    if (!MUTANT.isEmpty()) {
+      Mutant mutant = Mutant.named(MUTANT);
+      mutant.compileInto(home.resolve(Master.MUTANT_CLASSES));
+      System.out.println("The masters run the mutant " + mutant.name() + ", so this should fail");
+    }
     System.out.println(
         engine + ", seed " + plan.seed() + ": follow " + home.resolve("schedule.log"));
     try (Campaign campaign = new Campaign(plan, home)) {

@@ -3,55 +3,78 @@ package io.registrar.campaign;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
-/** Draws faults and their victims. A seed gives the same faults at the same times of a round. */
+/** Draws faults and their victims. A seed gives the same plan for each round. */
 final class Nemesis {
   private final Cluster cluster;
   private final List<Fault> faults;
   private final Random random;
   private final Schedule schedule;
 
-  /** Never ended by a fault, so that growth would show in its process; none in a short campaign. */
-  private final Supplier<Optional<Machine>> elder;
+  private final Striker striker;
+  private final Ambushes ambushes;
+  private final Trapper trapper;
+  private int rounds;
+  private int limpsUntilRound;
+  private CompletableFuture<Void> limpEnd = new CompletableFuture<>();
+  private CompletableFuture<Void> limp = CompletableFuture.completedFuture(null);
 
   /**
-   * @param faults to draw from; one that is listed twice comes twice as often
+   * @param provoke as for {@link Trapper}
    */
-  Nemesis(
-      Cluster cluster,
-      List<Fault> faults,
-      long seed,
-      Schedule schedule,
-      Supplier<Optional<Machine>> elder) {
-    this.cluster = cluster;
-    this.faults = faults;
-    this.random = new Random(seed);
-    this.schedule = schedule;
-    this.elder = elder;
+  Nemesis(Striker striker, long seed, Consumer<Moment> provoke) {
+    this.striker = striker;
+    cluster = striker.cluster();
+    faults = striker.faults();
+    schedule = striker.schedule();
+    random = new Random(seed);
+    ambushes = new Ambushes(cluster.engine(), faults, random.nextLong());
+    trapper = new Trapper(striker, provoke);
   }
 
-  /** Begins two to five faults within a few seconds. The result completes when all are healed. */
-  CompletableFuture<Void> storm() {
-    List<CompletableFuture<Void>> all = new ArrayList<>();
-    for (int count = random.nextInt(2, 6); count > 0; count--) {
+  /**
+   * A round's faults.
+   *
+   * @param open completes when the operator may begin
+   * @param healed completes when all are healed
+   */
+  record Storm(CompletableFuture<?> open, CompletableFuture<Void> healed) {}
+
+  /**
+   * Begins a round's ambush. In every second round, one to four more faults follow it within two
+   * seconds. In the others, it meets a cluster that not even the operator has disturbed.
+   */
+  Storm storm() {
+    rounds++;
+    limp();
+    Ambush ambush = ambushes.next();
+    CompletableFuture<Void> sprung = new CompletableFuture<>();
+    CompletableFuture<Void> trap = schedule.after(0, () -> trapper.spring(ambush, sprung));
+    List<CompletableFuture<Void>> all = new ArrayList<>(List.of(trap));
+    CompletableFuture<?> begun = CompletableFuture.anyOf(sprung, trap);
+    boolean crowded = rounds % 2 == 1;
+    for (int count = crowded ? random.nextInt(1, 5) : 0; count > 0; count--) {
       Fault fault = faults.get(random.nextInt(faults.size()));
       Random own = new Random(random.nextLong());
       // Most end before any timeout does; some outlast the lease, or the store's timeout too.
       int millis =
           own.nextInt(100, List.of(2_000, 6_000, 6_000, 13_000, 25_000).get(own.nextInt(5)));
-      all.add(
-          schedule.after(
-              own.nextInt(4_000),
-              () ->
-                  strike(fault, victims(fault.aim(), own), own, schedule.after(millis, () -> {}))));
+      int start = own.nextInt(2_000);
+      Schedule.Task blow =
+          () ->
+              striker.strike(
+                  fault, victims(fault.aim(), own), own, schedule.after(millis, () -> {}));
+      all.add(begun.thenCompose(it -> schedule.after(start, blow)));
     }
-    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+    return new Storm(
+        crowded ? CompletableFuture.completedFuture(null) : begun,
+        CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
   }
 
   /** In some rounds, begins the faults under which a master must lead all the same. */
@@ -62,22 +85,29 @@ final class Nemesis {
       return CompletableFuture.completedFuture(null);
     }
     return CompletableFuture.allOf(
-        schedule.after(0, () -> strike(Fault.SLOW_DISK, cluster.keepers(), disks, end)),
-        schedule.after(0, () -> strike(Fault.STUTTER, masters(), pauses, end)));
+        schedule.after(0, () -> striker.strike(Fault.SLOW_DISK, cluster.keepers(), disks, end)),
+        schedule.after(0, () -> striker.strike(Fault.STUTTER, masters(), pauses, end)));
   }
 
-  private void strike(Fault fault, List<Machine> aimedAt, Random own, CompletableFuture<?> end)
-      throws Exception {
-    List<Machine> victims = new ArrayList<>(aimedAt);
-    if (fault.endsProcesses()) {
-      elder.get().ifPresent(victims::remove);
+  /** Now and then, makes the disk of one member of several slow for two to four whole rounds. */
+  private void limp() {
+    if (rounds < limpsUntilRound) {
+      return;
     }
-    if (fault.isDiskError() && !cluster.site().serversBearDiskErrors()) {
-      victims.removeAll(cluster.site().servers());
+    endLimp();
+    List<Machine> keepers = cluster.keepers();
+    if (random.nextInt(4) == 0 && keepers.size() > 1) {
+      limpsUntilRound = rounds + random.nextInt(2, 5);
+      limpEnd = new CompletableFuture<>();
+      Machine one = keepers.get(random.nextInt(keepers.size()));
+      limp = striker.beside(Fault.SLOW_DISK, List.of(one), random.nextLong(), limpEnd);
     }
-    schedule.note(fault + " begins at " + victims);
-    fault.strike(new Blow(cluster, victims, own, end, schedule::note));
-    schedule.note(fault + " is healed at " + victims);
+  }
+
+  /** Heals the one fault that outlasts rounds. */
+  void endLimp() {
+    limpEnd.complete(null);
+    limp.join();
   }
 
   private List<Machine> masters() {

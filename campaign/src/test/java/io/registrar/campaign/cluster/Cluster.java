@@ -21,6 +21,7 @@ public final class Cluster implements AutoCloseable {
   private final ExpiryRules expiry;
   private final Site site;
   private final List<Master> masters = new ArrayList<>();
+  private final Moments moments = new Moments(this);
   private final Thread atExit = new Thread(this::killAll);
 
   /**
@@ -34,7 +35,7 @@ public final class Cluster implements AutoCloseable {
     this.history = history;
     expiry = new ExpiryRules(engine.secondClock(), history::add);
     for (int id = 1; id <= engine.masters(); id++) {
-      masters.add(new Master(id, home, history, expiry, events));
+      masters.add(new Master(id, home, history, expiry, events, moments));
     }
     site = engine.site(home, masters);
     Runtime.getRuntime().addShutdownHook(atExit); // a paused process would not notice the end
@@ -53,6 +54,10 @@ public final class Cluster implements AutoCloseable {
     List<LongConsumer> ends =
         machines.stream().map(it -> expiry.step(it.toString(), seconds, history.now())).toList();
     return () -> ends.forEach(end -> end.accept(history.now()));
+  }
+
+  public Moments moments() {
+    return moments;
   }
 
   public Site site() {

@@ -33,11 +33,15 @@ public final class Conversation {
   /** More than one, so that they share questions to the storage. */
   private static final int MOST_CURRENT_READS = 4;
 
+  /** More, so that those after an acknowledgement reach a master at which the others hang. */
+  private static final int MOST_WITH_PURSUERS = 8;
+
   private final String master;
   private final History history;
   private final ExpiryRules expiry;
   private final LeaseReports leases;
   private final Consumer<String> events;
+  private final Consumer<Moment> moments;
   private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
   private final Map<Long, Call> unanswered = new HashMap<>();
   private final NavigableSet<Long> currentReads = new TreeSet<>(); // when those under way began
@@ -57,12 +61,14 @@ public final class Conversation {
       Process process,
       History history,
       ExpiryRules expiry,
-      Consumer<String> events) {
+      Consumer<String> events,
+      Consumer<Moment> moments) {
     this.master = master;
     this.history = history;
     this.expiry = expiry;
     leases = new LeaseReports(history);
     this.events = events;
+    this.moments = moments;
     Thread writer = new Thread(() -> send(process), master + "-requests");
     writer.start();
     new Thread(() -> receive(process, writer), master + "-answers").start();
@@ -99,9 +105,18 @@ public final class Conversation {
   }
 
   /** Begins a current read, unless several are under way. */
-  public synchronized void readCurrent() {
+  public void readCurrent() {
+    readCurrent(MOST_CURRENT_READS);
+  }
+
+  /** Begins a current read that follows an acknowledgement, beside those that are under way. */
+  public void pursue() {
+    readCurrent(MOST_WITH_PURSUERS);
+  }
+
+  private synchronized void readCurrent(int most) {
     long began = history.now();
-    if (currentReads.size() < MOST_CURRENT_READS && currentReads.add(began)) {
+    if (currentReads.size() < most && currentReads.add(began)) {
       requests.add("current " + began);
     }
   }
@@ -109,6 +124,11 @@ public final class Conversation {
   /** Whether a current read that began after this time has succeeded, and all before it ended. */
   public synchronized boolean hasReadCurrentSince(long time) {
     return lastCurrentRead > time && currentReads.floor(time) == null;
+  }
+
+  /** Has the master report a snapshot that begins within this time. */
+  void watchSnapshots(Duration patience) {
+    requests.add("snapshots " + patience.toMillis());
   }
 
   /** Asks for another element of {@link #usage}. */
@@ -184,7 +204,11 @@ public final class Conversation {
     String rest =
         line.substring(Math.min(line.length(), words[0].length() + words[1].length() + 2));
     switch (words[1]) {
-      case "applied" -> answer(run, words, new Answer.Applied(number(words, 3), number(words, 4)));
+      case "applied" -> {
+        answer(run, words, new Answer.Applied(number(words, 3), number(words, 4)));
+        moments.accept(Moment.ACKNOWLEDGED); // without the lock: listeners call other conversations
+      }
+      case "moment" -> moments.accept(Moment.valueOf(words[2]));
       case "repeated" ->
           answer(
               run,

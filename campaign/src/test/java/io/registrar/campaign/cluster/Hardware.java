@@ -37,6 +37,12 @@ public final class Hardware {
     CLOCK_SECONDS
   }
 
+  /** The fields of the library's {@code struct syncs}, in its order. */
+  enum Syncs {
+    BEGUN,
+    ENDED
+  }
+
   /**
    * @param directory a new one, for the library's files; servers may run as another user
    * @param disk the file or directory that is on the disk
@@ -46,6 +52,9 @@ public final class Hardware {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
     Files.write(
         directory.resolve("control"), new byte[(Knob.values().length + 65_536) * Integer.BYTES]);
+    Path syncs =
+        Files.write(directory.resolve("syncs"), new byte[Syncs.values().length * Integer.BYTES]);
+    Files.setPosixFilePermissions(syncs, PosixFilePermissions.fromString("rw-rw-rw-"));
     Path library = directory.resolveSibling("machine.so");
     if (!Files.exists(library)) {
       Process gcc =
@@ -87,6 +96,13 @@ public final class Hardware {
   /** Of overlapping faults, the worst holds. */
   private void apply(Knob knob, List<Integer> values) throws IOException {
     set(knob.ordinal(), values.stream().max(Comparator.comparing(Math::abs)).orElse(0));
+  }
+
+  /** Of all the machine's processes so far. */
+  int count(Syncs which) throws IOException {
+    return ByteBuffer.wrap(Files.readAllBytes(directory.resolve("syncs")))
+        .order(ByteOrder.nativeOrder())
+        .getInt(which.ordinal() * Integer.BYTES);
   }
 
   /** Has connections to one port go to another, unknown to the program. */

@@ -40,11 +40,14 @@ public final class Machine {
 
   /** The command that runs a main class in a small JVM. */
   static List<String> java(Class<?> main, String... arguments) {
+    return java(System.getProperty("java.class.path"), main, arguments);
+  }
+
+  static List<String> java(String classes, Class<?> main, String... arguments) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String options =
         "-Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED"
             + " -XX:-UsePerfData -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=warning:stderr";
-    String classes = System.getProperty("java.class.path");
     return Stream.of(
             List.of(java),
             List.of(options.split(" ")),

@@ -4,6 +4,7 @@ import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
 import io.registrar.campaign.embedder.Embedder;
 import io.registrar.tck.fault.FileDamage;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,26 +16,46 @@ import java.util.function.Consumer;
 
 /** Talks to one machine's {@link Embedder}, through its restarts, and records all that it says. */
 public final class Master {
+  /** In the campaign's directory. Classes there hide those of the product from the masters. */
+  public static final String MUTANT_CLASSES = "mutant";
+
   private final int id;
   private final Path work;
   private final Path settings;
   private final Machine machine;
   private final List<Conversation> conversations = new CopyOnWriteArrayList<>();
 
-  Master(int id, Path home, History history, ExpiryRules expiry, Consumer<String> events)
+  Master(
+      int id,
+      Path home,
+      History history,
+      ExpiryRules expiry,
+      Consumer<String> events,
+      Moments moments)
       throws IOException {
     this.id = id;
     work = Files.createDirectory(home.resolve("master" + id + "-work"));
     settings = home.resolve("master" + id + ".settings");
+    String classes =
+        home.resolve(MUTANT_CLASSES) + File.pathSeparator + System.getProperty("java.class.path");
     machine =
         new Machine(
             "master" + id,
             home,
             work,
-            Machine.java(Embedder.class, work.toString(), settings.toString(), toString()));
+            Machine.java(
+                classes, Embedder.class, work.toString(), settings.toString(), toString()));
     machine.talkTo(
         process ->
-            conversations.add(0, new Conversation(toString(), process, history, expiry, events)));
+            conversations.add(
+                0,
+                new Conversation(
+                    toString(),
+                    process,
+                    history,
+                    expiry,
+                    events,
+                    moment -> moments.announce(moment, machine))));
   }
 
   /** From 1. */

@@ -50,6 +50,9 @@ public final class Embedder implements LeaderListener {
 
   private static volatile Optional<Embedder> current = Optional.empty();
 
+  private static final Lookout LOOKOUT =
+      new Lookout(moment -> System.out.println("process moment " + moment));
+
   private final String run = UUID.randomUUID().toString().substring(0, 8);
   private final LeaderElector elector;
   private final Leases leases;
@@ -74,6 +77,7 @@ public final class Embedder implements LeaderListener {
   }
 
   public static void main(String[] arguments) throws Exception {
+    LOOKOUT.readLog();
     Thread requests = new Thread(Embedder::serve, "requests");
     requests.setDaemon(true);
     requests.start();
@@ -133,7 +137,7 @@ public final class Embedder implements LeaderListener {
   }
 
   private static void serve() {
-    ExecutorService reads = Executors.newFixedThreadPool(5);
+    ExecutorService reads = Executors.newFixedThreadPool(10); // no read waits for a thread
     RunningTime time = new RunningTime();
     new BufferedReader(new InputStreamReader(System.in, UTF_8))
         .lines()
@@ -152,6 +156,9 @@ public final class Embedder implements LeaderListener {
                 case "renew" -> master.renew(Integer.parseInt(words[1]));
                 case "read" -> reads.execute(master::read);
                 case "current" -> reads.execute(() -> master.readCurrent(words[1], time));
+                case "snapshots" ->
+                    reads.execute(
+                        () -> LOOKOUT.awaitSnapshot(Duration.ofMillis(Long.parseLong(words[1]))));
                 default -> master.reportUsage();
               }
             });

@@ -1,0 +1,28 @@
+package io.registrar.campaign;
+
+import io.registrar.campaign.cluster.Moment;
+
+/**
+ * The plan of a fault that waits for its moment. Before it, one master's links have delay.
+ *
+ * @param disks which are slow before it, to hold the window open
+ * @param millis how long the fault lasts
+ * @param seed for the fault's own choices
+ */
+record Ambush(Moment moment, Fault fault, Target target, SlowDisks disks, int millis, long seed) {
+  enum Target {
+    /** The machine at which the moment was seen. */
+    SCENE,
+    LEADER,
+    /** Of the machines that store the records. */
+    MAJORITY,
+    /** All that store the records. */
+    KEEPERS
+  }
+
+  enum SlowDisks {
+    NONE,
+    /** The leading master is then ahead of everybody. */
+    ALL_BUT_THE_LEADERS
+  }
+}

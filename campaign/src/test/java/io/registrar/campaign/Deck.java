@@ -1,0 +1,29 @@
+package io.registrar.campaign;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Draws every card before any comes again. A campaign has few rounds, and independent draws would
+ * leave some out.
+ */
+final class Deck<T> {
+  private final List<T> cards;
+  private final Random random;
+  private final List<T> left = new ArrayList<>();
+
+  Deck(List<T> cards, Random random) {
+    this.cards = cards;
+    this.random = random;
+  }
+
+  T draw() {
+    if (left.isEmpty()) {
+      left.addAll(cards);
+      Collections.shuffle(left, random);
+    }
+    return left.remove(left.size() - 1);
+  }
+}

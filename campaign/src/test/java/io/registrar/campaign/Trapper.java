@@ -1,0 +1,97 @@
+package io.registrar.campaign;
+
+import io.registrar.campaign.cluster.Cluster;
+import io.registrar.campaign.cluster.Machine;
+import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Carries out an {@link Ambush}: prepares the ground, waits for the moment, and strikes. */
+final class Trapper {
+  /** For current reads to meet the delay, while the cluster is otherwise sound. */
+  private static final int PRELUDE_MILLIS = 2_000;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final Striker striker;
+  private final Cluster cluster;
+  private final Schedule schedule;
+  private final Consumer<Moment> provoke;
+
+  /**
+   * @param provoke brings about a moment that is rare by itself; must not block
+   */
+  Trapper(Striker striker, Consumer<Moment> provoke) {
+    this.striker = striker;
+    this.provoke = provoke;
+    cluster = striker.cluster();
+    schedule = striker.schedule();
+  }
+
+  /** Blocks until all is healed. Completes {@code sprung} when the fault begins. */
+  void spring(Ambush ambush, CompletableFuture<Void> sprung) throws Exception {
+    schedule.note(ambush.toString());
+    Random own = new Random(ambush.seed());
+    Random choices = new Random(own.nextLong());
+    List<Machine> masters = cluster.masters().stream().map(Master::machine).toList();
+    Machine far = leaderLast(masters, leader(), choices).get(0);
+    // Before the disks are slow, which leaves few acknowledgements for reads to follow.
+    striker
+        .beside(Fault.DELAY, List.of(far), own.nextLong(), schedule.after(PRELUDE_MILLIS, () -> {}))
+        .join();
+
+    Machine leader = leader();
+    List<Machine> keepers = leaderLast(cluster.keepers(), leader, choices);
+    List<Machine> slow =
+        ambush.disks() == Ambush.SlowDisks.NONE
+            ? List.of()
+            : keepers.stream().filter(it -> it != leader).toList();
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    CompletableFuture<Void> disks = striker.beside(Fault.SLOW_DISK, slow, own.nextLong(), over);
+    try {
+      schedule.after(choices.nextInt(200, 500), () -> {}).join();
+      Moment moment = ambush.moment();
+      Optional<Machine> scene =
+          cluster.moments().await(moment, PATIENCE, () -> provoke.accept(moment));
+      List<Machine> victims =
+          switch (ambush.target()) {
+            case SCENE -> List.of(scene.orElse(leader));
+            case LEADER -> List.of(leader());
+            case MAJORITY -> keepers.subList(0, keepers.size() / 2 + 1);
+            case KEEPERS -> keepers;
+          };
+      if (ambush.fault().aim() == Fault.Aim.MASTERS && !masters.containsAll(victims)) {
+        victims = List.of(leader);
+      }
+      schedule.note(moment + scene.map(it -> " is seen at " + it).orElse(" has not come"));
+      sprung.complete(null);
+      over.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
+      striker.strike(ambush.fault(), victims, own, schedule.after(ambush.millis(), () -> {}));
+    } finally {
+      over.complete(null);
+    }
+    disks.join();
+  }
+
+  private Machine leader() {
+    return cluster.leader().orElse(cluster.masters().get(0)).machine();
+  }
+
+  /** The last is the one that comes back last from a power loss, and the leader knows most. */
+  private static List<Machine> leaderLast(List<Machine> machines, Machine leader, Random random) {
+    List<Machine> all = new ArrayList<>(machines);
+    Collections.shuffle(all, random);
+    if (all.remove(leader)) {
+      all.add(leader);
+    }
+    return all;
+  }
+}

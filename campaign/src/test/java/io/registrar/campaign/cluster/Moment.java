@@ -1,0 +1,21 @@
+package io.registrar.campaign.cluster;
+
+/** An event that opens a narrow window. All are seen from outside the product. */
+public enum Moment {
+  /** A machine that stores the records has begun a sync. */
+  COMMIT_IN_FLIGHT,
+  /** One that is not the leading master has ended a sync, and so sends its vote or its reply. */
+  VOTE_SENT,
+  /** A client has learned that its write took effect. */
+  ACKNOWLEDGED,
+  /** A master is elected, and has not recovered the registry yet. */
+  LEASE_WON,
+  /** The replicated log's leader is writing a snapshot. */
+  SNAPSHOT_BEGUN,
+  /** The replicated log has dropped its entries before a snapshot. */
+  SNAPSHOT_ENDED;
+
+  public boolean isOfSnapshot() {
+    return this == SNAPSHOT_BEGUN || this == SNAPSHOT_ENDED;
+  }
+}
