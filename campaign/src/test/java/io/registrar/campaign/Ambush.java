@@ -9,7 +9,14 @@ import io.registrar.campaign.cluster.Moment;
  * @param millis how long the fault lasts
  * @param seed for the fault's own choices
  */
-record Ambush(Moment moment, Fault fault, Target target, SlowDisks disks, int millis, long seed) {
+record Ambush(
+    Moment moment,
+    Fault fault,
+    Target target,
+    SlowDisks disks,
+    Sequel sequel,
+    int millis,
+    long seed) {
   enum Target {
     /** The machine at which the moment was seen. */
     SCENE,
@@ -20,9 +27,18 @@ record Ambush(Moment moment, Fault fault, Target target, SlowDisks disks, int mi
     KEEPERS
   }
 
+  /** Of the machines that store the records. */
   enum SlowDisks {
     NONE,
+    /** Work then queues up behind the leading master's sync. */
+    THE_LEADERS,
     /** The leading master is then ahead of everybody. */
-    ALL_BUT_THE_LEADERS
+    THE_OTHERS
+  }
+
+  enum Sequel {
+    NONE,
+    /** It is killed while it waits for an outcome, and so leaves its files as they are. */
+    LEADER_DIES
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.campaign;
 
+import io.registrar.campaign.Ambush.Sequel;
 import io.registrar.campaign.Ambush.SlowDisks;
 import io.registrar.campaign.Ambush.Target;
 import io.registrar.campaign.cluster.Engine;
@@ -16,14 +17,14 @@ import java.util.stream.Stream;
 final class Ambushes {
   private static final List<Pair> SHARPEST =
       List.of(
-          new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.KEEPERS),
-          new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.MAJORITY),
-          new Pair(Moment.COMMIT_IN_FLIGHT, Fault.SILENCE, Target.LEADER),
-          new Pair(Moment.COMMIT_IN_FLIGHT, Fault.PAUSE, Target.LEADER),
-          new Pair(Moment.VOTE_SENT, Fault.POWER_LOSS, Target.SCENE),
-          new Pair(Moment.LEASE_WON, Fault.PAUSE, Target.SCENE),
-          new Pair(Moment.SNAPSHOT_BEGUN, Fault.KILL, Target.SCENE),
-          new Pair(Moment.SNAPSHOT_ENDED, Fault.POWER_LOSS, Target.KEEPERS));
+          new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_OTHERS),
+          new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.MAJORITY, SlowDisks.THE_OTHERS),
+          new Pair(Moment.COMMIT_IN_FLIGHT, Fault.SILENCE, Target.LEADER, SlowDisks.THE_OTHERS),
+          new Pair(Moment.COMMIT_IN_FLIGHT, Fault.PAUSE, Target.LEADER, SlowDisks.NONE),
+          new Pair(Moment.VOTE_SENT, Fault.POWER_LOSS, Target.SCENE, SlowDisks.NONE),
+          new Pair(Moment.LEASE_WON, Fault.PAUSE, Target.SCENE, SlowDisks.NONE),
+          new Pair(Moment.SNAPSHOT_BEGUN, Fault.KILL, Target.SCENE, SlowDisks.THE_LEADERS),
+          new Pair(Moment.SNAPSHOT_ENDED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_LEADERS));
 
   private final List<Fault> faults;
   private final Random random;
@@ -31,7 +32,7 @@ final class Ambushes {
   private final List<Pair> sharpest;
   private final Deck<Pair> pairs;
 
-  private record Pair(Moment moment, Fault fault, Target target) {}
+  private record Pair(Moment moment, Fault fault, Target target, SlowDisks disks) {}
 
   Ambushes(Engine engine, List<Fault> faults, long seed) {
     this.faults = faults;
@@ -49,19 +50,30 @@ final class Ambushes {
   }
 
   Ambush next() {
+    boolean free = sharpest.isEmpty() || random.nextInt(4) == 0;
     Pair pair =
-        sharpest.isEmpty() || random.nextInt(4) == 0
-            ? new Pair(moments.draw(), any(faults), any(List.of(Target.values())))
+        free
+            ? new Pair(
+                moments.draw(),
+                any(faults),
+                any(List.of(Target.values())),
+                any(List.of(SlowDisks.values())))
             : pairs.draw();
-    // Slow disks would put an election off for longer than an ambush waits.
-    SlowDisks disks =
-        random.nextInt(3) == 0 || pair.moment() == Moment.LEASE_WON
-            ? SlowDisks.NONE
-            : SlowDisks.ALL_BUT_THE_LEADERS;
-    // Most last until another master can have taken over.
-    int millis =
-        random.nextInt(4) == 0 ? random.nextInt(100, 2_000) : random.nextInt(8_000, 15_000);
-    return new Ambush(pair.moment(), pair.fault(), pair.target(), disks, millis, random.nextLong());
+    // The sharpest last until another master can have taken over, on every storage.
+    int millis = random.nextInt(free ? 100 : 11_000, 15_000);
+    // A leader that is the fault's own target must live to show what it makes of that.
+    Sequel sequel =
+        pair.target() == Target.LEADER || pair.fault() == Fault.PAUSE
+            ? Sequel.NONE
+            : any(List.of(Sequel.values()));
+    return new Ambush(
+        pair.moment(),
+        pair.fault(),
+        pair.target(),
+        pair.disks(),
+        sequel,
+        millis,
+        random.nextLong());
   }
 
   private <T> T any(List<T> among) {

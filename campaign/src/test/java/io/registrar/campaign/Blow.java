@@ -3,12 +3,15 @@ package io.registrar.campaign;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Hardware;
 import io.registrar.campaign.cluster.Machine;
+import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -47,6 +50,23 @@ record Blow(
   /** Waits for the end. */
   void last() {
     end.join();
+  }
+
+  /**
+   * Waits for the end, and lets the victims start again. Of three or more, mostly only the last
+   * stays down, until the others have gone on without what it may know.
+   */
+  void restart() {
+    boolean staggered = random.nextInt(8) != 0 && victims.size() > 2 && !end.isDone();
+    int early = staggered ? victims.size() - 1 : 0;
+    victims.subList(0, early).forEach(Machine::release);
+    last();
+    // On a busy machine, a start takes longer than most faults.
+    Deadline patience = Deadline.after(Duration.ofSeconds(staggered ? 20 : 0));
+    while (cluster.leader().isEmpty() && !patience.hasPassed()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+    }
+    victims.stream().skip(early).forEach(Machine::release);
   }
 
   /** Waits, but not beyond the end, and returns whether the fault goes on. */

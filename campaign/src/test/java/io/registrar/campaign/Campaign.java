@@ -46,6 +46,7 @@ final class Campaign implements AutoCloseable {
   private final Moves moves;
   private final Operator operator;
   private final Clients clients;
+  private final Readers readers;
   private final Random random;
   private volatile CompletableFuture<Void> handOver = CompletableFuture.completedFuture(null);
   private Duration longestWait = Duration.ZERO;
@@ -74,7 +75,8 @@ final class Campaign implements AutoCloseable {
     moves = new Moves(cluster, home, schedule);
     operator = new Operator(cluster, home, history, schedule, moves);
     clients = new Clients(cluster, history, random.nextLong(), plan.pace());
-    cluster.moments().listen(clients::hear);
+    readers = new Readers(cluster, plan.seed());
+    cluster.moments().listen(readers::hear);
   }
 
   private void hear(String event) {
@@ -90,6 +92,7 @@ final class Campaign implements AutoCloseable {
       moves.configure(moves.registry());
       schedule.every(100, cluster::supervise);
       schedule.every(20, clients::tick);
+      schedule.every(20, readers::tick);
       if (plan.renewals() > 0) {
         schedule.every(1_000 / plan.renewals(), clients::renew);
       }

@@ -4,12 +4,9 @@ import io.registrar.campaign.check.History;
 import io.registrar.campaign.check.Write;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
-import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
-import io.registrar.campaign.cluster.Moment;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Write, compare and set, repeat, renew and read at all masters: steadily, and in bursts that
@@ -28,10 +25,6 @@ final class Clients {
   /** Enough for the replicated log to take a snapshot every minute or two. */
   private static final int LARGE_BYTES = 16_000;
 
-  /** The acknowledgements of one batch come faster, and a read for each would show no more. */
-  private static final long PURSUIT_PAUSE_NANOS = 2_000_000;
-
-  private final AtomicLong lastPursuit = new AtomicLong(System.nanoTime());
   private final Cluster cluster;
   private final Random random;
   private final int pace;
@@ -53,9 +46,6 @@ final class Clients {
       if (random.nextInt(10) == 0) {
         master.conversation().ifPresent(Conversation::read);
       }
-      if (random.nextInt(4) == 0) {
-        master.conversation().ifPresent(Conversation::readCurrent);
-      }
       if (!resting && (master.leads() || random.nextInt(20) == 0)) {
         master
             .conversation()
@@ -67,17 +57,6 @@ final class Clients {
       } else if (!resting && (master.leads() || random.nextInt(20) == 0)) {
         send(master, 1, 100);
       }
-    }
-  }
-
-  /** Follows an acknowledgement with a current read at the other masters. Takes no lock. */
-  void hear(Moment moment, Machine at) {
-    long now = System.nanoTime();
-    if (moment == Moment.ACKNOWLEDGED && now - lastPursuit.get() > PURSUIT_PAUSE_NANOS) {
-      lastPursuit.set(now);
-      cluster.masters().stream()
-          .filter(master -> master.machine() != at)
-          .forEach(master -> master.conversation().ifPresent(Conversation::pursue));
     }
   }
 

@@ -27,11 +27,7 @@ enum Fault {
       blow.each(Machine::cutPower);
       blow.each(Machine::resume);
       blow.each(victim -> victim.hardware().turnBack(Hardware.Knob.SYNCS_STALLED, 1));
-      // Mostly, the others must go on without the last, which may know more than they do.
-      int early = blow.random().nextInt(4) == 0 ? 0 : Math.max(0, blow.victims().size() - 1);
-      blow.victims().subList(0, early).forEach(Machine::release);
-      blow.last();
-      blow.victims().stream().skip(early).forEach(Machine::release);
+      blow.restart();
     }
   },
   TERMINATE(Aim.MASTERS) {

@@ -19,7 +19,10 @@ final class Trapper {
   /** For current reads to meet the delay, while the cluster is otherwise sound. */
   private static final int PRELUDE_MILLIS = 2_000;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  /** Longer than the period of the witness. */
+  private static final int SEQUEL_MILLIS = 1_500;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final Striker striker;
   private final Cluster cluster;
@@ -51,9 +54,11 @@ final class Trapper {
     Machine leader = leader();
     List<Machine> keepers = leaderLast(cluster.keepers(), leader, choices);
     List<Machine> slow =
-        ambush.disks() == Ambush.SlowDisks.NONE
-            ? List.of()
-            : keepers.stream().filter(it -> it != leader).toList();
+        switch (ambush.disks()) {
+          case NONE -> List.of();
+          case THE_LEADERS -> keepers.stream().filter(it -> it == leader).toList();
+          case THE_OTHERS -> keepers.stream().filter(it -> it != leader).toList();
+        };
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Void> disks = striker.beside(Fault.SLOW_DISK, slow, own.nextLong(), over);
     try {
@@ -74,7 +79,12 @@ final class Trapper {
       schedule.note(moment + scene.map(it -> " is seen at " + it).orElse(" has not come"));
       sprung.complete(null);
       over.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
+      List<Machine> dying = ambush.sequel() == Ambush.Sequel.NONE ? List.of() : List.of(leader);
+      CompletableFuture<Void> due = schedule.after(SEQUEL_MILLIS, () -> {});
+      CompletableFuture<Void> sequel =
+          due.thenCompose(it -> striker.beside(Fault.KILL, dying, 0, due));
       striker.strike(ambush.fault(), victims, own, schedule.after(ambush.millis(), () -> {}));
+      sequel.join();
     } finally {
       over.complete(null);
     }
