@@ -31,6 +31,7 @@ final class Ambushes {
   private final Deck<Moment> moments;
   private final List<Pair> sharpest;
   private final Deck<Pair> pairs;
+  private final Deck<Boolean> frees;
 
   private record Pair(Moment moment, Fault fault, Target target, SlowDisks disks) {}
 
@@ -42,15 +43,19 @@ final class Ambushes {
             .filter(it -> engine == Engine.LOG || !it.isOfSnapshot())
             .toList();
     moments = new Deck<>(possible, random);
+    // Elsewhere one machine stores the records, and a majority is the same as all.
+    boolean replicated = engine == Engine.LOG || engine == Engine.ZOOKEEPER;
     sharpest =
         SHARPEST.stream()
             .filter(it -> possible.contains(it.moment()) && faults.contains(it.fault()))
+            .filter(it -> replicated || it.target() != Target.MAJORITY)
             .toList();
     pairs = new Deck<>(sharpest, random);
+    frees = new Deck<>(List.of(true, false, false, false), random);
   }
 
   Ambush next() {
-    boolean free = sharpest.isEmpty() || random.nextInt(4) == 0;
+    boolean free = sharpest.isEmpty() || frees.draw();
     Pair pair =
         free
             ? new Pair(

@@ -19,9 +19,9 @@ class AmbushesTest {
   }
 
   @Test
-  void fourteenRoundsHaveEveryMomentWhateverTheSeed() {
+  void twelveRoundsHaveEveryMomentWhateverTheSeed() {
     for (long seed = 0; seed < 100; seed++) {
-      assertThat(plan(Engine.LOG, ALL, seed, 14))
+      assertThat(plan(Engine.LOG, ALL, seed, 12))
           .extracting(Ambush::moment)
           .contains(Moment.values());
     }
