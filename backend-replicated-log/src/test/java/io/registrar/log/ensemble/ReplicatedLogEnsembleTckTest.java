@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The replicated log keeps the storage contract on ensembles of three, whose members run in
  * processes of their own unless this one has opened them.
  */
-@Tag("full")
+@Tag("slow")
 class ReplicatedLogEnsembleTckTest extends StorageTck {
   @TempDir private static Path root;
   @AutoClose private static MemberPool pool;
