@@ -1,5 +1,6 @@
 package io.registrar.tck.network;
 
+import io.registrar.spi.DamagedException;
 import io.registrar.tck.history.Finding;
 import java.util.List;
 
@@ -53,8 +54,8 @@ record Combination(
     boolean mute = call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE;
     return mute
             && why instanceof Finding finding
-            && finding.getCause() == null
-            && SYMPTOMS.contains(finding.rules().get(0))
+            && (finding.getCause() instanceof DamagedException
+                || (finding.getCause() == null && SYMPTOMS.contains(finding.rules().get(0))))
         ? finding.of("6.2")
         : why;
   }

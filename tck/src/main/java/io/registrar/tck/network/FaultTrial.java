@@ -1,7 +1,9 @@
 package io.registrar.tck.network;
 
+import io.registrar.spi.DamagedException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.tck.fault.internal.MachineLoad;
+import io.registrar.tck.history.Finding;
 import io.registrar.tck.history.ObservedRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +55,29 @@ final class FaultTrial {
   }
 
   Passed play() throws Exception {
+    try {
+      return playThrough();
+    } catch (Finding found) {
+      throw found.getCause() instanceof DamagedException ? causeOfDamage(found) : found;
+    }
+  }
+
+  /** A storage rightly reports damage when it meets the result of an earlier, untrue answer. */
+  private Finding causeOfDamage(Finding damage) {
+    try {
+      stage.registry.mustBeExplained(stage.near(), TrialScript.PATIENT);
+      return damage;
+    } catch (Finding earlier) {
+      if (earlier.getCause() != null) { // the registry cannot be read either
+        damage.addSuppressed(earlier);
+        return damage;
+      }
+      earlier.addSuppressed(damage);
+      return earlier;
+    }
+  }
+
+  private Passed playThrough() throws Exception {
     if (!script.prepare()) {
       // What it was told in the place of "unknown" may have been untrue.
       stage.land();

@@ -121,6 +121,10 @@ final class Minimum {
       return it.situation().reshapes(call) && stands && meanwhile == Meanwhile.RIVAL_ACQUIRES;
     } else if (it.situation() != Situation.USUAL) {
       return false;
+    } else if (call == SpiCall.CAMPAIGN) {
+      return stands && meanwhile == Meanwhile.RIVAL_ACQUIRES;
+    } else if (call == SpiCall.COMMIT && meanwhile == Meanwhile.FORGETS) {
+      return fate == Fate.REPLY_LOST;
     } else if (call == SpiCall.COMMIT || call == SpiCall.ACQUIRE) {
       return (meanwhile == Meanwhile.RIVAL_COMMITS
               && (stands || fate == Fate.REQUEST_LOST || fate == Fate.REPLY_LOST))
