@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +34,10 @@ final class HistoryCheck {
   private final History history;
   private final Duration longest;
   private final Chain chain;
+
+  /** The batches of this history whose headers some call has shown. */
+  private final Set<Long> shown = new HashSet<>();
+
   private final List<Violation> violations = new ArrayList<>();
 
   private HistoryCheck(History history, Duration longest) {
@@ -39,6 +45,8 @@ final class HistoryCheck {
     this.longest = longest;
     chain = new Chain(history);
     violations.addAll(chain.violations());
+    snaps().forEach(snap -> shown.add(snap.seen.headOp()));
+    shown.remove(history.before().headOp());
   }
 
   /**
@@ -71,6 +79,8 @@ final class HistoryCheck {
       case NO_EFFECT, FENCED -> {
         if (position != 0) {
           broken("H3", "told as without effect, and at version " + position, commit);
+        } else if (shown.contains((long) commit.op())) { // later commits may have passed over it
+          broken("H3", "told as without effect, and its header was read", commit);
         }
       }
       case UNKNOWN -> {

@@ -50,13 +50,23 @@ record Combination(
     if (!(why instanceof AssertionError)) {
       return new Finding("7.3", "a call ended in " + why).initCause(why);
     }
-    // These calls answer nothing, so the harm that they do shows in the answers of healthy ones.
-    boolean mute = call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE;
-    return mute
-            && why instanceof Finding finding
-            && (finding.getCause() instanceof DamagedException
-                || (finding.getCause() == null && SYMPTOMS.contains(finding.rules().get(0))))
-        ? finding.of("6.2")
+    if (!(why instanceof Finding finding) || !isASymptom(finding)) {
+      return why;
+    }
+    if (call == SpiCall.OPEN || call == SpiCall.SESSION_CLOSE) {
+      // These calls answer nothing, so the harm that they do shows in the answers of healthy ones.
+      return finding.of("6.2");
+    }
+    // So does the harm of a commit's request that lands after its caller was answered.
+    boolean late =
+        situation == Situation.UNKNOWN_ON_ITS_WAY || (call.isACommit() && fate.outlastsTheCall());
+    return late && finding.getCause() == null
+        ? finding.of("5.3, " + String.join(", ", finding.rules()))
         : why;
+  }
+
+  private static boolean isASymptom(Finding finding) {
+    return finding.getCause() instanceof DamagedException
+        || (finding.getCause() == null && SYMPTOMS.contains(finding.rules().get(0)));
   }
 }
