@@ -3,10 +3,11 @@ package io.registrar.campaign;
 import io.registrar.campaign.cluster.Moment;
 
 /**
- * The plan of a fault that waits for its moment. Before it, one master's links have delay.
+ * The plan of a fault that waits for its moment. Before it, one master's links have delay, and
+ * another may be deaf.
  *
  * @param disks which are slow before it, to hold the window open
- * @param millis how long the fault lasts
+ * @param millis how long the fault lasts, unless another master takes over before
  * @param seed for the fault's own choices
  */
 record Ambush(
@@ -21,6 +22,8 @@ record Ambush(
     /** The machine at which the moment was seen. */
     SCENE,
     LEADER,
+    /** A master that does not lead, if there is one. */
+    STANDBY,
     /** Of the machines that store the records. */
     MAJORITY,
     /** All that store the records. */

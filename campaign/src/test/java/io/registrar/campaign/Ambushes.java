@@ -20,10 +20,14 @@ final class Ambushes {
           new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_OTHERS),
           new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.MAJORITY, SlowDisks.THE_OTHERS),
           new Pair(Moment.COMMIT_IN_FLIGHT, Fault.SILENCE, Target.LEADER, SlowDisks.THE_OTHERS),
+          new Pair(Moment.ACKNOWLEDGED, Fault.BROWNOUT, Target.LEADER, SlowDisks.NONE),
+          new Pair(Moment.ACKNOWLEDGED, Fault.DEAFNESS, Target.STANDBY, SlowDisks.NONE),
+          new Pair(Moment.COMMIT_IN_FLIGHT, Fault.OUTAGE, Target.LEADER, SlowDisks.THE_OTHERS),
           new Pair(Moment.COMMIT_IN_FLIGHT, Fault.PAUSE, Target.LEADER, SlowDisks.NONE),
           new Pair(Moment.VOTE_SENT, Fault.POWER_LOSS, Target.SCENE, SlowDisks.NONE),
           new Pair(Moment.LEASE_WON, Fault.PAUSE, Target.SCENE, SlowDisks.NONE),
           new Pair(Moment.SNAPSHOT_BEGUN, Fault.KILL, Target.SCENE, SlowDisks.THE_LEADERS),
+          new Pair(Moment.SNAPSHOT_NEEDED, Fault.KILL, Target.SCENE, SlowDisks.THE_LEADERS),
           new Pair(Moment.SNAPSHOT_ENDED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_LEADERS));
 
   private final List<Fault> faults;
@@ -51,9 +55,22 @@ final class Ambushes {
             .filter(it -> replicated || it.target() != Target.MAJORITY)
             .toList();
     pairs = new Deck<>(sharpest, random);
-    frees = new Deck<>(List.of(true, false, false, false), random);
+    frees = new Deck<>(List.of(true, true, false), random);
   }
 
+  /** False if the campaign was asked for none of their faults. */
+  boolean hasSharp() {
+    return !sharpest.isEmpty();
+  }
+
+  /** For a round in which nothing else happens. Needs {@link #hasSharp}. */
+  Ambush nextSharp() {
+    return plan(pairs.draw(), false);
+  }
+
+  /**
+   * For a round with other faults. These may spoil it, so it leaves the short rounds' deck alone.
+   */
   Ambush next() {
     boolean free = sharpest.isEmpty() || frees.draw();
     Pair pair =
@@ -63,12 +80,19 @@ final class Ambushes {
                 any(faults),
                 any(List.of(Target.values())),
                 any(List.of(SlowDisks.values())))
-            : pairs.draw();
+            : any(sharpest);
+    return plan(pair, free);
+  }
+
+  private Ambush plan(Pair pair, boolean free) {
     // The sharpest last until another master can have taken over, on every storage.
     int millis = random.nextInt(free ? 100 : 11_000, 15_000);
-    // A leader that is the fault's own target must live to show what it makes of that.
+    // A leader that is the fault's own target must live to show what it makes of that, and a
+    // standby falls behind only while the leader goes on.
     Sequel sequel =
-        pair.target() == Target.LEADER || pair.fault() == Fault.PAUSE
+        pair.target() == Target.LEADER
+                || pair.target() == Target.STANDBY
+                || pair.fault() == Fault.PAUSE
             ? Sequel.NONE
             : any(List.of(Sequel.values()));
     return new Ambush(

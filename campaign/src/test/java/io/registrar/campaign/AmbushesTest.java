@@ -19,9 +19,9 @@ class AmbushesTest {
   }
 
   @Test
-  void twelveRoundsHaveEveryMomentWhateverTheSeed() {
+  void twelveShortRoundsHaveEveryMomentWhateverTheSeed() {
     for (long seed = 0; seed < 100; seed++) {
-      assertThat(plan(Engine.LOG, ALL, seed, 12))
+      assertThat(Stream.generate(new Ambushes(Engine.LOG, ALL, seed)::nextSharp).limit(12))
           .extracting(Ambush::moment)
           .contains(Moment.values());
     }
@@ -36,6 +36,7 @@ class AmbushesTest {
   void onlyTheFaultsThatWereAskedForCome() {
     assertThat(plan(Engine.LOG, List.of(Fault.RESETS), 1, 50))
         .allMatch(it -> it.fault() == Fault.RESETS);
+    assertThat(new Ambushes(Engine.LOG, List.of(Fault.RESETS), 1).hasSharp()).isFalse();
   }
 
   private static List<Ambush> plan(Engine engine, List<Fault> faults, long seed, int rounds) {

@@ -4,6 +4,7 @@ import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Hardware;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +47,11 @@ record Blow(
 
   List<TcpProxy> links() {
     return cluster.site().links(victims);
+  }
+
+  /** Each link of the victims, with the direction in which it carries bytes to one of them. */
+  void inbound(BiConsumer<TcpProxy, Direction> step) {
+    cluster.site().inbound(victims, step);
   }
 
   /** Waits for the end. */

@@ -38,6 +38,9 @@ final class Campaign implements AutoCloseable {
 
   private static final Duration LONG = Duration.ofMinutes(5);
 
+  /** The rounds between are short: other faults and the operator would spoil most ambushes. */
+  private static final int STORM_EVERY = 4;
+
   private final Plan plan;
   private final Path home;
   private final History history = new History();
@@ -144,7 +147,12 @@ final class Campaign implements AutoCloseable {
     int rounds = 0;
     for (Deadline end = Deadline.after(plan.length()); !end.hasPassed(); ) {
       schedule.note("ROUND " + ++rounds);
-      round(nemesis);
+      if (rounds % STORM_EVERY == 1 || !nemesis.hasSkirmishes()) {
+        round(nemesis);
+      } else {
+        recoverFrom(nemesis.skirmish(), CompletableFuture.completedFuture(null));
+        settle();
+      }
     }
     nemesis.endLimp();
     return rounds;
@@ -167,8 +175,7 @@ final class Campaign implements AutoCloseable {
       // Of three, not the first, whose process may have to live on.
       Master any =
           cluster.masters().get(Math.max(0, cluster.masters().size() - 1 - random.nextInt(2)));
-      Nemesis.Storm faults = nemesis.storm();
-      CompletableFuture<Void> storm = faults.healed();
+      CompletableFuture<Void> storm = nemesis.storm();
       Schedule.Task first = () -> operator.act(act, any);
       Schedule.Task again =
           () -> {
@@ -177,22 +184,27 @@ final class Campaign implements AutoCloseable {
             }
           };
       int start = random.nextInt(5_000);
-      CompletableFuture<Void> acted = faults.open().thenCompose(it -> schedule.after(start, first));
+      CompletableFuture<Void> acted = schedule.after(start, first);
       for (int i = 1; i < plan.pace(); i++) {
         acted = acted.thenCompose(done -> schedule.after(storm.isDone() ? 0 : 300, again));
       }
-      storm.join();
-      await("the operator's command ends", CompletableFuture.allOf(acted, handOver)::isDone);
-      schedule.note("a master must lead now");
-      long healed = System.nanoTime();
-      awaitLeader();
-      longestWait =
-          Collections.max(List.of(longestWait, Duration.ofNanos(System.nanoTime() - healed)));
+      recoverFrom(storm, acted);
     } finally {
       cleared.complete(null);
     }
     weather.join();
     settle();
+  }
+
+  private void recoverFrom(CompletableFuture<Void> faults, CompletableFuture<Void> acted)
+      throws Exception {
+    faults.join();
+    await("the operator's command ends", CompletableFuture.allOf(acted, handOver)::isDone);
+    schedule.note("a master must lead now");
+    long healed = System.nanoTime();
+    awaitLeader();
+    longestWait =
+        Collections.max(List.of(longestWait, Duration.ofNanos(System.nanoTime() - healed)));
   }
 
   /** Waits until a write that is sent from now on is acknowledged. */

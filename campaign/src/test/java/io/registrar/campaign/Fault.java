@@ -166,6 +166,42 @@ enum Fault {
       }
       blow.links().forEach(TcpProxy::heal);
     }
+  },
+  /**
+   * The victims are heard, but hear nothing for spells of up to 3 s. After each, the old answers
+   * trickle in, and meet newer questions.
+   */
+  DEAFNESS(Aim.LINKS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      do {
+        blow.inbound(TcpProxy::hold);
+        // Most outlast a current read, whose answer then arrives while its successors wait.
+        int least = blow.random().nextInt(4) == 0 ? 300 : 2_100;
+        blow.lastsAfter(blow.random().nextInt(least, 3_000));
+        Duration by = Duration.ofMillis(blow.random().nextInt(5, 80));
+        blow.inbound((link, direction) -> link.delay(direction, by));
+        blow.inbound(TcpProxy::release);
+        blow.lastsAfter(300);
+        blow.inbound((link, direction) -> link.delay(direction, Duration.ZERO));
+      } while (blow.lastsAfter(blow.random().nextInt(100, 500)));
+    }
+  },
+  /**
+   * The links fall silent, and the victims stand still for less than a second. A leader takes that
+   * for a busy machine, and goes on leading for a while after its lease.
+   */
+  BROWNOUT(Aim.MASTERS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      List<Direction> both = List.of(Direction.values());
+      blow.links().forEach(link -> both.forEach(link::hold));
+      blow.each(Machine::pause);
+      blow.lastsAfter(blow.random().nextInt(400, 650));
+      blow.each(Machine::resume);
+      blow.last();
+      blow.links().forEach(TcpProxy::heal);
+    }
   };
 
   /** What a fault can strike. */

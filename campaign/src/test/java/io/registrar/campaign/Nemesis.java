@@ -38,19 +38,24 @@ final class Nemesis {
     trapper = new Trapper(striker, provoke);
   }
 
-  /**
-   * A round's faults.
-   *
-   * @param open completes when the operator may begin
-   * @param healed completes when all are healed
-   */
-  record Storm(CompletableFuture<?> open, CompletableFuture<Void> healed) {}
+  /** Whether there are ambushes for {@link #skirmish}. */
+  boolean hasSkirmishes() {
+    return ambushes.hasSharp();
+  }
+
+  /** Begins a sharp ambush that nothing else disturbs. Completes when it is healed. */
+  CompletableFuture<Void> skirmish() {
+    rounds++;
+    limp();
+    Ambush ambush = ambushes.nextSharp();
+    return schedule.after(0, () -> trapper.spring(ambush, new CompletableFuture<>()));
+  }
 
   /**
-   * Begins a round's ambush. In every second round, one to four more faults follow it within two
-   * seconds. In the others, it meets a cluster that not even the operator has disturbed.
+   * Begins an ambush, and one to four more faults that follow it within two seconds. Completes when
+   * all are healed.
    */
-  Storm storm() {
+  CompletableFuture<Void> storm() {
     rounds++;
     limp();
     Ambush ambush = ambushes.next();
@@ -58,8 +63,7 @@ final class Nemesis {
     CompletableFuture<Void> trap = schedule.after(0, () -> trapper.spring(ambush, sprung));
     List<CompletableFuture<Void>> all = new ArrayList<>(List.of(trap));
     CompletableFuture<?> begun = CompletableFuture.anyOf(sprung, trap);
-    boolean crowded = rounds % 2 == 1;
-    for (int count = crowded ? random.nextInt(1, 5) : 0; count > 0; count--) {
+    for (int count = random.nextInt(1, 5); count > 0; count--) {
       Fault fault = faults.get(random.nextInt(faults.size()));
       Random own = new Random(random.nextLong());
       // Most end before any timeout does; some outlast the lease, or the store's timeout too.
@@ -72,9 +76,7 @@ final class Nemesis {
                   fault, victims(fault.aim(), own), own, schedule.after(millis, () -> {}));
       all.add(begun.thenCompose(it -> schedule.after(start, blow)));
     }
-    return new Storm(
-        crowded ? CompletableFuture.completedFuture(null) : begun,
-        CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
+    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
   }
 
   /** In some rounds, begins the faults under which a master must lead all the same. */

@@ -19,10 +19,13 @@ final class Trapper {
   /** For current reads to meet the delay, while the cluster is otherwise sound. */
   private static final int PRELUDE_MILLIS = 2_000;
 
+  /** For one spell of deafness, and for the answers that trickle in after it. */
+  private static final int DEAF_MILLIS = 3_300;
+
   /** Longer than the period of the witness. */
   private static final int SEQUEL_MILLIS = 1_500;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
 
   private final Striker striker;
   private final Cluster cluster;
@@ -45,11 +48,25 @@ final class Trapper {
     Random own = new Random(ambush.seed());
     Random choices = new Random(own.nextLong());
     List<Machine> masters = cluster.masters().stream().map(Master::machine).toList();
-    Machine far = leaderLast(masters, leader(), choices).get(0);
+    List<Machine> order = leaderLast(masters, leader(), choices);
+    boolean deafens = choices.nextInt(3) != 0 && order.size() > 2;
+    CompletableFuture<Void> deaf =
+        deafens
+            ? striker.beside(
+                Fault.DEAFNESS,
+                order.subList(1, 2),
+                own.nextLong(),
+                schedule.after(DEAF_MILLIS, () -> {}))
+            : CompletableFuture.completedFuture(null);
     // Before the disks are slow, which leaves few acknowledgements for reads to follow.
     striker
-        .beside(Fault.DELAY, List.of(far), own.nextLong(), schedule.after(PRELUDE_MILLIS, () -> {}))
+        .beside(
+            Fault.DELAY,
+            order.subList(0, 1),
+            own.nextLong(),
+            schedule.after(PRELUDE_MILLIS, () -> {}))
         .join();
+    deaf.join();
 
     Machine leader = leader();
     List<Machine> keepers = leaderLast(cluster.keepers(), leader, choices);
@@ -70,6 +87,7 @@ final class Trapper {
           switch (ambush.target()) {
             case SCENE -> List.of(scene.orElse(leader));
             case LEADER -> List.of(leader());
+            case STANDBY -> leaderLast(masters, leader(), choices).subList(0, 1);
             case MAJORITY -> keepers.subList(0, keepers.size() / 2 + 1);
             case KEEPERS -> keepers;
           };
@@ -83,7 +101,19 @@ final class Trapper {
       CompletableFuture<Void> due = schedule.after(SEQUEL_MILLIS, () -> {});
       CompletableFuture<Void> sequel =
           due.thenCompose(it -> striker.beside(Fault.KILL, dying, 0, due));
-      striker.strike(ambush.fault(), victims, own, schedule.after(ambush.millis(), () -> {}));
+      Machine deposed = moment == Moment.LEASE_WON ? scene.orElse(leader) : leader;
+      CompletableFuture<Void> succeeded =
+          cluster.moments().next(Moment.ACKNOWLEDGED, at -> at != leader && at != deposed);
+      int linger = choices.nextInt(300, 1_000);
+      // The old leader comes back while its calls are still open, and the round is no longer than
+      // it must be.
+      CompletableFuture<Void> end = schedule.after(ambush.millis(), () -> {}).copy();
+      succeeded.thenRun(() -> end.completeOnTimeout(null, linger, TimeUnit.MILLISECONDS));
+      try {
+        striker.strike(ambush.fault(), victims, own, end);
+      } finally {
+        succeeded.cancel(false);
+      }
       sequel.join();
     } finally {
       over.complete(null);

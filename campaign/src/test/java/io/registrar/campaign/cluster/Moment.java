@@ -13,9 +13,11 @@ public enum Moment {
   /** The replicated log's leader is writing a snapshot. */
   SNAPSHOT_BEGUN,
   /** The replicated log has dropped its entries before a snapshot. */
-  SNAPSHOT_ENDED;
+  SNAPSHOT_ENDED,
+  /** That was a second ago, so it is on the disks, and a member that starts needs the snapshot. */
+  SNAPSHOT_NEEDED;
 
   public boolean isOfSnapshot() {
-    return this == SNAPSHOT_BEGUN || this == SNAPSHOT_ENDED;
+    return this == SNAPSHOT_BEGUN || this == SNAPSHOT_ENDED || this == SNAPSHOT_NEEDED;
   }
 }

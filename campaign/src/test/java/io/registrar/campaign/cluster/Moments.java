@@ -9,11 +9,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Tells when a {@link Moment} has come, and at which machine. Thread-safe. */
 public final class Moments {
   /** Shorter than a sync. */
   private static final long POLL_NANOS = 100_000;
+
+  private static final int FLOOD_MILLIS = 3_000;
 
   private final Cluster cluster;
   private final List<BiConsumer<Moment, Machine>> listeners = new CopyOnWriteArrayList<>();
@@ -22,13 +25,31 @@ public final class Moments {
     this.cluster = cluster;
   }
 
-  /** For what the masters report. It is called on their conversations' threads. */
+  /** For what the masters report. It is called on their conversations' threads, or a timer's. */
   public void listen(BiConsumer<Moment, Machine> listener) {
     listeners.add(listener);
   }
 
   void announce(Moment moment, Machine at) {
     listeners.forEach(listener -> listener.accept(moment, at));
+    if (moment == Moment.SNAPSHOT_ENDED) {
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS)
+          .execute(() -> announce(Moment.SNAPSHOT_NEEDED, at));
+    }
+  }
+
+  /** Completes at the next one at such a machine. To cancel it stops the watch. */
+  public CompletableFuture<Void> next(Moment moment, Predicate<Machine> where) {
+    CompletableFuture<Void> seen = new CompletableFuture<>();
+    BiConsumer<Moment, Machine> listener =
+        (which, at) -> {
+          if (which == moment && where.test(at)) {
+            seen.complete(null);
+          }
+        };
+    listeners.add(listener);
+    seen.whenComplete((done, cancelled) -> listeners.remove(listener));
+    return seen;
   }
 
   /** Waits for the next one; empty if it has not come by the end of this time. */
@@ -53,10 +74,20 @@ public final class Moments {
       } else if (moment == Moment.VOTE_SENT) {
         poll(voters(), Hardware.Syncs.ENDED, seen);
       }
+      // One flood is often too little: a snapshot is due when the tail outgrows the state.
+      while (moment.isOfSnapshot() && !comesWithin(seen, FLOOD_MILLIS)) {
+        provoke.run();
+      }
       return seen.join();
     } finally {
       listeners.remove(listener);
     }
+  }
+
+  private static boolean comesWithin(CompletableFuture<?> seen, int millis) {
+    return seen.thenApply(it -> true)
+        .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
+        .join();
   }
 
   private List<Machine> voters() {

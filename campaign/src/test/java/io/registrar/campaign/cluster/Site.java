@@ -1,5 +1,6 @@
 package io.registrar.campaign.cluster;
 
+import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 
 /** The servers of a storage, and the links by which masters reach it. */
 public abstract class Site implements AutoCloseable {
@@ -45,6 +47,18 @@ public abstract class Site implements AutoCloseable {
         .filter(link -> machines.contains(link.from()) || machines.contains(link.to()))
         .map(Link::proxy)
         .toList();
+  }
+
+  /** Gives each link with the direction in which it carries bytes to one of these machines. */
+  public void inbound(List<Machine> machines, BiConsumer<TcpProxy, Direction> step) {
+    for (Link link : links) {
+      if (machines.contains(link.to())) {
+        step.accept(link.proxy(), Direction.TO_SERVER);
+      }
+      if (machines.contains(link.from())) {
+        step.accept(link.proxy(), Direction.TO_CLIENT);
+      }
+    }
   }
 
   /**

@@ -10,7 +10,7 @@ import java.util.List;
 /** The operation. Its result, or the reason of its refusal, is the numbers of its answer. */
 record Apply(Write write) implements Operation<String> {
   /** More than the writes that can be without an answer, so that a listener shows each of them. */
-  private static final int TRAIL_SLOTS = 4096;
+  static final int TRAIL_SLOTS = 4096;
 
   @Override
   public String perform(RegistryEdit edit) throws Refusal {

@@ -1,5 +1,6 @@
 package io.registrar.campaign.embedder;
 
+import io.registrar.campaign.check.State;
 import io.registrar.watch.Watch;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 /** A listener that builds the state from the changes alone, and reports it after each update. */
 final class Mirror implements Consumer<Watch.Update<Entry>> {
   private final Map<String, Entry> entries = new HashMap<>();
+  private final long[] trailed = new long[Apply.TRAIL_SLOTS];
   private final Consumer<String> out;
 
   Mirror(Consumer<String> out) {
@@ -25,6 +27,8 @@ final class Mirror implements Consumer<Watch.Update<Entry>> {
       Optional<Entry> after = change.after();
       if (change.id().startsWith(Entry.TRAIL)) {
         after.ifPresent(it -> trail.append(" " + it.position() + " " + it.write()));
+        int slot = Integer.parseInt(change.id().substring(Entry.TRAIL.length()));
+        trailed[slot] = after.map(Entry::position).orElse(0L);
       } else if (!change.before().equals(Optional.ofNullable(entries.get(change.id())))) {
         out.accept("wrong a listener got another old value of " + change.id() + " than it had");
       } else {
@@ -32,6 +36,18 @@ final class Mirror implements Consumer<Watch.Update<Entry>> {
       }
     }
     out.accept(trail.toString());
-    out.accept("heard " + Embedder.text(Entry.state(entries.values().stream())));
+    State state = Entry.state(entries.values().stream());
+    requireWholeTrail(state.position());
+    out.accept("heard " + Embedder.text(state));
+  }
+
+  /** Later writes soon cover the cells of a commit that a state lacks, but not its trail. */
+  private void requireWholeTrail(long head) {
+    for (long position = head; position > Math.max(0, head - trailed.length); position--) {
+      if (trailed[(int) (position % trailed.length)] != position) {
+        out.accept("wrong a listener's state at " + head + " lacks the write at " + position);
+        return;
+      }
+    }
   }
 }
