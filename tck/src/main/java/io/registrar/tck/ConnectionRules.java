@@ -3,9 +3,9 @@ package io.registrar.tck;
 import io.registrar.spi.Capability;
 import io.registrar.spi.HeadLookup;
 import io.registrar.spi.MergedChanges;
-import io.registrar.tck.network.Engine;
 import io.registrar.tck.network.Fate;
 import io.registrar.tck.network.FaultEnumeration;
+import io.registrar.tck.network.ProxiedEngine;
 import io.registrar.tck.network.SpiCall;
 import io.registrar.tck.report.TckReport;
 import java.time.Duration;
@@ -166,8 +166,8 @@ interface ConnectionRules extends RuleGroup {
     underTest().open().close();
     Faults faults = underTest().faults();
     AtomicInteger untouched = new AtomicInteger();
-    Engine engine =
-        new Engine(
+    ProxiedEngine engine =
+        new ProxiedEngine(
             underTest().target(),
             () ->
                 underTest().targetIn(underTest().directory("first" + untouched.incrementAndGet())),

@@ -26,7 +26,7 @@ public final class FaultEnumeration {
   /** How often what is missing of the minimum is tried. */
   private static final int ROUNDS = 8;
 
-  private final Engine engine;
+  private final ProxiedEngine engine;
   private final long seed;
   private final Optional<Duration> time;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("tck-trial"));
@@ -39,7 +39,7 @@ public final class FaultEnumeration {
    *
    * @param time after which no trial beyond the minimum begins; empty for the whole product
    */
-  public FaultEnumeration(Engine engine, long seed, Optional<Duration> time) {
+  public FaultEnumeration(ProxiedEngine engine, long seed, Optional<Duration> time) {
     this.engine = engine;
     this.seed = seed;
     this.time = time;

@@ -26,7 +26,7 @@ final class Stage implements AutoCloseable {
   final ObservedRegistry registry = new ObservedRegistry();
   final AmbushProxy proxy;
 
-  private final Engine engine;
+  private final ProxiedEngine engine;
   private final StorageTarget target;
 
   /** Stands before the other, and makes a commit's outcome unknown before the call. */
@@ -41,7 +41,8 @@ final class Stage implements AutoCloseable {
    *
    * @param decisive the exchange at which a small commit takes effect
    */
-  Stage(Engine engine, StorageTarget target, Combination it, int decisive) throws IOException {
+  Stage(ProxiedEngine engine, StorageTarget target, Combination it, int decisive)
+      throws IOException {
     this.engine = engine;
     this.target = target;
     proxy =

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /** Gives each trial its registry, and keeps the first failure that load cannot explain. */
 final class Trials {
-  private final Engine engine;
+  private final ProxiedEngine engine;
   private final long seed;
   private final ExecutorService threads;
   private final AtomicInteger registries = new AtomicInteger();
@@ -23,7 +23,7 @@ final class Trials {
   /** How many exchanges of a small commit follow the one at which it takes effect. */
   private volatile int afterTheEffect;
 
-  Trials(Engine engine, long seed, ExecutorService threads) {
+  Trials(ProxiedEngine engine, long seed, ExecutorService threads) {
     this.engine = engine;
     this.seed = seed;
     this.threads = threads;

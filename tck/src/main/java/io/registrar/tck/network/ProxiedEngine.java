@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * @param untouched gives a registry that shares with the others no more than the backend's tests do
  * @param address where the engine listens
  */
-public record Engine(
+public record ProxiedEngine(
     StorageTarget target,
     Supplier<StorageTarget> untouched,
     InetSocketAddress address,
