@@ -81,9 +81,10 @@ class StarterWaitingWritesTest {
     WebInstance first = start(1, "--registrar.forward.hold=5m");
     var held = write(first, 1).get(0);
     await().during(Duration.ofSeconds(1)).until(() -> !held.isDone());
-    for (int id = 2; id <= 3; id++) { // they only vote
+    for (int id = 2; id <= 3; id++) { // at addresses where nobody listens
       start(id, "--registrar.address=http://127.0.0.1:" + FreePorts.next());
     }
+    WebInstance.awaitLeader(all); // a new log needs all of its members
     all.subList(1, 3).forEach(other -> other.elector().standDown());
     assertThat(held.join().body()).isEqualTo("[0]");
     assertThat(first.elector().registrar()).isPresent();
