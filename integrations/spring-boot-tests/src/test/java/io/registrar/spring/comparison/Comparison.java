@@ -85,10 +85,7 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
         status == 400
             && Set.of(Body.MALFORMED_FORM, Body.LATIN_FORM, Body.GZIP_FORM).contains(body);
     boolean otherErrorPage =
-        status >= 400
-            && status == forwarded.reply().status()
-            && body.isMultipart()
-            && filtersConsumeBody();
+        status >= 400 && status == forwarded.reply().status() && body.isMultipart();
     return direct.calls().isEmpty()
         && forwarded.calls().isEmpty()
         && forwarded.callsOnStandby() == 0
