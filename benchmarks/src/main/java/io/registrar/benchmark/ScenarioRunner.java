@@ -5,6 +5,7 @@ import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.FileTree;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
+import io.registrar.benchmark.harness.SlowSync;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.benchmark.scenario.Scenarios;
@@ -118,8 +119,10 @@ final class ScenarioRunner {
     String log = log(scenario);
     try {
       ProcessBuilder builder = new ProcessBuilder(command);
-      if (options.slowSync || scenario.startsWith(SLOW)) {
-        builder.environment().put("LD_PRELOAD", compileSlowSync(directory));
+      if (scenario.equals(Scenarios.ONE_SLOW_DISK)) {
+        builder.environment().put("LD_PRELOAD", SlowSync.switched(directory));
+      } else if (options.slowSync || scenario.startsWith(SLOW)) {
+        builder.environment().put("LD_PRELOAD", SlowSync.always(directory, options.slowSyncMicros));
       }
       Process process =
           builder
@@ -152,17 +155,6 @@ final class ScenarioRunner {
 
   private static String log(String scenario) {
     return "benchmarks/target/" + scenario + ".log";
-  }
-
-  private String compileSlowSync(Path directory) throws IOException, InterruptedException {
-    String library = directory.resolve("slow-sync.so").toString();
-    String source = Trial.checkout().resolve("benchmarks/src/main/c/slow-sync.c").toString();
-    String delay = "-DMICROS=" + options.slowSyncMicros;
-    if (Subprocess.server(List.of("cc", "-shared", "-fPIC", delay, "-o", library, source)).waitFor()
-        != 0) {
-      throw new IOException("cc cannot compile " + source);
-    }
-    return library;
   }
 
   /** The peers' libraries stay off Registrar's class path, where they would slow its start. */

@@ -15,6 +15,9 @@ public interface Succession {
   /** Tells the others, from now on, whether this process's master is out of order. */
   void refuseWhile(BooleanSupplier refuses);
 
+  /** Lets the election end this process's term when another master would lead better. */
+  default void handOverWith(Runnable endTerm) {}
+
   /** Whether the master of this member has said that it is out of order. */
   boolean wouldRefuse(int member);
 

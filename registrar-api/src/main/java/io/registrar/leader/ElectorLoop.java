@@ -268,6 +268,7 @@ final class ElectorLoop {
     state.announce();
     if (election instanceof Succession succession) {
       succession.refuseWhile(() -> !health().isInOrder());
+      succession.handOverWith(() -> handOver(TermEnd.SLOW_DISK));
     }
     Leadership won = win(election);
     ElectionLease lease =

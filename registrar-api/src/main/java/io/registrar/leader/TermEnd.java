@@ -50,6 +50,12 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   static final TermEnd HANDED_OVER =
       new TermEnd(Reason.RESIGNED, "it has handed over", Remedy.STAND_BY, Optional.empty());
 
+  static final TermEnd SLOW_DISK =
+      new TermEnd(
+          Reason.RESIGNED,
+          "it has handed over, because its disk stays behind those of the others",
+          Remedy.STAND_BY,
+          Optional.empty());
   static final TermEnd LEASE_LOST =
       new TermEnd(
           Reason.LOST_LEAD,

@@ -43,6 +43,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   private final AddressGossip gossip;
   private final LeadershipTransfer transfer;
   private final MemberReports memberReports;
+  private final SlowDiskHandOver slowDisk;
   private final Deadline discoveryDeadline = Deadline.after(DISCOVERY_WINDOW);
   private final Semaphore turn = new Semaphore(1, true);
   private boolean announced;
@@ -66,6 +67,8 @@ final class LogElection implements Election, Succession, AutoCloseable {
     this.gossip = gossip;
     this.transfer = transfer;
     this.memberReports = memberReports;
+    this.slowDisk = new SlowDiskHandOver(log, memberReports, transfer, this::wouldRefuse);
+    log.peers().eachSecond(this::checkDisk);
     stateMachine.onElected(this::elected);
     stateMachine.onLeaseEnded(this::leaseEnded);
     stateMachine.atEnd(this::replicaEnded);
@@ -211,6 +214,17 @@ final class LogElection implements Election, Succession, AutoCloseable {
   @Override
   public void refuseWhile(BooleanSupplier refuses) {
     gossip.refuseWhile(refuses);
+  }
+
+  @Override
+  public void handOverWith(Runnable endTerm) {
+    slowDisk.use(endTerm);
+  }
+
+  private void checkDisk() {
+    if (leadership != null) {
+      slowDisk.check();
+    }
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.registrar.spi.UnavailableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -89,13 +90,7 @@ final class MemberReports {
       throw new UnavailableException(
           "'" + candidate + "' is not in order; 'registrar status' shows why");
     }
-    List<MemberReport> ready =
-        all.stream()
-            .filter(member -> member.role() != Role.LEARNER && member.master().isPresent())
-            .filter(member -> member.id() != log.status().member().id().value())
-            .filter(member -> !refuses.test(member.id()))
-            .filter(it -> it.health().filter(now -> now.state() == State.HEALTHY).isPresent())
-            .toList();
+    List<MemberReport> ready = ready(all, refuses);
     return ready.stream()
         .filter(member -> isNamed(member, candidate))
         .findFirst()
@@ -111,6 +106,32 @@ final class MemberReports {
                                 + ready.stream()
                                     .map(it -> it.id() + " (" + it.master().orElse("") + ")")
                                     .collect(joining(", ")))));
+  }
+
+  /**
+   * The member that has stored most and can lead next; empty if none can, or if the healthy voters
+   * would be no majority without this one.
+   */
+  Optional<MemberReport> fastestSuccessor(IntPredicate refuses) {
+    List<MemberReport> all = list();
+    long voters = all.stream().filter(member -> member.role() != Role.LEARNER).count();
+    if (all.stream().filter(this::isHealthyPeer).count() <= voters / 2) {
+      return Optional.empty();
+    }
+    return ready(all, refuses).stream().max(Comparator.comparing(it -> it.position().orElse(0)));
+  }
+
+  private List<MemberReport> ready(List<MemberReport> all, IntPredicate refuses) {
+    return all.stream()
+        .filter(this::isHealthyPeer)
+        .filter(member -> member.master().isPresent() && !refuses.test(member.id()))
+        .toList();
+  }
+
+  private boolean isHealthyPeer(MemberReport member) {
+    return member.role() != Role.LEARNER
+        && member.id() != log.status().member().id().value()
+        && member.health().filter(now -> now.state() == State.HEALTHY).isPresent();
   }
 
   private static boolean isNamed(MemberReport member, String candidate) {

@@ -93,7 +93,7 @@ final class World {
     return ReplicaConfig.of(id, members)
         .withTiming(TIMING)
         .withVersion(old.contains(id) ? ProtocolVersion.V1 : ProtocolVersion.NEWEST)
-        .withBounds(new Bounds(4096, 16, 512, 4));
+        .withBounds(new Bounds(4096, 16, 512, 4, 1024));
   }
 
   void tick(MemberId id, int times) {

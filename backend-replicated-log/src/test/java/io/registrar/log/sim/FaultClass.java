@@ -41,6 +41,8 @@ enum FaultClass {
   /** An answer comes only when its receiver has asked again; and more is asked twice. */
   STALE_ANSWER,
 
+  /** A leader works on while its own syncs take long, and then often loses them with its power. */
+  OUTRUN_DISK,
   /** No trouble of its own: a seed switches on all that it is allowed, and not each by chance. */
   EVERY;
 

@@ -48,6 +48,7 @@ final class Host {
   private boolean stopped;
   private final List<Runnable> missed = new ArrayList<>();
   private long clockPerMille = 1_000;
+  private long syncedThrough;
   private long extraSync;
   private long failNextSync = -1;
 
@@ -143,6 +144,7 @@ final class Host {
     up = true;
     stopped = false;
     syncing = false;
+    syncedThrough = 0;
     paused = false;
     life++;
     replica = world.guard(index, () -> Replica.restore(config, kept, damage, entropy::bits));
@@ -160,6 +162,9 @@ final class Host {
   /** The process dies; of the records that wait for a sync so many survive. */
   void crash(long survivors) {
     if (up) {
+      if (coordinates() && applied() > world.oracle().image(index).end() + 1) {
+        world.tally("crash of a leader ahead of its disk");
+      }
       disk.crash(survivors, record -> world.oracle().persisted(index, record));
       world.oracle().died(index);
       up = false;
@@ -354,7 +359,7 @@ final class Host {
   }
 
   private void syncLater() {
-    if (syncing || !disk.hasWaiting()) {
+    if (syncing || !disk.hasWaiting() || disk.lastWaiting() == syncedThrough) {
       return;
     }
     syncing = true;
@@ -374,6 +379,7 @@ final class Host {
       crash(survivors);
       return;
     }
+    syncedThrough = through;
     disk.synced(through, record -> world.oracle().persisted(index, record));
     syncLater();
     step(new Input.Persisted(through));

@@ -34,6 +34,9 @@ final class Plan {
     plan.linkFaults();
     plan.duels();
     plan.questions();
+    if (settings.has(FaultClass.OUTRUN_DISK)) {
+      plan.decisions.addAll(OutrunDisks.draw(seed, settings));
+    }
     plan.endings();
     return plan.decisions;
   }

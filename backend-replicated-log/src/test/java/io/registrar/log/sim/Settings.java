@@ -40,12 +40,14 @@ final class Settings {
     RandomStream later = RandomStream.of(seed, "later settings");
     RandomStream endings = RandomStream.of(seed, "settings of endings");
     RandomStream answers = RandomStream.of(seed, "settings of answers");
+    RandomStream disks = RandomStream.of(seed, "settings of disks");
     for (FaultClass fault : FaultClass.all()) {
       RandomStream stream =
           switch (fault) {
             case RIVAL -> later;
             case ENDING -> endings;
             case STALE_ANSWER -> answers;
+            case OUTRUN_DISK -> disks;
             default -> random;
           };
       boolean on = stream.perMille(500) || allowed.contains(FaultClass.EVERY);
@@ -72,7 +74,8 @@ final class Settings {
             random.oneOf(1_024, 65_536),
             random.oneOf(2, 8, 64),
             random.oneOf(1, 600, 1 << 20),
-            random.oneOf(0, 2, 64));
+            random.oneOf(0, 2, 64),
+            disks.oneOf(0, 600, 1 << 20, 1 << 20));
     oldVersionsPerMille = random.oneOf(0, 0, 300);
     Timing plain = Timing.DEFAULT;
     timing =

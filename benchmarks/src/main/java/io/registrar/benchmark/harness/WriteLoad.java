@@ -1,5 +1,6 @@
 package io.registrar.benchmark.harness;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,32 +56,40 @@ public final class WriteLoad {
     }
   }
 
-  /**
-   * Reports the median and the 99th percentile at fixed offered rates, in milliseconds. A write is
-   * timed from when it was due, so a stall counts against every write that it holds up.
-   */
+  /** Reports the latency at 1,000 and at 10,000 writes a second. */
   public void reportLatencies(Trial trial) throws Exception {
     for (int rate : List.of(1_000, 10_000)) {
-      double[] millis = new double[(int) Math.ceil(rate * trial.options().pacedSeconds)];
-      AtomicInteger started = new AtomicInteger();
-      long start = System.nanoTime();
-      WriteTarget paced =
-          number -> {
-            int index = started.getAndIncrement();
-            long due = start + index * 1_000_000_000L / rate;
-            while (due - System.nanoTime() > 0) {
-              LockSupport.parkNanos(due - System.nanoTime());
-            }
-            return target
-                .write(number)
-                .thenRun(() -> millis[index] = (System.nanoTime() - due) / 1e6);
-          };
-      new WriteLoad(paced, next.getAndAdd(millis.length))
-          .submit(MOST_OUTSTANDING, () -> started.get() < millis.length);
-      Arrays.sort(millis);
-      trial.report("median" + rate, millis[millis.length / 2]);
-      trial.report("tail" + rate, millis[(int) (millis.length * 0.99)]);
+      reportLatency(trial, Integer.toString(rate), rate, trial.options().pacedSeconds);
     }
+  }
+
+  /**
+   * Reports the median and the 99th percentile at a fixed offered rate, in milliseconds, and logs
+   * each stall. A write is timed from when it was due, so a stall counts against every write that
+   * it holds up.
+   */
+  public void reportLatency(Trial trial, String name, int rate, double seconds) throws Exception {
+    double[] millis = new double[(int) Math.ceil(rate * seconds)];
+    AtomicInteger started = new AtomicInteger();
+    Instant began = Instant.now();
+    long start = System.nanoTime();
+    WriteTarget paced =
+        number -> {
+          int index = started.getAndIncrement();
+          long due = start + index * 1_000_000_000L / rate;
+          while (due - System.nanoTime() > 0) {
+            LockSupport.parkNanos(due - System.nanoTime());
+          }
+          return target
+              .write(number)
+              .thenRun(() -> millis[index] = (System.nanoTime() - due) / 1e6);
+        };
+    new WriteLoad(paced, next.getAndAdd(millis.length))
+        .submit(MOST_OUTSTANDING, () -> started.get() < millis.length);
+    Stalls.in(millis, began, rate).forEach(System.out::println);
+    Arrays.sort(millis);
+    trial.report("median" + name, millis[millis.length / 2]);
+    trial.report("tail" + name, millis[(int) (millis.length * 0.99)]);
   }
 
   /** Writes a second, when one thread submits for all callers. */

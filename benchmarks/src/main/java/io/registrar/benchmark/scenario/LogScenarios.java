@@ -6,6 +6,7 @@ import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.SampleAgents;
+import io.registrar.benchmark.harness.SlowSync;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.SyncBaseline;
 import io.registrar.benchmark.harness.Trial;
@@ -60,6 +61,22 @@ public final class LogScenarios {
 
   static void paced(Trial trial) throws Exception {
     start(trial, 3, SampleAgents.FEW).reportLatencies(trial);
+  }
+
+  /** There is no election, so the leader cannot hand over and keeps its slow disk throughout. */
+  static void oneSlowDisk(Trial trial) throws Exception {
+    LogScenarios log = new LogScenarios(trial, 3, SampleAgents.FEW);
+    log.load.warmUp(2 * trial.options().warmUpSeconds);
+    double seconds = trial.options().pacedSeconds / 2;
+    log.load.reportLatency(trial, "-healthy", 1_000, seconds);
+    SlowSync.during(
+        trial,
+        ProcessHandle.current(),
+        () -> log.load.reportLatency(trial, "-leader", 1_000, seconds));
+    SlowSync.during(
+        trial,
+        log.followers.get(0).toHandle(),
+        () -> log.load.reportLatency(trial, "-follower", 1_000, seconds));
   }
 
   /** Measured at a follower, because the leader's counter includes the entries that it sends. */

@@ -10,6 +10,9 @@ import java.util.Map;
 
 /** The entry point of a scenario's process. The names are those used in {@code table.md}. */
 public final class Scenarios {
+  /** The scenario that switches the delay of syncs on and off. */
+  public static final String ONE_SLOW_DISK = "one-slow-disk";
+
   public static final Map<String, Scenario> BY_NAME =
       Map.ofEntries(
           Map.entry(
@@ -41,6 +44,7 @@ public final class Scenarios {
           Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),
           Map.entry("log3", trial -> LogScenarios.callers(trial, 3)),
           Map.entry("paced-log3", LogScenarios::paced),
+          Map.entry(ONE_SLOW_DISK, LogScenarios::oneSlowDisk),
           Map.entry(
               "use-leveldb",
               trial -> UseScenario.run(trial, StoreLocation.levelDb(trial.directory()))),

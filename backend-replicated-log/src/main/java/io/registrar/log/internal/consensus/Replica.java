@@ -112,6 +112,7 @@ public final class Replica {
   /** Runs the roles until they are idle, handling self-addressed messages in the same step. */
   private void runUntilIdle() {
     publishSyncedProgress();
+    context.log.releaseTruncations();
     int handled = 0;
     List<Message> toSelf = List.of();
     do {
@@ -144,7 +145,7 @@ public final class Replica {
     if (!context.journal.isBatchEmpty()) {
       List<Observation> seen = context.observations.takeUnwritten();
       if (!seen.isEmpty()) {
-        context.journal.write(new DurableRecord.Seen(seen));
+        context.journal.writeWithoutSync(new DurableRecord.Seen(seen));
       }
       progress.add(roles.progress());
     }
@@ -200,6 +201,16 @@ public final class Replica {
   /** Whether it is the Paxos leader: entries proposed here go straight to phase 2. */
   public boolean coordinates() {
     return roles.coordinator.leading().isPresent();
+  }
+
+  /**
+   * Whether it can get entries chosen while its own sync is under way: it leads, the other voters
+   * are a quorum, and its disk is not too far behind.
+   */
+  public boolean runsAhead() {
+    return coordinates()
+        && context.log.membership().voters().size() > context.log.membership().quorum()
+        && context.journal.mayRunAhead();
   }
 
   /** The observed durable progress of the members, including this replica. */

@@ -71,6 +71,9 @@ public interface LogMember extends AutoCloseable {
   /** Gives up the lease, or the campaign for it. Does not block. */
   void resign();
 
+  /** Whether this member leads, and a majority of the others has for a while had faster disks. */
+  boolean diskStaysBehind();
+
   /** The status that the replica last published. */
   ReplicaStatus status();
 

@@ -38,6 +38,11 @@ final class Mailbox {
     wake();
   }
 
+  /** Ends the consumer's current or next wait. */
+  void nudge() {
+    put(() -> {});
+  }
+
   /** Queues the task for a peer's frame of this size, or drops it if the queue is full. */
   void offer(Step step, int size) {
     int weight = size + ITEM_BYTES;

@@ -1,9 +1,12 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.internal.ThrottledLog;
+import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Delivery.Notice;
 import io.registrar.log.internal.consensus.step.Delivery.Noticed;
+import io.registrar.log.paxos.MemberId;
 import java.time.Duration;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -11,11 +14,32 @@ import org.slf4j.LoggerFactory;
  * because a faulty peer keeps sending.
  */
 final class NoticeLog {
-  private final ThrottledLog log =
-      new ThrottledLog(LoggerFactory.getLogger(NoticeLog.class), Duration.ofMinutes(1));
+  private static final Logger LOG = LoggerFactory.getLogger(NoticeLog.class);
+
+  private final ThrottledLog log = new ThrottledLog(LOG, Duration.ofMinutes(1));
 
   void log(Noticed noticed) {
     log.warn(noticed.notice(), "member {} {}", noticed.about().value(), describe(noticed.notice()));
+  }
+
+  /** Says why a running replica gives up its store. */
+  static void setAside(Delivery.ResetRequired.Cause cause, MemberId self) {
+    String why =
+        switch (cause) {
+          case DAMAGED -> "It is damaged: check the disk";
+          case ROLLED_BACK ->
+              "Another member has seen a later state of this disk. If this master was running, the"
+                  + " likely cause is a cloned machine: a copy of this disk was started elsewhere as"
+                  + " member "
+                  + self.value()
+                  + ". Stop that copy, and empty its work directory before it starts again. If this"
+                  + " master has just started, its disk was restored from an older copy, or it is"
+                  + " the clone. See \"A cloned machine\" in the runbook";
+        };
+    LOG.warn(
+        "the log's store is set aside ({}); its entries are fetched from the other members. {}",
+        cause,
+        why);
   }
 
   private static String describe(Notice notice) {

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.runtime;
 
 import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.step.Damage;
@@ -18,7 +19,6 @@ import io.registrar.log.paxos.StopReason;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,37 +45,44 @@ final class ReplicaDriver {
   private final PendingRequests requests;
   private final ReplicaMetrics metrics;
   private final RecordStore store;
+  private final StoreWriter writer;
   private final NoticeLog notices = new NoticeLog();
   private final Deque<Delivery> waiting = new ArrayDeque<>();
   private Replica replica;
   private Optional<StopReason> stopped = Optional.empty();
   private volatile ReplicaStatus latest;
-  private long sequence;
-  private long synced;
+  private DiskLag lag;
+  private long reported;
   private boolean readsFail;
-  private boolean truncated = true;
+  private final AtomicBoolean truncated = new AtomicBoolean(true);
 
   private ReplicaDriver(
       ReplicaSetup setup,
       ReplicaListener listener,
       PendingRequests requests,
       ReplicaMetrics metrics,
-      Replica replica) {
+      Replica replica,
+      Runnable wake) {
     this.setup = setup;
     this.listener = listener;
     this.requests = requests;
     this.metrics = metrics;
     this.store = setup.store();
     this.replica = replica;
+    this.writer =
+        new StoreWriter(setup, this::checkpoint, metrics, wake, () -> truncated.set(true));
+    this.lag = new DiskLag(setup.config().timing(), setup.tick());
     this.latest = status();
   }
 
   /**
    * Restores the replica from its store.
    *
+   * @param wake called on another thread when {@link #persist} has something to do
    * @throws IOException if the store cannot be read, or is damaged and cannot be set aside
    */
-  static ReplicaDriver open(ReplicaSetup setup, ReplicaListener listener, PendingRequests requests)
+  static ReplicaDriver open(
+      ReplicaSetup setup, ReplicaListener listener, PendingRequests requests, Runnable wake)
       throws IOException {
     RecordStore store = setup.store();
     Damage damage = store.damage();
@@ -94,7 +102,7 @@ final class ReplicaDriver {
     } catch (UncheckedIOException e) {
       throw e.getCause(); // the records are read lazily
     }
-    return new ReplicaDriver(setup, listener, requests, metrics, replica);
+    return new ReplicaDriver(setup, listener, requests, metrics, replica, wake);
   }
 
   void step(Input input) throws IOException {
@@ -106,35 +114,57 @@ final class ReplicaDriver {
     notices.log(new Delivery.Noticed(Delivery.Notice.FOREIGN, from));
   }
 
-  boolean hasToSync() {
-    return sequence > synced;
+  /** Whether {@link #persist} has something to do now. */
+  boolean hasToPersist() {
+    return writer.hasWork() || writer.synced() > reported;
   }
 
-  /** Syncs all written records and notifies the replica, which may then write more. */
-  void sync() throws IOException {
-    long through = sequence;
-    long began = System.nanoTime();
-    store.sync();
-    metrics.synced(Duration.ofNanos(System.nanoTime() - began));
-    synced = through;
-    step(new Input.Persisted(through));
-    deliverWaiting();
+  /**
+   * Syncs the written records and notifies the replica, which may then write more. For a replica
+   * that runs ahead it only begins the sync, and a later call notifies the replica.
+   */
+  void persist() throws IOException {
+    writer.collect();
+    reportSynced();
+    if (writer.hasWork() && replica.runsAhead()) {
+      writer.syncInBackground();
+    } else if (writer.hasWork()) {
+      syncAll();
+    }
+  }
+
+  /** Syncs all records on this thread, and notifies the replica. */
+  void syncAll() throws IOException {
+    writer.syncHere();
+    reportSynced();
+  }
+
+  private void reportSynced() throws IOException {
+    if (writer.synced() > reported) {
+      reported = writer.synced();
+      lag.synced(reported, System.nanoTime());
+      step(new Input.Persisted(reported));
+      deliverWaiting();
+    }
+  }
+
+  private List<DurableRecord> checkpoint() {
+    return replica.checkpoint();
   }
 
   /** Whether segments may have become obsolete since the last call, or before the first. */
   boolean takeTruncation() {
-    boolean was = truncated;
-    truncated = false;
-    return was;
+    return truncated.getAndSet(false);
   }
 
   ReplicaMetrics metrics() {
     return metrics;
   }
 
-  /** Refreshes the peer metrics. */
+  /** Refreshes what is known of the peers, and of this disk beside theirs. */
   void refreshPeerMetrics() {
     metrics.seen(PeerMetrics.of(replica));
+    metrics.diskStaysBehind(replica.coordinates() && lag.staysBehind(System.nanoTime()));
   }
 
   ReplicaStatus status() {
@@ -169,34 +199,44 @@ final class ReplicaDriver {
 
   /** Reads chosen entries, as {@link RecordStore#read}. Any thread may call this. */
   List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
-    return store.read(from, through, maxBytes);
+    return writer.read(from, through, maxBytes);
   }
 
   void close() throws IOException {
-    store.close();
+    writer.close();
   }
 
   private void take(Output output) throws IOException {
     output.send().forEach(outgoing -> setup.network().send(outgoing.to(), outgoing.frame()));
     latest = status(); // before the store drops entries, so that a reader can tell why they went
+    boolean runsAhead = replica.runsAhead();
+    if (runsAhead && writer.isUnsynced() && hasChosen(output)) {
+      lag.outrun(writer.sequence(), System.nanoTime());
+    }
     if (!output.persist().isEmpty()) {
-      store.append(output.persist(), replica::checkpoint);
-      sequence = output.sequence();
+      writer.add(output.persist(), output.sequence(), runsAhead);
     }
     waiting.addAll(output.deliver());
     if (!canDeferDelivery(output)) {
       deliverWaiting();
+    }
+    if (!runsAhead) {
+      writer.writeHere(); // after the deliveries: the end of a lease must not wait for this disk
     }
     for (Output.Load load : output.load()) {
       load(load);
     }
   }
 
+  private static boolean hasChosen(Output output) {
+    return output.deliver().stream().anyMatch(Delivery.Chosen.class::isInstance);
+  }
+
   /** Reads synchronously: a load is limited to one message, and usually hits the page cache. */
   private void load(Output.Load load) throws IOException {
     List<Entry> entries;
     try {
-      entries = store.read(load.from(), load.through(), load.most());
+      entries = writer.read(load.from(), load.through(), load.most());
     } catch (DamagedEntryException e) {
       damaged(e);
       return;
@@ -231,7 +271,7 @@ final class ReplicaDriver {
    * waiting for its vote, and the vote requires the sync.
    */
   private boolean canDeferDelivery(Output output) {
-    return hasToSync()
+    return writer.isUnsynced()
         && !replica.coordinates()
         && output.deliver().stream().allMatch(Delivery.Chosen.class::isInstance);
   }
@@ -248,8 +288,7 @@ final class ReplicaDriver {
     } else if (delivery instanceof Delivery.Replay it) {
       replay(it);
     } else if (delivery instanceof Delivery.Truncated it) {
-      store.truncate(it.footing());
-      truncated = true;
+      writer.truncate(it.footing());
     } else if (delivery instanceof Delivery.ResetRequired it) {
       discardAndRecover(it);
     } else {
@@ -289,7 +328,7 @@ final class ReplicaDriver {
     while (!at.isAfter(replay.through())) {
       List<Entry> entries;
       try {
-        entries = store.read(at, replay.through(), REPLAY_BYTES);
+        entries = writer.read(at, replay.through(), REPLAY_BYTES);
       } catch (DamagedEntryException e) {
         damaged(e);
         return;
@@ -302,12 +341,10 @@ final class ReplicaDriver {
   }
 
   private void discardAndRecover(Delivery.ResetRequired restart) throws IOException {
-    LOG.warn(
-        "the log's store is set aside ({}); its entries are fetched from the other members",
-        restart.cause());
+    NoticeLog.setAside(restart.cause(), setup.config().self());
     metrics.recovered();
     Optional<EnsembleId> ensemble = restart.ensemble().or(() -> setup.memory().ensemble());
-    store.setAside();
+    writer.setAside();
     // The log may have had one member at startup; recovery needs the members added since.
     Set<MemberId> others = new LinkedHashSet<>();
     replica.base().ifPresent(base -> others.addAll(base.membership().voters().keySet()));
@@ -318,8 +355,8 @@ final class ReplicaDriver {
             store.survived(),
             Damage.lost(ensemble),
             setup.entropy());
-    sequence = 0;
-    synced = 0;
+    reported = 0;
+    lag = new DiskLag(setup.config().timing(), setup.tick());
     step(new Input.Start());
   }
 }

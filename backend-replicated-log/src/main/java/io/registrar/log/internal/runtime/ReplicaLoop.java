@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A replica's event loop. One thread drains the mailbox into the core, sends, writes, syncs once,
- * and reports the sync to the core. No other thread touches the core or supplies its time.
+ * and reports the sync to the core; a leader's {@link StoreWriter} writes and syncs meanwhile. No
+ * other thread touches the core or supplies its time.
  *
  * <p>A failed write or sync ends the replica, never the process; pending and later calls fail. All
  * methods are thread-safe.
@@ -52,7 +53,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private final ReplicaSetup setup;
   private final ReplicaListener listener;
   private final ReplicaDriver driver;
-  private final PendingRequests requests;
+  private final PendingRequests requests = new PendingRequests();
   private final Mailbox mailbox = new Mailbox();
   private final LastHeard lastHeard = new LastHeard();
   private final Patience patience = new Patience();
@@ -64,15 +65,10 @@ public final class ReplicaLoop implements AutoCloseable {
   // Confined to the replica's thread.
   private ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
 
-  private ReplicaLoop(
-      ReplicaSetup setup,
-      ReplicaListener listener,
-      ReplicaDriver driver,
-      PendingRequests requests) {
+  private ReplicaLoop(ReplicaSetup setup, ReplicaListener listener) throws IOException {
     this.setup = setup;
     this.listener = listener;
-    this.driver = driver;
-    this.requests = requests;
+    this.driver = ReplicaDriver.open(setup, listener, requests, mailbox::nudge);
     this.published = new StatusPublisher(driver.status());
     this.deleter = new SegmentDeleter(setup.config().self(), setup.store(), mailbox);
     this.thread = Daemons.unstarted("log-replica-" + setup.config().self(), this::run);
@@ -86,9 +82,7 @@ public final class ReplicaLoop implements AutoCloseable {
    */
   public static ReplicaLoop restore(ReplicaSetup setup, ReplicaListener listener)
       throws IOException {
-    PendingRequests requests = new PendingRequests();
-    return new ReplicaLoop(
-        setup, listener, ReplicaDriver.open(setup, listener, requests), requests);
+    return new ReplicaLoop(setup, listener);
   }
 
   /**
@@ -230,7 +224,7 @@ public final class ReplicaLoop implements AutoCloseable {
     return driver.latest();
   }
 
-  /** The last published status. It follows the sync, so a request's result may come before it. */
+  /** The last published status. A request's result may come before it. */
   public ReplicaStatus status() {
     return published.now();
   }
@@ -283,7 +277,7 @@ public final class ReplicaLoop implements AutoCloseable {
   /** Like {@link #close()}, but waits at most {@code nanos}. */
   public void close(long nanos) {
     closing = true;
-    mailbox.put(() -> {});
+    mailbox.nudge();
     if (!Uninterruptibly.join(Deadline.after(Duration.ofNanos(nanos)), thread)) {
       LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
     }
@@ -313,7 +307,7 @@ public final class ReplicaLoop implements AutoCloseable {
     driver.step(new Input.Start());
     saveEnsemble(driver.status());
     while (!closing) {
-      if (!driver.hasToSync()) {
+      if (!driver.hasToPersist()) {
         mailbox.await(ticks.nanosLeft(System.nanoTime()));
       }
       int due = ticks.due(System.nanoTime(), voters());
@@ -324,9 +318,7 @@ public final class ReplicaLoop implements AutoCloseable {
         driver.refreshPeerMetrics();
       }
       drainMailbox();
-      if (driver.hasToSync()) {
-        driver.sync();
-      }
+      driver.persist();
       publish();
       if (due > 0) {
         saveEnsemble(published.now()); // addresses change outside of the status
@@ -335,6 +327,7 @@ public final class ReplicaLoop implements AutoCloseable {
         deleter.wake();
       }
     }
+    driver.syncAll();
     saveEnsemble(published.now());
   }
 

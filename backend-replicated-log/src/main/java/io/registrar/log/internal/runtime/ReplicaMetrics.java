@@ -2,12 +2,13 @@ package io.registrar.log.internal.runtime;
 
 import java.time.Duration;
 
-/** A replica's counters since startup. Written by its own thread, read by any. */
+/** A replica's counters since startup. Each is written by one thread at a time, and read by any. */
 public final class ReplicaMetrics {
   private volatile Duration lastSync = Duration.ZERO;
   private volatile long recoveries;
   private volatile long damages;
   private volatile long elections;
+  private volatile boolean diskStaysBehind;
   private volatile PeerMetrics peers = PeerMetrics.NONE;
 
   ReplicaMetrics() {}
@@ -38,6 +39,15 @@ public final class ReplicaMetrics {
   /** The peer metrics as of the last tick. */
   public PeerMetrics peers() {
     return peers;
+  }
+
+  /** Whether it leads and its disk stays behind the others', as of the last tick; see DiskLag. */
+  public boolean diskStaysBehind() {
+    return diskStaysBehind;
+  }
+
+  void diskStaysBehind(boolean behind) {
+    diskStaysBehind = behind;
   }
 
   void synced(Duration took) {

@@ -113,6 +113,11 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public boolean diskStaysBehind() {
+    return loop.metrics().diskStaysBehind();
+  }
+
+  @Override
   public ReplicaStatus status() {
     return loop.status();
   }

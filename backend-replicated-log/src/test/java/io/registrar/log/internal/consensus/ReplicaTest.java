@@ -155,7 +155,7 @@ class ReplicaTest {
   void anEntryOverTheLimitAndARequestTooManyAreRefused() {
     ReplicaConfig config =
         ReplicaConfig.of(ONE, new TreeSet<>(List.of(ONE, TWO)))
-            .withBounds(new Bounds(256, 2, 256, 1));
+            .withBounds(new Bounds(256, 2, 256, 1, 256));
     List<DurableRecord> disk = new ArrayList<>();
     Replica replica = Replica.restore(config, List.of(), Damage.none(), entropy());
     settle(replica, new Input.Start(), disk);

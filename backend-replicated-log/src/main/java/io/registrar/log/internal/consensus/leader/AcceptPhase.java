@@ -36,6 +36,8 @@ import java.util.TreeSet;
  *       it under this ballot.
  *   <li>After a membership is chosen, nothing is proposed until phase 1 has run among the new
  *       voters.
+ *   <li>Accepts and heartbeats do not wait for this replica's disk. Its own vote does, like any
+ *       other, so the first quorum of durable votes chooses the entry.
  * </ol>
  */
 public final class AcceptPhase extends CoordinatorPhase {
@@ -210,7 +212,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     inFlight.ifPresent(
         open -> {
           Message accept = new Message.Accept(ballot, position, open.entry(), context.log.tag());
-          open.votes().missing().forEach(member -> context.send(member, accept));
+          open.votes().missing().forEach(member -> context.sendAhead(member.id(), accept));
           announced = context.log.chosen();
         });
     resendAt = context.now() + context.timing().retry();
@@ -254,7 +256,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     SortedSet<MemberId> all = new TreeSet<>(context.peers());
     all.addAll(membership.voters().keySet());
     all.add(context.config.self());
-    all.forEach(member -> context.send(member, heartbeat));
+    all.forEach(member -> context.sendAhead(member, heartbeat));
   }
 
   /** Answers each session confirmation once a quorum has acknowledged a heartbeat sent after it. */

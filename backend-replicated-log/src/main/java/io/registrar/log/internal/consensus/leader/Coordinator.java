@@ -7,6 +7,7 @@ import io.registrar.log.internal.consensus.replication.Acceptor;
 import io.registrar.log.internal.consensus.replication.Learner;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.RequestResult;
+import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.paxos.Timing;
 import java.util.Optional;
@@ -152,7 +153,13 @@ public final class Coordinator {
 
   void releaseLeases(Ballot ballot) {
     Message resigned = new Message.Resigned(ballot, rounds);
-    context.log.membership().members().forEach(member -> context.send(member, resigned));
+    for (MemberId member : context.log.membership().voters().keySet()) {
+      if (leading().isPresent()) {
+        context.sendAhead(member, resigned);
+      } else {
+        context.send(member, resigned); // behind the prepare, which asks for the lease too
+      }
+    }
   }
 
   public void onRejected(Message.Rejected m, Envelope e) {

@@ -144,7 +144,7 @@ public final class QuorumReads {
     if (context.now() >= open.retryAt) {
       open.retryAt = context.now() + context.timing().retry();
       Message query = new Message.AskEnd(open.number, open.position);
-      open.votes.missing().forEach(member -> context.send(member, query));
+      open.votes.missing().forEach(member -> context.sendAhead(member.id(), query));
     }
   }
 

@@ -109,6 +109,9 @@ public sealed interface Content {
     if (this instanceof Append append) {
       return 1 + 3 * Long.BYTES + Integer.BYTES + append.payload.size();
     }
+    if (this instanceof Chunk chunk) {
+      return 1 + 2 * Long.BYTES + 2 * Integer.BYTES + chunk.payload.size();
+    }
     WireWriter out = new WireWriter();
     write(out);
     return out.finish().size();

@@ -77,7 +77,7 @@ public final class CatchUpSender {
 
   public void onLoaded(Input.Loaded loaded) {
     Output.Load load = loaded.load();
-    context.send(
+    context.sendAhead(
         load.to(), new Message.Entries(load.from(), loaded.entries(), context.log.chosen()));
     Transfer before = transfers.get(load.to());
     if (before != null) {

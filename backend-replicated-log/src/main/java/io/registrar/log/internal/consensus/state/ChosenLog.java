@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class ChosenLog {
   private final Journal journal;
   private final AwaitingSync<Delivery> deliveries;
+  // Apart from the other deliveries, which would wait behind a truncation for its sync.
+  private final AwaitingSync<Delivery> truncations;
   private final List<Delivery.Chosen> learned = new ArrayList<>();
   private @Nullable Footing footing;
   private @Nullable EntryRules rules;
@@ -42,6 +44,7 @@ public final class ChosenLog {
   ChosenLog(Journal journal, AwaitingSync<Delivery> deliveries) {
     this.journal = journal;
     this.deliveries = deliveries;
+    this.truncations = new AwaitingSync<>(journal);
   }
 
   /** Switches to a restored or fetched log, whose entries up to {@code through} are written. */
@@ -54,6 +57,7 @@ public final class ChosenLog {
     accepted = Optional.empty();
     cut = Optional.empty();
     chosenIsWritten = true;
+    truncations.clear();
     deliveries.add(new Delivery.Replay(newFooting, through));
   }
 
@@ -172,13 +176,26 @@ public final class ChosenLog {
     footing = newFooting;
     cut = Optional.empty();
     journal.write(new DurableRecord.Truncated(newFooting));
-    deliveries.add(new Delivery.Truncated(newFooting));
+    truncations.add(new Delivery.Truncated(newFooting));
   }
 
-  /** Writes the commit index if no record implies it yet. Nothing waits for this write. */
+  /** Delivers the truncations whose records are synced. */
+  public void releaseTruncations() {
+    truncations.release().forEach(deliveries::addAtOnce);
+  }
+
+  /**
+   * Writes the commit index if no record implies it yet. It needs a sync only after a membership: a
+   * removed member stops once the others say that they have learned that.
+   */
   public void writeChosen() {
     if (!chosenIsWritten) {
-      journal.write(new DurableRecord.ChosenThrough(chosen));
+      DurableRecord index = new DurableRecord.ChosenThrough(chosen);
+      if (membership().since().equals(chosen)) {
+        journal.write(index);
+      } else {
+        journal.writeWithoutSync(index);
+      }
       chosenIsWritten = true;
     }
   }

@@ -1,24 +1,42 @@
 package io.registrar.log.internal.consensus.state;
 
 import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Collects the current step's records and tracks how far the store has synced.
  *
  * <ol>
- *   <li>The records of one step form one batch. Batches have consecutive sequence numbers.
+ *   <li>The records of one step form one batch. Batches that need a sync have consecutive sequence
+ *       numbers; the others share the number of the batch before.
  *   <li>A message or delivery with a {@link #mark} waits until all records written before that mark
- *       are synced.
+ *       are synced, except those of {@link #writeWithoutSync}.
  * </ol>
  */
 public final class Journal {
   private final List<DurableRecord> batch = new ArrayList<>();
+  private final SyncBacklog backlog;
+  private final LongSupplier now;
+  private boolean batchNeedsSync;
   private long sequence;
   private long persisted;
 
+  Journal(ReplicaConfig config, LongSupplier now) {
+    this.backlog = new SyncBacklog(config);
+    this.now = now;
+  }
+
   public void write(DurableRecord durable) {
+    batch.add(durable);
+    batchNeedsSync = true;
+    backlog.written(durable, mark(), now.getAsLong());
+  }
+
+  /** Writes a record that nothing waits for. A later sync takes it along. */
+  public void writeWithoutSync(DurableRecord durable) {
     batch.add(durable);
   }
 
@@ -28,11 +46,16 @@ public final class Journal {
 
   /** A sequence number that covers every record written so far. */
   public long mark() {
-    return batch.isEmpty() ? sequence : sequence + 1;
+    return batchNeedsSync ? sequence + 1 : sequence;
   }
 
   public boolean synced(long mark) {
     return mark <= persisted;
+  }
+
+  /** Whether what is unsynced is within the rules of {@link SyncBacklog}. */
+  public boolean mayRunAhead() {
+    return backlog.mayRunAhead(now.getAsLong());
   }
 
   public long sequence() {
@@ -42,10 +65,9 @@ public final class Journal {
   /** Ends the batch of this step. */
   public List<DurableRecord> take() {
     List<DurableRecord> taken = List.copyOf(batch);
-    if (!taken.isEmpty()) {
-      sequence++;
-      batch.clear();
-    }
+    sequence = mark();
+    batchNeedsSync = false;
+    batch.clear();
     return taken;
   }
 
@@ -55,5 +77,6 @@ public final class Journal {
           "sequence " + through + " reported as synced, but only " + sequence + " was issued");
     }
     persisted = Math.max(persisted, through);
+    backlog.synced(persisted);
   }
 }

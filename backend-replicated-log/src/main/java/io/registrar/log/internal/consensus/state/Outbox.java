@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * Outgoing messages. Those addressed to this replica bypass the network but follow the same rules.
  *
  * <ol>
- *   <li>A message is sent only after all records written before it are synced.
+ *   <li>A message is sent only after all records written before it are synced. One that says
+ *       nothing of this replica's disk may be {@linkplain #sendAhead sent ahead} of them.
  *   <li>It reports only synced progress, so that a crash never looks like a rollback.
  *   <li>It is encoded in the highest protocol version that both sides are known to support.
  * </ol>
@@ -40,6 +41,7 @@ public final class Outbox {
   }
 
   private final ReplicaConfig config;
+  private final Journal journal;
   private final AwaitingSync<Addressed> waiting;
   private final SortedMap<MemberId, ProtocolVersion> peerVersions = new TreeMap<>();
   private final List<Message> toSelf = new ArrayList<>();
@@ -47,11 +49,22 @@ public final class Outbox {
 
   Outbox(ReplicaConfig config, Journal journal) {
     this.config = config;
+    this.journal = journal;
     this.waiting = new AwaitingSync<>(journal);
   }
 
   void send(MemberId to, Message message) {
     waiting.add(new Addressed(to, message));
+  }
+
+  /** Never for a vote or a promise, which a power loss would then take back. */
+  void sendAhead(MemberId to, Message message) {
+    if (journal.mayRunAhead()) {
+      release(); // overtake only what must wait
+      route(new Addressed(to, message));
+    } else {
+      send(to, message);
+    }
   }
 
   public void onMessage(Envelope envelope) {
@@ -69,12 +82,14 @@ public final class Outbox {
 
   /** Releases the messages whose records are synced. */
   public void release() {
-    for (Addressed addressed : waiting.release()) {
-      if (addressed.to().equals(config.self())) {
-        toSelf.add(addressed.message());
-      } else {
-        outbound.add(addressed);
-      }
+    waiting.release().forEach(this::route);
+  }
+
+  private void route(Addressed addressed) {
+    if (addressed.to().equals(config.self())) {
+      toSelf.add(addressed.message());
+    } else {
+      outbound.add(addressed);
     }
   }
 

@@ -29,10 +29,10 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
   public final RandomSource entropy;
   public final Member self;
   private Start start;
-  public final Journal journal = new Journal();
-  public final AwaitingSync<Delivery> deliveries = new AwaitingSync<>(journal);
+  public final Journal journal;
+  public final AwaitingSync<Delivery> deliveries;
   public final Outbox outbox;
-  public final ChosenLog log = new ChosenLog(journal, deliveries);
+  public final ChosenLog log;
   public final ObservedProgress observations = new ObservedProgress();
   private final SortedSet<MemberId> learners = new TreeSet<>();
   private Phase phase = Phase.EMPTY;
@@ -47,6 +47,9 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
     this.entropy = entropy;
     this.self = self;
     this.start = start;
+    this.journal = new Journal(config, this::now);
+    this.deliveries = new AwaitingSync<>(journal);
+    this.log = new ChosenLog(journal, deliveries);
     this.outbox = new Outbox(config, journal);
   }
 
@@ -98,6 +101,11 @@ public final class ReplicaContext implements Outbox.EnvelopeMaker {
 
   public void send(Member to, Message message) {
     outbox.send(to.id(), message);
+  }
+
+  /** Sends a message that says nothing of this replica's disk, and so need not wait for a sync. */
+  public void sendAhead(MemberId to, Message message) {
+    outbox.sendAhead(to, message);
   }
 
   public void notice(Delivery.Notice notice, MemberId about) {

@@ -10,10 +10,14 @@ import io.registrar.log.internal.consensus.model.Content;
  * @param catchUpBytes of entries in one answer to a learner
  * @param distance how many positions a learner may be behind when it becomes a voter; one that
  *     keeps pace may be further behind
+ * @param unsyncedBytes of entries by which a coordinator may run ahead of its disk
  */
-public record Bounds(int entryBytes, int pending, int catchUpBytes, int distance) {
-  /** For a registry: entries up to 4 MiB, 64 requests, 1 MiB per catch-up message. */
-  public static final Bounds DEFAULT = new Bounds(4 << 20, 64, 1 << 20, 64);
+public record Bounds(
+    int entryBytes, int pending, int catchUpBytes, int distance, int unsyncedBytes) {
+  /**
+   * For a registry: entries up to 4 MiB, 64 requests, 1 MiB per catch-up message, 16 MiB unsynced.
+   */
+  public static final Bounds DEFAULT = new Bounds(4 << 20, 64, 1 << 20, 64, 16 << 20);
 
   /** Rejects bounds outside the supported range. */
   public Bounds {
@@ -22,7 +26,8 @@ public record Bounds(int entryBytes, int pending, int catchUpBytes, int distance
         || pending < 1
         || catchUpBytes < 1
         || catchUpBytes > Content.MAX_PAYLOAD_BYTES / 2
-        || distance < 0) {
+        || distance < 0
+        || unsyncedBytes < 0) {
       throw new IllegalArgumentException("bounds out of range");
     }
   }

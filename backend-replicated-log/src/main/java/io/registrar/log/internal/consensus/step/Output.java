@@ -23,7 +23,8 @@ import java.util.List;
  *       Delivery.Truncated} have been held back until their records were synced.
  * </ol>
  *
- * @param sequence of the last record asked for so far; grows only when {@code persist} is not empty
+ * @param sequence of the last record so far that needs a sync. If it has not grown, {@code persist}
+ *     is written, and left to a later sync
  */
 public record Output(
     long sequence,

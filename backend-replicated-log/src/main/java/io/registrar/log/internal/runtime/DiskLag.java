@@ -1,0 +1,57 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.log.paxos.Timing;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Tells whether a leader's disk stays behind a majority of the others. A sync is <em>late</em> if
+ * the others had chosen one of its entries half an election timeout before it ended. Disks that are
+ * all slow are therefore not late. Times are those of {@link System#nanoTime}. Not thread-safe.
+ */
+final class DiskLag {
+  /** One slow sync proves nothing, and neither do two that are hours apart. */
+  private static final int LEAST_LATE_SYNCS = 3;
+
+  private record Outrun(long sequence, long at) {}
+
+  private final long lateNanos;
+  private final long patienceNanos;
+  private final Deque<Outrun> unsynced = new ArrayDeque<>();
+  private long lateSyncs;
+  private long firstLateAt;
+  private long lastLateAt;
+
+  DiskLag(Timing timing, Duration tick) {
+    this.lateNanos = tick.toNanos() * (timing.lease() + timing.grace()) / 2;
+    this.patienceNanos = tick.toNanos() * timing.silence();
+  }
+
+  /** The others have chosen an entry that this disk will hold with this sequence number. */
+  void outrun(long sequence, long now) {
+    unsynced.add(new Outrun(sequence, now));
+  }
+
+  /** A sync has ended. */
+  void synced(long through, long now) {
+    Outrun oldest = unsynced.peek();
+    if (oldest != null && oldest.sequence() <= through && now - oldest.at() >= lateNanos) {
+      firstLateAt = lateSyncs == 0 ? oldest.at() : firstLateAt;
+      lastLateAt = now;
+      lateSyncs++;
+    } else {
+      lateSyncs = 0;
+    }
+    while (!unsynced.isEmpty() && unsynced.peek().sequence() <= through) {
+      unsynced.remove();
+    }
+  }
+
+  /** Whether every sync has been late for the silence timeout, or one has hung for that long. */
+  boolean staysBehind(long now) {
+    Outrun oldest = unsynced.peek();
+    return lateSyncs >= LEAST_LATE_SYNCS && lastLateAt - firstLateAt >= patienceNanos
+        || oldest != null && now - oldest.at() >= patienceNanos;
+  }
+}
