@@ -6,7 +6,9 @@ import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
+import io.registrar.tck.fault.Deadline;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -18,11 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SyncsPerCommitTest implements WatchedStore.Watch {
   private static final MemberId SELF = new MemberId(1);
   private static final int COMMITS = 200;
+  private static final int SPACED_EVERY = 10;
 
   private final AtomicInteger syncs = new AtomicInteger();
+  private volatile long commitIndex;
 
   @Test
-  void aCommitTakesOneSync(@TempDir Path root) throws Exception {
+  void aCommitTakesOneSyncAlsoAfterAPause(@TempDir Path root) throws Exception {
     WatchedStore store = new WatchedStore(TestReplicas.store(root, SELF), this);
     try (ReplicaLoop leader =
         TestReplicas.start(
@@ -33,8 +37,13 @@ class SyncsPerCommitTest implements WatchedStore.Watch {
       for (int version = 1; version <= COMMITS; version++) {
         assertThat(TestReplicas.append(leader, epoch, version, Bytes.EMPTY))
             .isInstanceOf(RequestResult.Taken.class);
+        if (version % SPACED_EVERY == 0) {
+          long position = leader.latest().chosen().value();
+          Deadline.after(Duration.ofNanos(TestReplicas.CALL))
+              .await("the commit index is written", () -> commitIndex == position);
+        }
       }
-      assertThat(syncs).hasValueBetween(COMMITS, COMMITS * 3 / 2);
+      assertThat(syncs).hasValue(COMMITS);
     }
   }
 
@@ -44,5 +53,9 @@ class SyncsPerCommitTest implements WatchedStore.Watch {
   }
 
   @Override
-  public void appending(List<DurableRecord> records) {}
+  public void appending(List<DurableRecord> records) {
+    if (records.get(0) instanceof DurableRecord.ChosenThrough index) {
+      commitIndex = index.position().value();
+    }
+  }
 }

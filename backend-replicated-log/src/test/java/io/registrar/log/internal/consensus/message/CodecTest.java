@@ -211,10 +211,15 @@ class CodecTest {
   }
 
   @Test
-  void theSizeOfABatchIsKnownWithoutEncodingIt() {
-    Content batch = new Content.Append(1, 2, 3, Bytes.of(new byte[77]));
-    WireWriter out = new WireWriter();
-    batch.write(out);
-    assertThat(batch.encodedSize()).isEqualTo(out.finish().size());
+  void theSizeOfABatchOrAChunkIsKnownWithoutEncodingIt() {
+    Bytes payload = Bytes.of(new byte[77]);
+    for (Content content :
+        List.of(
+            new Content.Append(1, 2, 3, payload),
+            new Content.Chunk(1, new Position(2), 3, payload))) {
+      WireWriter out = new WireWriter();
+      content.write(out);
+      assertThat(content.encodedSize()).isEqualTo(out.finish().size());
+    }
   }
 }
