@@ -102,6 +102,10 @@ final class ScenarioRunner {
   }
 
   private void measure(String scenario) throws IOException, InterruptedException {
+    // Or the kernel writes back the build's files in the middle of some row, and stalls its syncs.
+    if (Subprocess.server(List.of("sync")).waitFor() != 0) {
+      throw new IOException("the command sync has failed");
+    }
     List<String> command = Subprocess.javaCommand(classPath(scenario));
     Path directory = Files.createTempDirectory(options.directory.toAbsolutePath(), "benchmark-");
     // PostgreSQL may run as another user, who must reach its data.

@@ -85,7 +85,8 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = capture.get().base();
     long session = base.epoch();
-    Iterator<Bytes> chunks = capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes));
+    Iterator<Bytes> chunks =
+        capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes, System::nanoTime));
     int written = 0;
     while (chunks.hasNext()) {
 
