@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jdbi.v3.core.Handle;
 
@@ -31,7 +30,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
   private final Duration lease;
   private final LeaseTable leases;
   private final TakeoverCheck check;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final PollAlarm alarm = new PollAlarm();
   private final Map<Candidate, LeaseBid> bids = new ConcurrentHashMap<>();
 
   /** How many bids in a row had no reply; such a candidate may hold the lease without knowing. */
@@ -53,7 +52,9 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     Deadline deadline = Deadline.after(timeout);
     long begun = System.nanoTime();
     try {
+      long heard;
       do {
+        heard = alarm.rings();
         Optional<LeaseBid> bid = bid(candidate, begun, deadline);
         if (bid.isPresent() && isAnswered(bid.get(), deadline)) {
           bids.remove(candidate, bid.get());
@@ -62,7 +63,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
             return Optional.of(won.get());
           }
         }
-      } while (!pause(deadline));
+      } while (!pause(heard, deadline));
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -128,7 +129,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     unanswered.remove(candidate);
     UnreleasedLeases.forget(database);
     LeaseLeadership won =
-        storage.track(new LeaseLeadership(database, leases, term.getAsLong(), asked));
+        storage.track(new LeaseLeadership(database, leases, candidate, term.getAsLong(), asked));
     lastWon = Optional.of(won);
     won.start(storage::untrack);
     return Optional.of(won);
@@ -150,6 +151,42 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     return ask("leader", Deadline.after(timeout), leases::read).map(LeaseTable.Held::holder);
   }
 
+  @Override
+  public Optional<String> identify(Leadership own) {
+    return own instanceof LeaseLeadership won ? Optional.of(won.identity()) : Optional.empty();
+  }
+
+  @Override
+  public void renew(Leadership own) {
+    if (own instanceof LeaseLeadership won) {
+      won.renewNow();
+    }
+  }
+
+  @Override
+  public boolean depose(String identity, Duration notice, Duration timeout)
+      throws StorageException {
+    Deadline deadline = Deadline.after(timeout);
+    // Not the campaign's last poll: a renewal since then may be older than the leader's death.
+    Optional<LeaseTable.Held> seen =
+        ask("read the lease", deadline, leases::read)
+            .filter(held -> LeaseTable.identity(held.holder(), held.term()).equals(identity));
+    if (seen.isPresent()) {
+      try {
+        TimeUnit.NANOSECONDS.sleep(deadline.atMost(notice).leftNanos());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new UnavailableException(
+            "interrupted before ending the lease at " + database.address(), e);
+      }
+      if (!ask("end the lease", deadline, handle -> leases.endUnrenewed(handle, seen.get()))) {
+        return false;
+      }
+    }
+    alarm.ring();
+    return true;
+  }
+
   private <T> T ask(
       String tried, Deadline deadline, BoundedConnection.Call<Handle, T, RuntimeException> call)
       throws StorageException {
@@ -166,10 +203,12 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
     }
   }
 
-  /** Pauses between polls, and returns whether the deadline has passed. */
-  private boolean pause(Deadline deadline) throws StorageException, InterruptedException {
-    if (closed.await(pauseOf(deadline.left()).toNanos(), TimeUnit.NANOSECONDS)) {
+  /** Pauses between polls, and returns whether no time is left for another. */
+  private boolean pause(long heard, Deadline deadline)
+      throws StorageException, InterruptedException {
+    if (alarm.await(heard, pauseOf(deadline.left()))) {
       storage.requireOpen();
+      return !deadline.leaves(POLL_INTERVAL);
     }
     return deadline.hasPassed();
   }
@@ -188,7 +227,7 @@ final class LeaseElection implements Election, JdbcStorage.Resource {
    */
   @Override
   public void close() {
-    closed.countDown();
+    alarm.ring();
     Deadline deadline = Deadline.after(LeaseLeadership.RESIGN);
     bids.values().forEach(bid -> Uninterruptibly.await(deadline, bid.answered()::await));
     check.close(deadline);

@@ -3,6 +3,7 @@ package io.registrar.jdbc;
 import io.registrar.internal.Daemons;
 import io.registrar.jdbc.internal.BoundedConnection;
 import io.registrar.jdbc.internal.SqlFailures;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.support.Deadline;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
 
   private final Database database;
   private final LeaseTable leases;
+  private final Candidate holder;
   private final long term;
   private final long asked;
   private final Duration lease;
@@ -37,13 +39,15 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
   private long validUntil;
   private boolean ended;
   private boolean resigned;
+  private boolean hurried;
 
   /**
    * @param asked when the lease was asked for, by {@link System#nanoTime}
    */
-  LeaseLeadership(Database database, LeaseTable leases, long term, long asked) {
+  LeaseLeadership(Database database, LeaseTable leases, Candidate holder, long term, long asked) {
     this.database = database;
     this.leases = leases;
+    this.holder = holder;
     this.term = term;
     this.asked = asked;
     this.lease = database.settings().lease();
@@ -61,6 +65,21 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
 
   long term() {
     return term;
+  }
+
+  String identity() {
+    return LeaseTable.identity(holder, term);
+  }
+
+  /** Cuts the pause before the next renewal short. */
+  void renewNow() {
+    lock.lock();
+    try {
+      hurried = true;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
   }
 
   boolean hasEnded() {
@@ -95,13 +114,28 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
     long sent = asked;
     Duration pause = lease.dividedBy(3);
     try {
-      while (!awaitEnd(pause.minusNanos(System.nanoTime() - sent))) {
+      while (awaitRenewal(sent + pause.toNanos())) {
         sent = System.nanoTime();
         pause = renew(sent) ? lease.dividedBy(3) : lease.dividedBy(20);
       }
     } catch (InterruptedException e) {
       end();
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits until that time, unless it is hurried; false if the lease has ended. */
+  private boolean awaitRenewal(long due) throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      while (holds() && !hurried && due - System.nanoTime() > 0) {
+        long now = System.nanoTime();
+        changed.awaitNanos(Math.min(due - now, validUntil - now));
+      }
+      hurried = false;
+      return holds();
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.registrar.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.registrar.jdbc.internal.Dialect;
 import io.registrar.jdbc.internal.Sql;
 import io.registrar.jdbc.internal.SqlScripts;
@@ -8,6 +10,7 @@ import io.registrar.spi.RegistryName;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -31,6 +34,11 @@ final class LeaseTable {
    * @param end its expiry, as the server writes it
    */
   record Held(Candidate holder, long term, String end) {}
+
+  /** Names a leadership. The term alone would come again after a restore of the database. */
+  static String identity(Candidate holder, long term) {
+    return term + "-" + UUID.nameUUIDFromBytes(holder.id().getBytes(UTF_8));
+  }
 
   Optional<Held> read(Handle handle) {
     return SqlScripts.row(
@@ -76,6 +84,17 @@ final class LeaseTable {
         .bind("name", name)
         .bind("term", term)
         .execute();
+  }
+
+  /** Ends another's lease; false if it has changed since it was read. */
+  boolean endUnrenewed(Handle handle, Held seen) {
+    return handle
+            .createUpdate(dialect.sql(Sql.END_UNRENEWED_LEASE))
+            .bind("name", name)
+            .bind("term", seen.term())
+            .bind("seen", seen.end())
+            .execute()
+        == 1;
   }
 
   private Query query(Handle handle, Sql which) {

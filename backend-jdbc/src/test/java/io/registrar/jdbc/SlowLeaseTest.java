@@ -171,7 +171,8 @@ class SlowLeaseTest {
       LeaseTable leases =
           new LeaseTable(database.dialect(), database.registry(), database.settings().lease());
       long asked = System.nanoTime() - Duration.ofSeconds(12).toNanos();
-      try (LeaseLeadership late = new LeaseLeadership(database, leases, 7, asked)) {
+      try (LeaseLeadership late =
+          new LeaseLeadership(database, leases, new Candidate("late", ""), 7, asked)) {
         late.start(ended -> {});
         assertThat(late.awaitEnd(Duration.ofSeconds(7))).isFalse();
       }

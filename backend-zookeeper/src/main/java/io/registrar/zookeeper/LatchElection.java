@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -120,6 +121,58 @@ final class LatchElection implements Election {
       }
     } catch (NoAnswerException e) {
       throw failures.unanswered("looking up the leader", deadline, e);
+    }
+  }
+
+  @Override
+  public Optional<String> identify(Leadership own) {
+    return own instanceof LatchLeadership won
+        ? Optional.of(won.node(ensemble).name())
+        : Optional.empty();
+  }
+
+  @Override
+  public void renew(Leadership own) {
+    if (own instanceof LatchLeadership won && !won.hasEnded()) {
+      won.node(ensemble).renew();
+    }
+  }
+
+  /** The next candidate's latch watches the node, so nobody needs waking. */
+  @Override
+  public boolean depose(String identity, Duration notice, Duration timeout)
+      throws StorageException {
+    String tried = "deposing the leader";
+    Deadline deadline = Deadline.after(timeout);
+    try (CallGate.Call call = calls.enter()) {
+      // A server that lags may lack the node. A write through it, which changes nothing, catches
+      // up.
+      ensemble.callWithRetries(List.of(Op.check(layout.election(), -1)), deadline);
+      MultiResponse parent =
+          ensemble.callWithRetries(
+              List.of(Op.getData(layout.election()), Op.getChildren(layout.election())), deadline);
+      Optional<MultiResponse.Failure> failure = parent.failure();
+      if (failure.isEmpty()) {
+        if (!((OpResult.GetChildrenResult) parent.results().get(1))
+            .getChildren()
+            .contains(identity)) {
+          return true;
+        }
+        int version = parent.data(0).orElseThrow().getStat().getVersion();
+        TimeUnit.NANOSECONDS.sleep(deadline.atMost(notice).leftNanos());
+        String node = layout.election() + "/" + identity;
+        failure = ensemble.call(LeaderNode.deletion(node, version), deadline).failure();
+      }
+      Code result = failure.map(MultiResponse.Failure::code).orElse(Code.OK);
+      if (result != Code.OK && result != Code.NONODE && result != Code.BADVERSION) {
+        throw failures.refused(tried, layout.election(), result);
+      }
+      return result != Code.BADVERSION;
+    } catch (NoAnswerException e) {
+      throw failures.unanswered(tried, deadline, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted before " + tried + " in " + ensemble, e);
     }
   }
 

@@ -5,6 +5,7 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,6 +24,7 @@ final class LatchLeadership implements Leadership {
   private final Consumer<LatchLeadership> onEnd;
   private final CountDownLatch ended = new CountDownLatch(1);
   private final AtomicBoolean started = new AtomicBoolean();
+  private Optional<LeaderNode> node = Optional.empty(); // guarded by this
 
   LatchLeadership(
       CuratorFramework curator, String path, String id, Consumer<LatchLeadership> onEnd) {
@@ -64,6 +66,19 @@ final class LatchLeadership implements Leadership {
       Thread.currentThread().interrupt();
       return false;
     }
+  }
+
+  /** The node that has won. From the first call on, its deletion ends this leadership. */
+  synchronized LeaderNode node(EnsembleClient ensemble) {
+    if (node.isEmpty()) {
+      node = Optional.of(new LeaderNode(ensemble, latch.getLastPathIsLeader(), this::resign));
+      node.get().watch();
+    }
+    return node.get();
+  }
+
+  boolean hasEnded() {
+    return ended.getCount() == 0;
   }
 
   @Override

@@ -48,4 +48,55 @@ public interface Election {
     throw new NotSupportedException(
         "this storage's election cannot prefer a successor: the first candidate wins");
   }
+
+  /**
+   * Names a leadership, so that another process can {@link #depose} it (rule 8.3). An election
+   * overrides this method, {@link #renew} and {@code depose} together, or none of them; crash
+   * detection needs all three. Does not block or throw.
+   *
+   * @param own one that this election's {@link #campaign} has returned
+   * @return 1 to 256 characters from {@code !} to {@code ~}, which no other leadership of this
+   *     registry has or will have, even of the same candidate; they need not be secret. Empty if
+   *     this election cannot depose
+   */
+  default Optional<String> identify(Leadership own) {
+    return Optional.empty();
+  }
+
+  /**
+   * Begins at once to renew a leadership, in a way that a {@link #depose} in any process notices.
+   * It may be called thirty times a second, but at most one renewal is under way at a time. Has no
+   * effect if the leadership has ended. Does not block or throw.
+   *
+   * @param own one that has been {@linkplain #identify identified}
+   */
+  default void renew(Leadership own) {}
+
+  /**
+   * Ends the leadership of a process that the caller takes for dead, unless it shows that it lives:
+   * reads the lease, waits for the notice, and ends it by a write that fails if it was renewed
+   * since that read. Never ends another leadership, however late its request arrives. Fences
+   * nobody.
+   *
+   * <p>Any candidate can then win. A campaign that waits on this object does not sit out a pause:
+   * it tries at once, or returns empty if too little of its time is left. A holder that lives after
+   * all finds out by its next renewal at the latest, and until then two candidates believe that
+   * they lead (rule 8.1).
+   *
+   * @param identity what {@link #identify} gave in the holder's process; any other text ends
+   *     nothing
+   * @param notice how long the holder has to renew, zero or more
+   * @param timeout the call's time limit, more than the notice
+   * @return true if that leadership does not hold the lease now, whoever ended it; false if the
+   *     lease changed during the notice, and was left alone
+   * @throws NotSupportedException if this election cannot depose
+   * @throws UnavailableException if the election could not be reached in time, or the wait was
+   *     interrupted; the leadership may or may not be ended
+   * @throws ClosedException if the storage was closed
+   */
+  default boolean depose(String identity, Duration notice, Duration timeout)
+      throws StorageException {
+    throw new NotSupportedException(
+        "this storage's election cannot end another process's leadership: its lease must expire");
+  }
 }

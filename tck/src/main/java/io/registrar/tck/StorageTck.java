@@ -54,6 +54,7 @@ public abstract class StorageTck
         CapabilityRules,
         OptionalRules,
         ElectionRules,
+        DeposalRules,
         CutOffRules,
         ChangeRules,
         ReplayRules,

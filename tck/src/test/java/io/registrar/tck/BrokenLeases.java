@@ -37,6 +37,32 @@ final class BrokenLeases {
     }
   }
 
+  /** A deposal does not compare the identity. */
+  public static class DeposesWhoeverLeads extends LeasedPlainStorageProvider {
+    @Override
+    protected Election election(PlainStore store) {
+      return new PlainLease(store) {
+        @Override
+        protected boolean isNamed(Row row, String identity) {
+          return true;
+        }
+      };
+    }
+  }
+
+  /** A deposal compares the term alone. */
+  public static class DeposesDespiteRenewals extends LeasedPlainStorageProvider {
+    @Override
+    protected Election election(PlainStore store) {
+      return new PlainLease(store) {
+        @Override
+        protected boolean isUnrenewed(Row seen, Row row) {
+          return row.term() == seen.term();
+        }
+      };
+    }
+  }
+
   /** The release names the candidate, and not the term. */
   public static class ReleasesByName extends LeasedPlainStorageProvider {
     @Override

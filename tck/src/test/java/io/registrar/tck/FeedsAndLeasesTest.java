@@ -77,6 +77,8 @@ class FeedsAndLeasesTest {
     "GivesUpInsteadOfRenewing, 8_1_atMostOneCandidateLeads, lost its lease",
     "IgnoresTheRowCount, 8_2_aLeaderThatIsCutOffFindsOut, replaced while suspended",
     "RenewsOverItsSuccessor, 8_2_aLeaderThatIsCutOffFindsOut, replaced while suspended",
+    "DeposesWhoeverLeads, 8_3_aDeposalEndsOnlyTheSilentLeadershipThatItNames, lead",
+    "DeposesDespiteRenewals, 8_3_aDeposalEndsOnlyTheSilentLeadershipThatItNames, lead",
     "WaitsForItsSuccessorForEver, 8_3_aSuccessorThatNeverComesBlocksNobody, third has not led",
     "ReservesForTheAnnounced, 8_3_aSuccessorThatNeverComesBlocksNobody, first has not led"
   })

@@ -35,6 +35,8 @@ public enum Sql {
   RENEW_LEASE,
   /** Has {@code :term} expire. */
   RELEASE_LEASE,
+  /** Updates one row if {@code :term} still ends at {@code :seen}: it has then expired. */
+  END_UNRENEWED_LEASE,
   /**
    * Fails unless the account has every right that a leader needs. Has no parameters, changes
    * nothing and locks no row.

@@ -8,6 +8,7 @@ import io.registrar.spi.Header;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.time.Duration;
@@ -82,9 +83,8 @@ public class PlainLease implements Election {
               row -> new Row(row.term + 1, now() + MILLIS, who, false));
       if (won.isPresent()) {
         Held held = new Held(won.get());
-        Thread renewer = new Thread(held::renewUntilItEnds, "plain-lease");
-        renewer.setDaemon(true);
-        renewer.start();
+        held.renewer.setDaemon(true);
+        held.renewer.start();
         return Optional.of(held);
       }
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -101,6 +101,35 @@ public class PlainLease implements Election {
   public String nameSuccessor(String candidate) {
     successor = candidate;
     return candidate;
+  }
+
+  @Override
+  public Optional<String> identify(Leadership own) {
+    return Optional.of(Long.toString(((Held) own).won.term));
+  }
+
+  @Override
+  public void renew(Leadership own) {
+    LockSupport.unpark(((Held) own).renewer);
+  }
+
+  @Override
+  public boolean depose(String identity, Duration notice, Duration timeout)
+      throws StorageException {
+    Row seen = read();
+    if (!isNamed(seen, identity) || seen.until < now()) {
+      return true;
+    }
+    Uninterruptibly.sleep(notice);
+    return update(row -> isUnrenewed(seen, row), row -> row.until(0)).isPresent();
+  }
+
+  protected boolean isNamed(Row row, String identity) {
+    return identity.equals(Long.toString(row.term));
+  }
+
+  protected boolean isUnrenewed(Row seen, Row row) {
+    return row.equals(seen);
   }
 
   protected long reservedUntil() {
@@ -124,6 +153,7 @@ public class PlainLease implements Election {
   }
 
   private final class Held implements Leadership {
+    private final Thread renewer = new Thread(this::renewUntilItEnds, "plain-lease");
     private final Row won;
     private volatile long renewed;
     private volatile boolean ended;

@@ -87,6 +87,11 @@ final class MySqlStatements {
               + WRITABLE;
       case RELEASE_LEASE ->
           "update registrar_lease set expires_at = '1970-01-01' where name = :name and term = :term";
+      case END_UNRENEWED_LEASE ->
+          """
+          update registrar_lease set expires_at = '1970-01-01'
+          where name = :name and term = :term and cast(expires_at as binary) = :seen and\s"""
+              + WRITABLE;
       // Without "ignore", a column that has no default would be an error even here.
       case TRY_RIGHTS ->
           """

@@ -66,6 +66,11 @@ final class PostgresSql {
       """;
       case RELEASE_LEASE ->
           "update registrar_lease set expires_at = '-infinity' where name = :name and term = :term";
+      case END_UNRENEWED_LEASE ->
+          """
+      update registrar_lease set expires_at = '-infinity'
+      where name = :name and term = :term and expires_at = :seen::timestamptz
+      """;
       // A leader can do without the journal.
       case TRY_RIGHTS ->
           """

@@ -53,7 +53,7 @@ class QueryPlansTest {
           .containsPattern("Index Cond: .*slot = ANY")
           .containsPattern("Index Cond: .*name = .*kind = .*id = ")
           .doesNotContain("Seq Scan");
-      for (Sql which : EnumSet.range(Sql.READ_HEAD, Sql.RELEASE_LEASE)) {
+      for (Sql which : EnumSet.range(Sql.READ_HEAD, Sql.END_UNRENEWED_LEASE)) {
         String sql = PostgresSql.of(which);
         assertThat(explain(connection, sql.replaceAll("(?<!:):[a-z]+", "?")))
             .containsAnyOf("registrar_head_pkey", "registrar_epoch_pkey", "registrar_lease_pkey")
