@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -39,6 +41,7 @@ public final class ElectorBuilder {
   private boolean awaitsRepair = true;
   private Duration copyAge = ElectorSettings.COPY_AGE;
   private Duration maxGracePeriod = ElectorSettings.MAX_GRACE_PERIOD;
+  private Optional<CrashAddress> crashDetection = Optional.empty();
 
   ElectorBuilder(String storage, Path workDirectory, Map<String, String> options) {
     this.storage = storage;
@@ -160,10 +163,31 @@ public final class ElectorBuilder {
   }
 
   /**
-   * Starts an elector on daemon threads. Does not block.
+   * Turns crash detection on: on SQL and ZooKeeper, a leader whose process dies is then replaced at
+   * once, and not when its lease expires. This master listens on a port, to which standbys hold a
+   * connection while it leads. A standby whose connection ends, and whose next one is refused, ends
+   * that leadership. Leader and standby both need the option. On other storages it has no effect.
+   *
+   * <p>A firewall or proxy that refuses connections between masters can depose a leader that lives,
+   * and two masters then believe for a few seconds that they lead. Fencing is unaffected.
+   *
+   * @param address where to listen, as {@code 10.0.0.1:5052} or {@code [fd00::1]:5052}; port 0
+   *     picks a free one. If standbys must connect to another address, as with a wildcard, add that
+   *     after a comma: {@code 0.0.0.0:5052,master-1:5052}. Port 0 there means the listening port
+   * @throws IllegalArgumentException if it is malformed, or standbys would be told a wildcard
+   */
+  public ElectorBuilder crashDetection(String address) {
+    crashDetection = Optional.of(CrashAddress.parse(address));
+    return this;
+  }
+
+  /**
+   * Starts an elector on daemon threads. Does not block, except to look up a host name given to
+   * {@link #crashDetection}.
    *
    * @throws IllegalArgumentException if the storage or one of its options is unknown or malformed,
    *     or a kind is taken; the message lists the choices
+   * @throws java.io.UncheckedIOException if crash detection cannot listen at its address
    */
   public LeaderElector start() {
     String known = address.isCompletedExceptionally() ? "" : address.getNow("");
@@ -175,7 +199,13 @@ public final class ElectorBuilder {
     adjust.accept(options);
     var settings =
         new ElectorSettings(
-            options.build(), afterLostLead, copyAge, maxGracePeriod, address, awaitsRepair);
+            options.build(),
+            afterLostLead,
+            copyAge,
+            maxGracePeriod,
+            address,
+            awaitsRepair,
+            crashDetection);
     settings.registrar().witness().map(Witness::file).ifPresent(ElectorBuilder::warnOfOtherWitness);
     return LeaderElector.begin(source.apply(this), settings, listener);
   }

@@ -17,6 +17,7 @@ import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.UnwritableWitnessException;
 import io.registrar.leader.LeaderHealth.State;
+import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.Records;
 import io.registrar.spi.Capability;
 import io.registrar.spi.Election;
@@ -48,6 +49,7 @@ final class ElectorLoop {
   private final ElectorState state;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
+  private final Optional<CrashDetection> crashDetection;
   private final Thread thread = Daemons.unstarted("leader-elector", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final CompletableFuture<LeaderEnd> ended = new CompletableFuture<>();
@@ -71,6 +73,7 @@ final class ElectorLoop {
     this.listener = listener;
     this.state = state;
     this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
+    this.crashDetection = options.crashDetection().map(state::detectCrashes);
   }
 
   void begin() {
@@ -179,6 +182,7 @@ final class ElectorLoop {
     } finally {
       try {
         state.standing.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
+        crashDetection.ifPresent(CrashDetection::close); // only now: every lease is given up
       } finally {
         stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
         ended.complete(end.end(AfterLostLead.EXIT));
@@ -270,15 +274,20 @@ final class ElectorLoop {
       succession.refuseWhile(() -> !health().isInOrder());
       succession.handOverWith(() -> handOver(TermEnd.SLOW_DISK));
     }
-    Leadership won = win(election);
+    Leadership won = offered(election, win(election));
     ElectionLease lease =
         new ElectionLease(
             won,
-            within -> election.campaign(state.self(), within),
+            within -> election.campaign(state.self(), within).map(it -> offered(election, it)),
             options.maxGracePeriod(),
             pauseDetector);
     lease.watch();
     return Optional.of(lease);
+  }
+
+  private Leadership offered(Election election, Leadership won) {
+    crashDetection.ifPresent(detection -> detection.offer(election, won));
+    return won;
   }
 
   private Leadership win(Election election)
@@ -327,6 +336,7 @@ final class ElectorLoop {
     try {
       state.terms().begin();
       state.changed();
+      crashDetection.ifPresent(detection -> detection.publish(now.registrar()));
       TermEnd why = now.serve();
       state.terms().end(why.reason());
       state.standing.report(new StandingEvent.AttemptEnded(why.explanation()));
@@ -364,7 +374,7 @@ final class ElectorLoop {
   }
 
   private boolean elects() {
-    return state.storage().flatMap(OpenStorage::election).isPresent();
+    return state.election().isPresent();
   }
 
   private void standBy() {

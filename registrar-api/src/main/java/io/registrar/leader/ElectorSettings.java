@@ -1,7 +1,9 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.leader.internal.crash.CrashAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -16,7 +18,8 @@ record ElectorSettings(
     Duration copyAge,
     Duration maxGracePeriod,
     CompletableFuture<String> address,
-    boolean awaitsRepair) {
+    boolean awaitsRepair,
+    Optional<CrashAddress> crashDetection) {
   static final Duration COPY_AGE = Duration.ofSeconds(5);
   static final Duration MAX_GRACE_PERIOD = Duration.ofSeconds(5);
 

@@ -11,6 +11,8 @@ import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
 import io.registrar.leader.internal.Terms;
+import io.registrar.leader.internal.crash.CrashAddress;
+import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.MasterInfo;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
@@ -85,7 +87,7 @@ final class ElectorState implements ElectorView {
   }
 
   synchronized void announce() {
-    storage().flatMap(OpenStorage::election).ifPresent(election -> election.announce(shown()));
+    election().ifPresent(election -> election.announce(shown()));
   }
 
   /**
@@ -113,6 +115,17 @@ final class ElectorState implements ElectorView {
   /** The storage, if it is open. */
   Optional<OpenStorage> storage() {
     return Optional.ofNullable(storage);
+  }
+
+  /** The election, if the storage is open and has one. */
+  Optional<Election> election() {
+    return storage().flatMap(OpenStorage::election);
+  }
+
+  /** Starts this master's crash detection, which the caller closes. */
+  CrashDetection detectCrashes(CrashAddress address) {
+    return CrashDetection.start(
+        address, self().id(), () -> copy.last().map(it -> it.registry().records()), this::election);
   }
 
   /** Closes the storage, which may be reopened later. */
@@ -172,7 +185,7 @@ final class ElectorState implements ElectorView {
 
   /** Keeps the copy current, if there is an election whose winner could change it. */
   void keepWarm() {
-    if (storage().flatMap(OpenStorage::election).isPresent()) {
+    if (election().isPresent()) {
       copy.standBy(this::votes);
     }
   }

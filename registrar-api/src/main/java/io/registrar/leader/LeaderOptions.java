@@ -2,6 +2,7 @@ package io.registrar.leader;
 
 import io.registrar.RegistrarOptions;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -83,6 +84,7 @@ public final class LeaderOptions {
   }
 
   ElectorSettings settings() {
-    return new ElectorSettings(registrar, afterLostLead, copyAge, maxGracePeriod, address, false);
+    return new ElectorSettings(
+        registrar, afterLostLead, copyAge, maxGracePeriod, address, false, Optional.empty());
   }
 }

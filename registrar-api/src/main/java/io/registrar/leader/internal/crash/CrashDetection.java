@@ -1,0 +1,123 @@
+package io.registrar.leader.internal.crash;
+
+import io.registrar.Registrar;
+import io.registrar.internal.Daemons;
+import io.registrar.record.Records;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One elector's crash detection: its own port, and its watch on the port of any other leader. Both
+ * outlive terms and storages. Thread-safe.
+ */
+public final class CrashDetection implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CrashDetection.class);
+
+  private final LeaderPort port;
+  private final PortRecord own;
+  private final CrashWatch watch;
+  private final Supplier<Optional<Election>> election;
+
+  /** Where the leadership that the port tells was won. */
+  private volatile Optional<Election> offeredIn = Optional.empty();
+
+  private CrashDetection(
+      LeaderPort port, PortRecord own, CrashWatch watch, Supplier<Optional<Election>> election) {
+    this.port = port;
+    this.own = own;
+    this.watch = watch;
+    this.election = election;
+  }
+
+  /**
+   * Listens at once, so that a wrong address stops the start and not a takeover.
+   *
+   * @param master this master's id
+   * @param copy the records as far as this master has them; does not block
+   * @param election that of the storage which is open now
+   * @throws UncheckedIOException if it cannot listen there
+   */
+  public static CrashDetection start(
+      CrashAddress address,
+      String master,
+      Supplier<Optional<Records>> copy,
+      Supplier<Optional<Election>> election) {
+    LeaderPort port = listen(address.listen());
+    String advertised = address.advertised(port.address()).toString();
+    LOG.info(
+        "crash detection listens at {}; standbys will connect to {}",
+        HostAndPort.of(port.address()),
+        advertised);
+    PortRecord own = new PortRecord(PortRecord.FORMAT, master, advertised);
+    CrashWatch watch =
+        new CrashWatch(
+            () -> copy.get().flatMap(PortRecord::ofLeader).filter(it -> !it.equals(own)), election);
+    Daemons.start(
+        "leader-crash-watch",
+        () -> {
+          own.rehearse();
+          watch.run();
+        });
+    return new CrashDetection(port, own, watch, election);
+  }
+
+  private static LeaderPort listen(HostAndPort address) {
+    try {
+      return LeaderPort.open(address.lookUp());
+    } catch (IOException | UnsupportedAddressTypeException e) {
+      throw new UncheckedIOException(
+          "crash detection cannot listen at "
+              + address
+              + " ("
+              + e
+              + "); give an address of this machine, and a port that nothing else uses or 0 for"
+              + " any",
+          e instanceof IOException cause ? cause : new IOException(e));
+    }
+  }
+
+  /** Lets standbys end this leadership, in place of any earlier one. Does not block or throw. */
+  public void offer(Election wonIn, Leadership won) {
+    Optional<LeaderPort.Offer> offer =
+        greeting(wonIn, won).map(told -> new LeaderPort.Offer(told, () -> wonIn.renew(won)));
+    offeredIn = offer.map(any -> wonIn);
+    port.offer(offer);
+  }
+
+  private Optional<PortGreeting> greeting(Election wonIn, Leadership won) {
+    try {
+      return wonIn
+          .identify(won)
+          .map(identity -> new PortGreeting(own.master(), identity))
+          .filter(PortGreeting::isWellFormed);
+    } catch (RuntimeException e) { // the lease is won, and nobody would give it back
+      LOG.warn("the election has failed to identify its leadership", e);
+      return Optional.empty();
+    }
+  }
+
+  /** Tells standbys where the port is, as a term begins. Does not block. */
+  public void publish(Registrar registrar) {
+    if (offeredIn.isPresent() && offeredIn.equals(election.get())) {
+      own.publish(registrar);
+    } else { // no error: the registry may be on its way to or from a storage that can do it
+      LOG.warn(
+          "crash detection has no effect on this storage, which cannot end another master's"
+              + " leadership; it is for jdbc and zookeeper, so turn it off unless you move there");
+    }
+  }
+
+  /** Call this only when every leadership has ended. */
+  @Override
+  public void close() {
+    watch.stop();
+    port.close();
+  }
+}

@@ -1,0 +1,71 @@
+package io.registrar.leader.internal.crash;
+
+import io.registrar.Operation;
+import io.registrar.Principal;
+import io.registrar.Registrar;
+import io.registrar.record.MasterInfo;
+import io.registrar.record.RecordType;
+import io.registrar.record.Records;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The record by which standbys find the leader's port. A leader without crash detection leaves it
+ * as it is, so it counts only while the master that wrote it is the registry's last leader.
+ *
+ * @param format a record of another format is ignored
+ * @param master the id of the master that wrote it, which no other process has
+ * @param address as {@code HOST:PORT}
+ */
+record PortRecord(int format, String master, String address) {
+  static final int FORMAT = 1;
+  static final String ID = "leading";
+  static final RecordType<PortRecord> TYPE =
+      RecordType.json("registrar-crash-detection", PortRecord.class, any -> ID);
+  private static final Logger LOG = LoggerFactory.getLogger(PortRecord.class);
+
+  /** That of the last leader, if it has written one that this release can use. */
+  static Optional<PortRecord> ofLeader(Records records) {
+    try {
+      Optional<String> leader =
+          records.get(MasterInfo.TYPE, MasterInfo.LEADING).map(MasterInfo::id);
+      return records
+          .get(TYPE, ID)
+          .filter(it -> it.format == FORMAT && it.address != null)
+          .filter(it -> leader.filter(id -> id.equals(it.master)).isPresent());
+    } catch (IllegalArgumentException unreadable) {
+      LOG.debug("the address for crash detection cannot be read", unreadable);
+      return Optional.empty();
+    }
+  }
+
+  /** Loads what encodes it, which would otherwise delay the first write after a failover. */
+  void rehearse() {
+    Records.EMPTY.with(TYPE, this).get(TYPE, ID);
+  }
+
+  /** Writes it in the background, and retries until the term is over. */
+  void publish(Registrar registrar) {
+    Operation<Boolean> put =
+        edit -> {
+          edit.remove(TYPE, ID); // a put would decode the old record, and keep its unknown fields
+          edit.put(TYPE, this);
+          return true;
+        };
+    registrar
+        .apply(put, Principal.MASTER)
+        .whenCompleteAsync(
+            (outcome, failure) -> {
+              if (failure != null && !registrar.hasTerminated()) {
+                LOG.warn(
+                    "cannot record the address for crash detection; retrying: {}",
+                    failure.toString());
+                publish(registrar);
+              }
+            },
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+  }
+}

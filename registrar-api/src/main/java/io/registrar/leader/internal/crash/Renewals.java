@@ -1,0 +1,58 @@
+package io.registrar.leader.internal.crash;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * When a leader that has lost a watcher renews, to show that it lives. One renewal would not do: a
+ * standby cannot tell it from the last of a dead leader, and looks again. Times are those of {@link
+ * System#nanoTime}. Not thread-safe.
+ */
+final class Renewals {
+  /** How long a standby waits for a renewal. Every detected crash costs this much. */
+  static final Duration NOTICE = Duration.ofMillis(100);
+
+  /** Several fit into a notice, so that one may be late. */
+  static final Duration APART = NOTICE.dividedBy(3);
+
+  /** Outlasts the standby's last look. */
+  static final Duration KEPT_UP_FOR = Suspicion.FRESH_FOR.plus(Suspicion.LOOK_WITHIN);
+
+  /** Anybody can connect and hang up. In the long run that costs no more than a standby's polls. */
+  static final Duration APART_IN_THE_LONG_RUN = Duration.ofMillis(200);
+
+  /** How many may come sooner than that: enough for three losses in a row. */
+  static final int RESERVE = 270;
+
+  private long until;
+  private long next;
+  private long paidOffAt;
+
+  Renewals(long now) {
+    until = now;
+    next = now;
+    paidOffAt = now;
+  }
+
+  void watcherLost(long now) {
+    until = now + KEPT_UP_FOR.toNanos();
+  }
+
+  /** The nanoseconds until the next renewal; empty if none is wanted. */
+  OptionalLong dueIn(long now) {
+    long affordable = paidOffAt - RESERVE * APART_IN_THE_LONG_RUN.toNanos();
+    return now - until < 0
+        ? OptionalLong.of(Math.max(0, Math.max(next - now, affordable - now)))
+        : OptionalLong.empty();
+  }
+
+  /** Whether to renew now; if so, that is counted. */
+  boolean takeDue(long now) {
+    if (dueIn(now).orElse(1) > 0) {
+      return false;
+    }
+    next = now + APART.toNanos();
+    paidOffAt = now + Math.max(0, paidOffAt - now) + APART_IN_THE_LONG_RUN.toNanos();
+    return true;
+  }
+}

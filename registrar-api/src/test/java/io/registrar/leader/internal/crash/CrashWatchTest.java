@@ -1,0 +1,90 @@
+package io.registrar.leader.internal.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.internal.Daemons;
+import io.registrar.spi.Candidate;
+import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A standby's thread, against a port that the test plays. */
+class CrashWatchTest implements Election {
+  private static final int LONG_MILLIS = 30_000;
+
+  private final BlockingQueue<String> deposed = new LinkedBlockingQueue<>();
+  private volatile Optional<PortRecord> published = Optional.empty();
+  private final CrashWatch watch = new CrashWatch(() -> published, () -> Optional.of(this));
+  private ServerSocket port;
+  private Thread thread;
+
+  @BeforeEach
+  void start() throws IOException {
+    port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+    port.setSoTimeout(LONG_MILLIS);
+    thread = Daemons.start("leader-crash-watch", watch);
+    published = Optional.of(new PortRecord(1, "ann", "127.0.0.1:" + port.getLocalPort()));
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    watch.stop();
+    port.close();
+    thread.join(LONG_MILLIS);
+    assertThat(thread.isAlive()).isFalse();
+  }
+
+  @Test
+  void deposesTheLeadershipThatItWasToldLast() throws Exception {
+    greeted("first").close();
+    port.accept().close();
+    try (Socket held = greeted("second")) {
+      port.close();
+    }
+    assertThat(deposed.poll(LONG_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("second");
+  }
+
+  @Test
+  void hangsUpWhenAnotherLeads() throws Exception {
+    try (Socket held = greeted("first")) {
+      port.close();
+      published = Optional.empty();
+      held.setSoTimeout(LONG_MILLIS);
+      assertThat(held.getInputStream().read()).isEqualTo(-1);
+    }
+    stop();
+    assertThat(deposed).isEmpty();
+  }
+
+  private Socket greeted(String identity) throws IOException {
+    Socket socket = port.accept();
+    socket.getOutputStream().write(new PortGreeting("ann", identity).bytes());
+    return socket;
+  }
+
+  @Override
+  public boolean depose(String identity, Duration notice, Duration timeout) {
+    return deposed.add(identity);
+  }
+
+  @Override
+  public Optional<Leadership> campaign(Candidate candidate, Duration timeout) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<Candidate> leader(Duration timeout) {
+    return Optional.empty();
+  }
+}
