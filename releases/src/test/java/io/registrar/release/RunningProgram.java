@@ -1,5 +1,6 @@
 package io.registrar.release;
 
+import io.registrar.jdbc.PostgresServer;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,14 @@ final class RunningProgram implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException(said + " cannot be read", e);
     }
+  }
+
+  void signal(String name) throws IOException {
+    PostgresServer.signal(process.pid(), "-" + name);
+  }
+
+  void kill() throws InterruptedException {
+    process.destroyForcibly().waitFor();
   }
 
   /** Asks it to end, as a supervisor does, and waits until it has. */

@@ -45,6 +45,7 @@ final class LeaderStartup {
                         .witness(
                             Witness.in(directory, name))); // one file, whatever the registry's name
     flags.operationLimit().ifPresent(limit -> builder.options(it -> it.operationLimit(limit)));
+    flags.election().crashDetection().ifPresent(builder::crashDetection);
     // Staying up is of use only if the port takes the repair.
     return flags.admin().repairs() == AdminSettings.Repairs.ALLOWED
         ? builder

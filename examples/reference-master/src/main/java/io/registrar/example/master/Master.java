@@ -7,6 +7,7 @@ import io.registrar.admin.internal.route.Extension;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.http.ExposureWarning;
 import io.registrar.example.master.metric.AgentMeters;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
@@ -15,6 +16,7 @@ import io.registrar.record.Registry;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,7 +83,7 @@ final class Master implements AutoCloseable {
     URI advertised = flags.admin().listen().advertised(address);
     Service service = new Service(address, roleListener);
     LeaderElector begun =
-        leaderStartup.elector(storage, directory.path(), advertised).listener(service).start();
+        begin(leaderStartup.elector(storage, directory.path(), advertised).listener(service));
     port.attach(begun, advertised);
     elector.complete(begun);
     open.push(begun::standDown);
@@ -128,6 +130,14 @@ final class Master implements AutoCloseable {
 
   private ExitReason explain(LeaderEnd end) {
     return ExitReason.of(end, ElectorView.of(elector.join()).placement().storageName());
+  }
+
+  private static LeaderElector begin(ElectorBuilder builder) throws CannotStartException {
+    try {
+      return builder.start();
+    } catch (UncheckedIOException e) {
+      throw new CannotStartException("--crash_detection: " + e.getMessage(), e);
+    }
   }
 
   private URI listen() throws CannotStartException {

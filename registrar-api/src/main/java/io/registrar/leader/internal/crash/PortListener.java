@@ -70,19 +70,19 @@ final class PortListener implements Closeable {
       }
       return Optional.ofNullable(channel.accept());
     } catch (IOException e) {
-      warnings.warn(
-          "accept",
-          "crash detection cannot keep a connection at {}; check the limit of open files: {}",
-          HostAndPort.of(address),
-          e.toString());
-      turnOneAway();
+      turnOneAway(e);
       return Optional.empty();
     }
   }
 
-  private void turnOneAway() {
+  private void turnOneAway(IOException why) {
     try {
-      releaseSpare();
+      releaseSpare(); // first, since even the warning may have to load a class
+      warnings.warn(
+          "accept",
+          "crash detection cannot keep a connection at {}; check the limit of open files: {}",
+          HostAndPort.of(address),
+          why.toString());
       SocketChannel unwanted = channel.accept();
       if (unwanted != null) {
         unwanted.close();

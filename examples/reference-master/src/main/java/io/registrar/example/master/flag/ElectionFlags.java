@@ -1,17 +1,21 @@
 package io.registrar.example.master.flag;
 
 import io.registrar.leader.AfterLostLead;
+import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.spi.StorageOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The flags for leader election.
  *
  * @param copyAge the age at which a standby refreshes its copy of the records
  * @param afterLostLead what the master does after losing leadership
+ * @param crashDetection where its port listens; empty if it is off
  */
-public record ElectionFlags(Duration copyAge, AfterLostLead afterLostLead) {
+public record ElectionFlags(
+    Duration copyAge, AfterLostLead afterLostLead, Optional<String> crashDetection) {
   static final StorageOption<Duration> COPY_AGE =
       StorageOption.duration(
               "standby_copy_age",
@@ -27,9 +31,18 @@ public record ElectionFlags(Duration copyAge, AfterLostLead afterLostLead) {
               AfterLostLead.class)
           .orElse("exit");
 
-  static final List<StorageOption<?>> OPTIONS = List.of(COPY_AGE, AFTER_LOST_LEAD);
+  static final StorageOption<String> CRASH_DETECTION =
+      StorageOption.of(
+          "crash_detection",
+          "HOST:PORT",
+          "Address of a port by which standbys notice this master's crash at once, on jdbc and"
+              + " zookeeper. After a comma, the address that they connect to, if it differs.",
+          text -> CrashAddress.parse(text).toString());
+
+  static final List<StorageOption<?>> OPTIONS = List.of(COPY_AGE, AFTER_LOST_LEAD, CRASH_DETECTION);
 
   static ElectionFlags read(FlagTexts texts) {
-    return new ElectionFlags(texts.get(COPY_AGE), texts.get(AFTER_LOST_LEAD));
+    return new ElectionFlags(
+        texts.get(COPY_AGE), texts.get(AFTER_LOST_LEAD), texts.find(CRASH_DETECTION));
   }
 }
