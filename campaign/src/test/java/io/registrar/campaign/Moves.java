@@ -44,7 +44,11 @@ final class Moves {
 
   void configure(String name) throws IOException {
     for (Master master : cluster.masters()) {
-      master.configure(settings(master, name, cluster.masters()));
+      List<String> lines = settings(master, name, cluster.masters());
+      if (Boolean.getBoolean("campaign.crashDetection")) {
+        lines.add("crash_detection=127.0.0.1:0");
+      }
+      master.configure(lines);
     }
     registry = name;
     hasLeft = false;

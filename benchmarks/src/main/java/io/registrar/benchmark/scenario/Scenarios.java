@@ -71,6 +71,14 @@ public final class Scenarios {
               "standby-mariadb",
               trial -> StandbyScenario.run(trial, nCopies(2, StoreLocation.mariaDb(trial)))),
           Map.entry(
+              "crash-jdbc", trial -> StandbyScenario.crashes(trial, StoreLocation.jdbc(trial))),
+          Map.entry(
+              "crash-mariadb",
+              trial -> StandbyScenario.crashes(trial, StoreLocation.mariaDb(trial))),
+          Map.entry(
+              "crash-zookeeper",
+              trial -> StandbyScenario.crashes(trial, StoreLocation.zooKeeper(trial))),
+          Map.entry(
               "current-log",
               trial ->
                   CurrentReadScenario.run(

@@ -1,5 +1,6 @@
 package io.registrar.benchmark.scenario;
 
+import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
 import io.registrar.benchmark.harness.Subprocess;
@@ -18,22 +19,40 @@ final class StandbyScenario {
 
   private final Trial trial;
   private final List<StoreLocation> locations;
+  private final String crashDetection;
   private final List<Subprocess> masters = new ArrayList<>();
 
-  private StandbyScenario(Trial trial, List<StoreLocation> locations) {
+  private StandbyScenario(Trial trial, List<StoreLocation> locations, String crashDetection)
+      throws IOException {
     this.trial = trial;
     this.locations = locations;
+    this.crashDetection = crashDetection;
+    for (StoreLocation location : locations) {
+      masters.add(start(location));
+    }
   }
 
   /** Starts a {@link WatchingMaster} for each location. */
   static void run(Trial trial, List<StoreLocation> locations) throws Exception {
-    StandbyScenario scenario = new StandbyScenario(trial, locations);
-    for (StoreLocation location : locations) {
-      scenario.masters.add(scenario.start(location));
-    }
+    StandbyScenario scenario = new StandbyScenario(trial, locations, "");
     scenario.measureLag();
     scenario.measureTakeover("takeover", ProcessHandle::destroy);
     scenario.measureTakeover("failover", ProcessHandle::destroyForcibly);
+  }
+
+  /** A clean stop without crash detection; then, on the same records, a stop and a kill with it. */
+  static void crashes(Trial trial, StoreLocation location) throws Exception {
+    List<StoreLocation> two = List.of(location, location);
+    StandbyScenario without = new StandbyScenario(trial, two, "");
+    ask(without.masters.get(without.awaitLeader(-1)), "fill");
+    without.measureTakeover("takeover", ProcessHandle::destroy);
+    for (Subprocess master : without.masters) {
+      master.process().destroy();
+      master.process().waitFor();
+    }
+    StandbyScenario with = new StandbyScenario(trial, two, Loopback.HOST + ":0");
+    with.measureTakeover("stop", ProcessHandle::destroy);
+    with.measureTakeover("failover", ProcessHandle::destroyForcibly);
   }
 
   private void measureLag() throws Exception {
@@ -90,7 +109,7 @@ final class StandbyScenario {
 
   private Subprocess start(StoreLocation location) throws IOException {
     return Subprocess.java(
-        List.of("-Drecords=" + trial.options().records),
+        List.of("-Drecords=" + trial.options().records, "-DcrashDetection=" + crashDetection),
         WatchingMaster.class,
         location.arguments());
   }

@@ -83,4 +83,14 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   LeaderElector elector(LeaderListener listener) throws IOException {
     return LeaderElector.start(source(), LeaderOptions.of(RegistrarTarget.options()), listener);
   }
+
+  /**
+   * Only the front door has crash detection. It keeps a witness, so each process has a directory.
+   */
+  LeaderElector elector(LeaderListener listener, String crashDetection) throws IOException {
+    return LeaderElector.on(provider, Files.createTempDirectory(directory, "master"), options)
+        .listener(listener)
+        .crashDetection(crashDetection)
+        .start();
+  }
 }

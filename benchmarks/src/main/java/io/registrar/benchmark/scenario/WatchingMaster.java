@@ -35,7 +35,12 @@ final class WatchingMaster {
 
   public static void main(String[] arguments) throws Exception {
     WatchingMaster master = new WatchingMaster();
-    LeaderElector elector = StoreLocation.parse(arguments).elector(master::lead);
+    StoreLocation location = StoreLocation.parse(arguments);
+    String crashDetection = System.getProperty("crashDetection", "");
+    LeaderElector elector =
+        crashDetection.isEmpty()
+            ? location.elector(master::lead)
+            : location.elector(master::lead, crashDetection);
     Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
     elector.watch(Agent.TYPE, master::saw);
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));

@@ -14,6 +14,7 @@ import io.registrar.admin.AdminServer;
 import io.registrar.campaign.check.CurrentRead;
 import io.registrar.campaign.check.State;
 import io.registrar.campaign.check.Write;
+import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
@@ -65,15 +66,17 @@ public final class Embedder implements LeaderListener {
     Map<String, String> settings = settings(lines);
     String storage = settings.remove("registry");
     String registry = settings.remove("registry_name");
-    elector =
+    Optional<String> crashDetection = Optional.ofNullable(settings.remove("crash_detection"));
+    ElectorBuilder builder =
         LeaderElector.on(storage, work, settings)
             .name(registry)
             .types(Entry.TYPE)
             .options(
                 // One witness file through all moves.
                 options -> options.types(leases.types()).witness(Witness.in(work, storage)))
-            .listener(this)
-            .start();
+            .listener(this);
+    crashDetection.ifPresent(builder::crashDetection);
+    elector = builder.start();
   }
 
   public static void main(String[] arguments) throws Exception {
