@@ -4,12 +4,14 @@ import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
+import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.spark.SparkConf;
@@ -26,13 +28,13 @@ record SparkSettings(
   static final String FILTER = "spark.deploy.recoverySerializationFilter";
   static final String DEFAULT_FILTER = "java.**;scala.**;org.apache.spark.**;!*";
   private static final String PREFIX = "spark.registrar.";
-  private static final String KNOWN = "storage|work_dir|name|options[.].+|admin[.].+";
+  private static final String KNOWN = "storage|work_dir|name|crash_detection|options[.].+|admin[.].+";
 
   /** Also creates the work directory, for its owner alone, since records may hold secrets. */
   static SparkSettings read(SparkConf conf) throws IOException {
     Map<String, String> own = under(conf, PREFIX);
     for (String key : own.keySet()) {
-      require(key.matches(KNOWN), key + " is not storage, work_dir, name, options.* or admin.*");
+      require(key.matches(KNOWN), key + " is not storage, work_dir, name, crash_detection, options.* or admin.*");
     }
     String storage = own.getOrDefault("storage", "");
     require(!storage.isBlank(), "storage is missing; set it to replicated_log, for example");
@@ -51,6 +53,8 @@ record SparkSettings(
         && !"false".equalsIgnoreCase(admin.get("authenticate_http_readwrite"))) {
       admin.putIfAbsent("private_kinds", SparkPersistence.TYPE.kind());
     }
+    Optional<String> crashDetection =
+        Optional.ofNullable(own.get("crash_detection")).map(SparkSettings::crashAddress);
     var filter = ObjectInputFilter.Config.createFilter(conf.get(FILTER, DEFAULT_FILTER));
     if (filter == null) {
       throw new IllegalArgumentException(FILTER + " is empty; '*' allows every class");
@@ -59,10 +63,21 @@ record SparkSettings(
     filter = ObjectInputFilter.merge(filter, ObjectInputFilter.Config.getSerialFilter());
     OwnerOnly.createDirectories(work);
     Function<StorageSource, ElectorBuilder> elector =
-        from -> LeaderElector.on(storage, work, from).name(name.text());
+        from -> {
+          ElectorBuilder builder = LeaderElector.on(storage, work, from).name(name.text());
+          return crashDetection.map(builder::crashDetection).orElse(builder);
+        };
     Duration retryFor = Duration.ofSeconds(20); // Spark gives up an unheard worker after 60
     return new SparkSettings(
         source, elector, admin, filter, Duration.ofSeconds(2), retryFor, recoverWithin(conf));
+  }
+
+  private static String crashAddress(String text) {
+    try {
+      return CrashAddress.parse(text).toString();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(PREFIX + "crash_detection: " + e.getMessage(), e);
+    }
   }
 
   /** Spark 4 waits for the first setting if it is given; Spark 3.5 always for the second. */

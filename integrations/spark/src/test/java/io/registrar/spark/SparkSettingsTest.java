@@ -2,8 +2,11 @@ package io.registrar.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,6 +47,7 @@ class SparkSettingsTest {
     "spark.registrar.storage, log, replicated_log",
     "spark.registrar.options.log_replica, 1, log_replica_id",
     "spark.registrar.options.log_replica_id, one, log_replica_id",
+    "spark.registrar.crash_detection, 5052, spark.registrar.crash_detection: expected HOST:PORT",
     "spark.registrar.name, a/b, a/b",
     "spark.deploy.recoverySerializationFilter, '', recoverySerializationFilter is empty",
   })
@@ -52,6 +56,16 @@ class SparkSettingsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SparkSettings.read(wrong))
         .withMessageContaining(message);
+  }
+
+  @Test
+  void crashDetectionReachesTheElector() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      conf.set("spark.registrar.crash-detection", "127.0.0.1:" + taken.getLocalPort());
+      SparkSettings settings = SparkSettings.read(conf);
+      assertThatThrownBy(() -> settings.elector().apply(settings.storage()).start())
+          .hasMessageContaining("crash detection cannot listen");
+    }
   }
 
   @Test

@@ -32,6 +32,9 @@ final class ElectorProperties {
     set("copy-age", given.copyAge(), builder::copyAge);
     set("patience", given.patience(), builder::patience);
     set("after-lost-lead", given.afterLostLead(), builder::afterLostLead);
+    if (!given.crashDetection().isBlank()) { // so that a profile can turn it off again
+      set("crash-detection", given.crashDetection(), builder::crashDetection);
+    }
     return builder;
   }
 

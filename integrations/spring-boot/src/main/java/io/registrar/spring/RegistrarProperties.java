@@ -31,6 +31,8 @@ import org.springframework.util.unit.DataSize;
  * @param copyAge The age at which a standby's copy is read again; 5s by default.
  * @param patience The longest grace for a lease on a busy machine; 5s by default.
  * @param afterLostLead Whether a deposed leader stands by again, as by default, or ends.
+ * @param crashDetection HOST:PORT of a port by which standbys notice this instance's crash at once,
+ *     on jdbc and zookeeper; off by default.
  * @param forward How a standby passes writing requests on to the leader.
  */
 @ConfigurationProperties(prefix = "registrar", ignoreUnknownFields = false)
@@ -54,6 +56,7 @@ record RegistrarProperties(
     @Nullable Duration copyAge,
     @Nullable Duration patience,
     @Nullable AfterLostLead afterLostLead,
+    @DefaultValue("") String crashDetection,
     @DefaultValue Forward forward) {
   /**
    * @param enabled Whether a standby passes writing requests on to the leader.

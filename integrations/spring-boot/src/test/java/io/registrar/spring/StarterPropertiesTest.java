@@ -50,6 +50,7 @@ class StarterPropertiesTest {
     "storage=in_memory queue-capacity=0, registrar.queue-capacity: the queue",
     "storage=in_memory set-aside=flag, registrar.set-aside: expected KIND/ID",
     "storage=in_memory copy-age=-1s, registrar.copy-age:",
+    "storage=in_memory crash-detection=5052, registrar.crash-detection: expected HOST:PORT",
     "storage=in_memory patience=-1s, registrar.patience:",
     "storage=in_memory forward.exempt=login, needs a / before login",
     "storage=in_memory decisions-kept=1, 'Add the unit, such as 1d'",
