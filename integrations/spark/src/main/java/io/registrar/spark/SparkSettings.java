@@ -28,13 +28,16 @@ record SparkSettings(
   static final String FILTER = "spark.deploy.recoverySerializationFilter";
   static final String DEFAULT_FILTER = "java.**;scala.**;org.apache.spark.**;!*";
   private static final String PREFIX = "spark.registrar.";
-  private static final String KNOWN = "storage|work_dir|name|crash_detection|options[.].+|admin[.].+";
+  private static final String KNOWN =
+      "storage|work_dir|name|crash_detection|options[.].+|admin[.].+";
 
   /** Also creates the work directory, for its owner alone, since records may hold secrets. */
   static SparkSettings read(SparkConf conf) throws IOException {
     Map<String, String> own = under(conf, PREFIX);
     for (String key : own.keySet()) {
-      require(key.matches(KNOWN), key + " is not storage, work_dir, name, crash_detection, options.* or admin.*");
+      require(
+          key.matches(KNOWN),
+          key + " is not storage, work_dir, name, crash_detection, options.* or admin.*");
     }
     String storage = own.getOrDefault("storage", "");
     require(!storage.isBlank(), "storage is missing; set it to replicated_log, for example");
