@@ -49,7 +49,7 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.install.skip>${maven.deploy.skip}</maven.install.skip>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <checker-qual.version>3.55.1</checker-qual.version>
@@ -77,7 +77,7 @@
     <micrometer.version>1.17.4</micrometer.version>
     <!-- ZooKeeper is built for 4.1. -->
     <netty.version>4.1.142.Final</netty.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.12.15</nullaway.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
