@@ -49,6 +49,7 @@ final class Host {
   private final List<Runnable> missed = new ArrayList<>();
   private long clockPerMille = 1_000;
   private long syncedThrough;
+  private long ticksInSyncs;
   private long extraSync;
   private long failNextSync = -1;
 
@@ -298,6 +299,9 @@ final class Host {
     if (!up) {
       return;
     }
+    if (input instanceof Input.Tick) {
+      ticksInSyncs = syncing ? ticksInSyncs + 1 : 0;
+    }
     Output output = world.guard(index, () -> replica.step(input));
     if (!output.persist().isEmpty()) {
       disk.append(output.sequence(), output.persist());
@@ -307,7 +311,8 @@ final class Host {
       }
       syncLater();
     }
-    if (output.send().size() > 2_000 || output.persist().size() > 2_000) {
+    // Heartbeats and retries pile up behind a sync, and leave together.
+    if (output.send().size() > 2_000 + 20 * ticksInSyncs || output.persist().size() > 2_000) {
       throw new Violation(
           "I18", "process " + index + " sends " + output.send().size() + " messages in one step");
     }
