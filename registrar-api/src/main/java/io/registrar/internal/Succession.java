@@ -16,7 +16,14 @@ public interface Succession {
   void refuseWhile(BooleanSupplier refuses);
 
   /** Lets the election end this process's term when another master would lead better. */
-  default void handOverWith(Runnable endTerm) {}
+  default void handOverWith(HandOver endTerm) {}
+
+  /** Ends this process's term. */
+  @FunctionalInterface
+  interface HandOver {
+    /** Runs {@code first} and ends the term; does neither if no term is under way. */
+    void ifLeading(Runnable first);
+  }
 
   /** Whether the master of this member has said that it is out of order. */
   boolean wouldRefuse(int member);

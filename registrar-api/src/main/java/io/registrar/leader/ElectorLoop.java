@@ -272,7 +272,8 @@ final class ElectorLoop {
     state.announce();
     if (election instanceof Succession succession) {
       succession.refuseWhile(() -> !health().isInOrder());
-      succession.handOverWith(() -> handOver(TermEnd.SLOW_DISK));
+      succession.handOverWith(
+          first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
     }
     Leadership won = offered(election, win(election));
     ElectionLease lease =

@@ -5,6 +5,7 @@ import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
+import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.spi.UnavailableException;
@@ -53,10 +54,10 @@ final class Term {
     this.choice = choice;
     this.release =
         OutOfMemory.retrying(
-            () -> {
-              registrar.close();
-              lease.ifPresent(ElectionLease::resign);
-            });
+            () ->
+                TopPackage.access()
+                    .behind(registrar)
+                    .close(() -> lease.ifPresent(ElectionLease::resign)));
   }
 
   Registrar registrar() {
@@ -81,6 +82,14 @@ final class Term {
   /** Ends the term; the first reason wins. Does not block. */
   void end(TermEnd why) {
     endFor(lease.isPresent() ? why : why.withoutElection());
+  }
+
+  /** Runs a task and ends the term, unless it has ended already. */
+  void endAfter(Runnable first, TermEnd why) {
+    if (!isOver()) {
+      first.run();
+      end(why);
+    }
   }
 
   /** Returns whether this was the first reason. */

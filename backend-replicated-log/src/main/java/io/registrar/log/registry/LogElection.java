@@ -217,7 +217,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
   }
 
   @Override
-  public void handOverWith(Runnable endTerm) {
+  public void handOverWith(HandOver endTerm) {
     slowDisk.use(endTerm);
   }
 

@@ -198,8 +198,9 @@ final class MemberReports {
     }
     boolean votes = voter.isPresent() && isAlive(voter.get(), base, status);
     // A small lag is not enough: a member with a full disk responds but stores nothing.
+    boolean outrun = id.equals(status.member().id()) && log.diskStaysBehind();
     boolean keepsPace =
-        lag <= MAX_HEALTHY_LAG && !overdue.isAfter(end) && (votes || voter.isEmpty());
+        lag <= MAX_HEALTHY_LAG && !overdue.isAfter(end) && !outrun && (votes || voter.isEmpty());
     return new Health(keepsPace ? State.HEALTHY : State.BEHIND, heard, lag);
   }
 

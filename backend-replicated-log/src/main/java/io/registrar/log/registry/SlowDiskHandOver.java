@@ -1,9 +1,11 @@
 package io.registrar.log.registry;
 
+import io.registrar.internal.Succession;
 import io.registrar.internal.ThrottledLog;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.MembershipAdmin.MemberReport;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -14,13 +16,17 @@ import org.slf4j.LoggerFactory;
  * disk yet, but would once too much is unsynced. Thread-safe.
  */
 final class SlowDiskHandOver {
+  /** Leading may be what makes a disk slow, as by a backup; the lead must not go round for ever. */
+  private static final Duration AT_MOST_EVERY = Duration.ofMinutes(10);
+
   private final ThrottledLog warnings =
       new ThrottledLog(LoggerFactory.getLogger(SlowDiskHandOver.class), Duration.ofMinutes(1));
   private final LogMember log;
   private final MemberReports reports;
   private final LeadershipTransfer transfer;
   private final IntPredicate refuses;
-  private volatile Optional<Runnable> handOver = Optional.empty();
+  private volatile Optional<Succession.HandOver> handOver = Optional.empty();
+  private volatile Deadline allowed = Deadline.after(Duration.ZERO);
 
   /**
    * @param refuses whether the master of the member with this id is out of order
@@ -34,7 +40,7 @@ final class SlowDiskHandOver {
   }
 
   /** Without this, nobody could stop the master before its lease is released. */
-  void use(Runnable endTerm) {
+  void use(Succession.HandOver endTerm) {
     handOver = Optional.of(endTerm);
   }
 
@@ -43,17 +49,28 @@ final class SlowDiskHandOver {
     if (!log.diskStaysBehind()) {
       return;
     }
-    Optional<Runnable> endTerm = handOver;
+    Optional<Succession.HandOver> endTerm = handOver.filter(it -> allowed.hasPassed());
     Optional<MemberReport> next = endTerm.flatMap(it -> reports.fastestSuccessor(refuses));
+    if (endTerm.isPresent() && next.isPresent()) {
+      endTerm.get().ifLeading(() -> name(next.get().id()));
+    } else if (allowed.hasPassed()) {
+      warn("it goes on leading because no other master is ready to");
+    } else {
+      warn("it does not hand over twice within ten minutes");
+    }
+  }
+
+  private void name(int successor) {
+    allowed = Deadline.after(AT_MOST_EVERY);
+    warn("it hands over to member " + successor);
+    transfer.name(new MemberId(successor));
+  }
+
+  private void warn(String what) {
     warnings.warn(
-        next.isPresent(),
+        what,
         "the disk of member {} stays behind those of the others, and {}; check that disk",
         log.status().member().id().value(),
-        next.map(it -> "it hands over to member " + it.id())
-            .orElse("it goes on leading because no other master is ready to"));
-    if (endTerm.isPresent() && next.isPresent()) {
-      transfer.name(new MemberId(next.get().id()));
-      endTerm.get().run();
-    }
+        what);
   }
 }

@@ -36,6 +36,10 @@ class SlowDiskSuccessorTest {
       assertThat(successor(one.log(), true, Set.of(3))).containsExactly(2);
       assertThat(successor(one.log(), true, Set.of(2, 3))).isEmpty();
 
+      assertThat(new MemberReports(behind(one.log(), true), id -> Optional.empty()).list())
+          .map(member -> member.health().orElseThrow().state())
+          .containsExactly(State.BEHIND, State.HEALTHY, State.HEALTHY);
+
       ensemble.close(3);
       awaitState(one, 3, State.SILENT);
       assertThat(successor(one.log(), true, Set.of())).as("its own vote is needed").isEmpty();
@@ -44,15 +48,7 @@ class SlowDiskSuccessorTest {
 
   /** The members that do not yield after one check, if that has ended the term. */
   private static List<Integer> successor(LogMember real, boolean behind, Set<Integer> outOfOrder) {
-    LogMember log =
-        (LogMember)
-            Proxy.newProxyInstance(
-                LogMember.class.getClassLoader(),
-                new Class<?>[] {LogMember.class},
-                (proxy, method, arguments) ->
-                    method.getName().equals("diskStaysBehind")
-                        ? behind
-                        : method.invoke(real, arguments));
+    LogMember log = behind(real, behind);
     List<Integer> named = new ArrayList<>();
     LeadershipTransfer transfer =
         new LeadershipTransfer(
@@ -66,10 +62,28 @@ class SlowDiskSuccessorTest {
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
     SlowDiskHandOver handOver = new SlowDiskHandOver(log, reports, transfer, outOfOrder::contains);
     List<Integer> whenEnded = new ArrayList<>();
-    handOver.use(() -> whenEnded.addAll(named));
+    handOver.use(first -> {}); // it holds the lease, but is still taking over
     handOver.check();
+    handOver.use(
+        first -> {
+          first.run();
+          whenEnded.addAll(named);
+        });
+    handOver.check();
+    handOver.check(); // as in a later term, soon after
     assertThat(named).as("nobody is named without an end of the term").isEqualTo(whenEnded);
     return whenEnded;
+  }
+
+  private static LogMember behind(LogMember real, boolean behind) {
+    return (LogMember)
+        Proxy.newProxyInstance(
+            LogMember.class.getClassLoader(),
+            new Class<?>[] {LogMember.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("diskStaysBehind")
+                    ? behind
+                    : method.invoke(real, arguments));
   }
 
   private static void awaitState(LogStorage at, int id, State state) {

@@ -274,6 +274,13 @@ public final class LeadingRegistrar {
   }
 
   public void close() {
+    close(() -> {});
+  }
+
+  /**
+   * Runs an idempotent task once no commit is in flight, before the wait for the witness's disk.
+   */
+  public void close(Runnable afterSession) {
     waiting.requirePossible();
     clock.atEnd().map(this::hurriedIfAlone).ifPresent(this::applyOwn);
     closing = true;
@@ -283,6 +290,7 @@ public final class LeadingRegistrar {
       try {
         status.ended.await();
         loop.awaitSessionClosed(writer, SESSION_CLOSES_WITHIN_MILLIS);
+        afterSession.run();
         witness.awaitEnd(WITNESS_ENDS_WITHIN_MILLIS);
         break;
       } catch (InterruptedException e) {

@@ -155,7 +155,7 @@ public final class AcceptPhase extends CoordinatorPhase {
             : coordinator.backOff();
       }
     }
-    if (inFlight.isEmpty()) {
+    if (inFlight.isEmpty() && !context.journal.isBacklogFull()) {
       proposeNext();
     }
     retryAndHeartbeat();

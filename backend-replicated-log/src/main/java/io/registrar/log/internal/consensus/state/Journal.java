@@ -58,6 +58,11 @@ public final class Journal {
     return backlog.mayRunAhead(now.getAsLong());
   }
 
+  /** Whether so much is unsynced that no further entry may be proposed. */
+  public boolean isBacklogFull() {
+    return backlog.isFull();
+  }
+
   public long sequence() {
     return sequence;
   }

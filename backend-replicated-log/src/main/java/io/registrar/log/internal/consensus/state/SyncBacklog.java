@@ -11,8 +11,10 @@ import java.util.Deque;
  * <ol>
  *   <li>It may run ahead only of records that extend or shorten the log. Any other changes who the
  *       replica is, what it has promised or which log it has.
- *   <li>It may run ahead by a bounded number of bytes, and for twice the silence timeout. A disk
- *       that hangs therefore stops its leader's heartbeats, and another member takes over.
+ *   <li>It may run ahead for twice the silence timeout. A disk that hangs therefore stops its
+ *       leader's heartbeats, and another member takes over.
+ *   <li>Beyond a number of bytes it proposes nothing more. Its heartbeats go on, so that a burst of
+ *       writes slows the leader down and does not depose it.
  * </ol>
  */
 final class SyncBacklog {
@@ -48,9 +50,11 @@ final class SyncBacklog {
   boolean mayRunAhead(long now) {
     Write oldest = writes.peek();
     return oldest == null
-        || oldest.mark() > barrier
-            && bytes <= config.bounds().unsyncedBytes()
-            && now - oldest.at() < 2L * config.timing().silence();
+        || oldest.mark() > barrier && now - oldest.at() < 2L * config.timing().silence();
+  }
+
+  boolean isFull() {
+    return bytes > config.bounds().unsyncedBytes();
   }
 
   private static boolean onlyMovesTheLog(DurableRecord durable) {

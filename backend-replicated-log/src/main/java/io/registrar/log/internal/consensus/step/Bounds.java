@@ -10,7 +10,7 @@ import io.registrar.log.internal.consensus.model.Content;
  * @param catchUpBytes of entries in one answer to a learner
  * @param distance how many positions a learner may be behind when it becomes a voter; one that
  *     keeps pace may be further behind
- * @param unsyncedBytes of entries by which a coordinator may run ahead of its disk
+ * @param unsyncedBytes beyond which a coordinator proposes nothing until its disk has caught up
  */
 public record Bounds(
     int entryBytes, int pending, int catchUpBytes, int distance, int unsyncedBytes) {
