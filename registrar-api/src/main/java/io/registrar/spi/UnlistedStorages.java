@@ -13,7 +13,7 @@ final class UnlistedStorages {
       "merge the service files META-INF/services/"
           + StorageProvider.class.getName()
           + " (Maven Shade: ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles();"
-          + " see docs/embedding.md)";
+          + " see docs/packaging.md)";
 
   /** Ends a message about a provider of which we cannot tell. */
   static final String HINT = ". If the program is packed into one jar, " + REMEDY;

@@ -26,6 +26,8 @@ class MarkdownLinksTest {
   private static final Pattern LINK =
       Pattern.compile("(?m)(?:\\]\\(|^\\[[^\\]]+\\]: +)(?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)");
 
+  private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
+
   private record Link(Path page, Path target, String anchor) {}
 
   @Test
@@ -41,6 +43,22 @@ class MarkdownLinksTest {
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void theGuideKeepsTheAnchorsThatReleaseOnePublished() throws IOException {
+    String published =
+        """
+        dependencies a-single-master several-masters sending-writes-on-to-the-leader
+        before-production defining-records reserved-kinds indexes-and-prefixes records-that-expire
+        size-limits changing-a-type unreadable-records defining-operations an-etag-per-record
+        logs-and-traces outcomes-and-errors retrying-after-an-unknown-outcome
+        callbacks-on-outcomes reading-on-any-master watching the-elector settings in-order
+        leadership-callbacks handing-over when-the-elector-ends moving-to-another-storage
+        without-the-elector agent-failover testing micrometer-and-guice packaging
+        versions-of-other-libraries on-the-module-path packing-into-one-jar
+        """;
+    assertThat(anchors(DOCS.resolve("embedding.md"))).contains(published.strip().split("\\s+"));
   }
 
   @Test
@@ -81,7 +99,7 @@ class MarkdownLinksTest {
     return target.isEmpty() ? page : page.resolveSibling(target).normalize();
   }
 
-  /** The anchors that GitHub derives from headings; repeated headings are numbered. */
+  /** Explicit anchors, and those that GitHub derives from headings, which it numbers if repeated. */
   private static Set<String> anchors(Path page) throws IOException {
     Set<String> anchors = new HashSet<>();
     for (String heading : prose(page).lines().filter(line -> line.matches("#+ .*")).toList()) {
@@ -96,6 +114,7 @@ class MarkdownLinksTest {
         anchor = slug + "-" + repeat;
       }
     }
+    EXPLICIT_ANCHOR.matcher(prose(page)).results().forEach(it -> anchors.add(it.group(1)));
     return anchors;
   }
 

@@ -39,6 +39,6 @@ final class KitServices {
                 + " from "
                 + String.join(" and ", files)
                 + ": when you pack the kit into one jar, merge the service files (see"
-                + " docs/embedding.md).");
+                + " docs/packaging.md).");
   }
 }

@@ -26,7 +26,7 @@ final class DriverPlugins {
         "the driver cannot log in without its file "
             + file
             + ": when you pack the program into one jar, merge the service files (see"
-            + " docs/embedding.md). The driver said: "
+            + " docs/packaging.md). The driver said: "
             + reason);
   }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The index and the patterns that {@code docs/embedding.md} shows. */
+/** The index and the patterns that the manual shows for records, operations and request keys. */
 class PatternsTest {
   static final RecordIndex<Flag> BY_VALUE = RecordIndex.of(Flag.TYPE, flag -> Set.of(flag.value()));
 

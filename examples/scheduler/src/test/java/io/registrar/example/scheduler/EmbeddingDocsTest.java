@@ -12,9 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the README and {@code docs/embedding.md} show is in the source, but for indentation. */
+/** What the README and the pages on embedding show is in the source, but for indentation. */
 class EmbeddingDocsTest {
-  private static final Path PAGE = Path.of("../../docs/embedding.md");
+  private static final Path DOCS = Path.of("../../docs");
+  private static final List<String> PAGES =
+      List.of(
+          "embedding.md",
+          "records.md",
+          "expiry.md",
+          "operations.md",
+          "request-keys.md",
+          "reading.md",
+          "elector.md",
+          "testing-your-program.md",
+          "packaging.md");
   private static final Path README = Path.of("../../README.md");
   private static final Path SOURCE = Path.of("src/main/java");
   private static final Path FLAGS = Path.of("../feature-flags/src");
@@ -27,7 +38,10 @@ class EmbeddingDocsTest {
 
   @Test
   void everySnippetIsInTheSource() throws IOException {
-    String pages = Files.readString(README) + Files.readString(PAGE);
+    StringBuilder pages = new StringBuilder(Files.readString(README));
+    for (String page : PAGES) {
+      pages.append(Files.readString(DOCS.resolve(page)));
+    }
     List<String> snippets = SNIPPET.matcher(pages).results().map(EmbeddingDocsTest::lines).toList();
     assertThat(snippets).hasSizeGreaterThan(4);
     String sources =

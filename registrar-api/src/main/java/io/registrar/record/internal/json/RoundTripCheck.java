@@ -102,7 +102,7 @@ public final class RoundTripCheck {
       remedy =
           name
               + " is a Kotlin class; give its codec jackson-module-kotlin with"
-              + " JsonCodec.withModules, as the section 'Kotlin' of docs/embedding.md shows";
+              + " JsonCodec.withModules, as the section 'Kotlin' of docs/records.md shows";
     } else {
       remedy =
           JacksonCodec.explain(e)
