@@ -99,7 +99,9 @@ class MarkdownLinksTest {
     return target.isEmpty() ? page : page.resolveSibling(target).normalize();
   }
 
-  /** Explicit anchors, and those that GitHub derives from headings, which it numbers if repeated. */
+  /**
+   * Explicit anchors, and those that GitHub derives from headings, which it numbers if repeated.
+   */
   private static Set<String> anchors(Path page) throws IOException {
     Set<String> anchors = new HashSet<>();
     for (String heading : prose(page).lines().filter(line -> line.matches("#+ .*")).toList()) {
