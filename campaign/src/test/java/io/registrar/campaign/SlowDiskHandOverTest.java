@@ -1,5 +1,8 @@
 package io.registrar.campaign;
 
+import java.nio.file.Files;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.campaign.check.History;
@@ -12,17 +15,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three masters on the log, of which the leader's syncs take longer than its lease. */
+/** Three masters on the log, of which the leader's syncs take longer than its lease, or hang. */
 @Tag("full")
 class SlowDiskHandOverTest {
   private final History history = new History();
   private final List<String> events = new CopyOnWriteArrayList<>();
 
-  @Test
-  void theLeaderGoesOnAndThenHandsOver(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @CsvSource({"SYNC_MILLIS, 1000", "SYNCS_STALLED, 1"})
+  void theLeaderGoesOnAndThenHandsOver(Hardware.Knob knob, int value, @TempDir Path directory) throws Exception {
     Path home = directory.toRealPath();
     try (Cluster cluster = new Cluster(Engine.LOG, home, history, events::add);
         Schedule schedule = new Schedule(history, home.resolve("schedule.log"))) {
@@ -40,7 +43,7 @@ class SlowDiskHandOverTest {
       Master slow = cluster.leader().orElseThrow();
       events.clear();
 
-      slow.machine().hardware().turn(Hardware.Knob.SYNC_MILLIS, 1_000);
+      slow.machine().hardware().turn(knob, value);
 
       awaitAcknowledgement();
       Deadline.after(Campaign.BOUND)
@@ -51,6 +54,10 @@ class SlowDiskHandOverTest {
           .singleElement()
           .asString()
           .startsWith(slow + " stopped it has handed over, because its disk stays behind");
+      String logged = Files.readString(home.resolve(slow + ".log"));
+      assertThat(logged.substring(0, logged.lastIndexOf("releases its lease")))
+          .as("the lease does not wait for the last write of the witness")
+          .doesNotContain("was not written within 5000 ms");
       history.requireNoViolation();
     }
   }

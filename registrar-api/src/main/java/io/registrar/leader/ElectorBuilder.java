@@ -177,7 +177,7 @@ public final class ElectorBuilder {
    * @throws IllegalArgumentException if it is malformed, or standbys would be told a wildcard
    */
   public ElectorBuilder crashDetection(String address) {
-    crashDetection = Optional.of(CrashAddress.parse(address));
+    crashDetection = Optional.of(CrashAddress.parse(Objects.requireNonNull(address, "address")));
     return this;
   }
 

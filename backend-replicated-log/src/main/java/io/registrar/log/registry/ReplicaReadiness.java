@@ -163,7 +163,8 @@ final class ReplicaReadiness {
               + " it, and promote it";
       case NOT_ADMITTED ->
           "its member id is in use by another running process; stop that first, then move"
-              + " away the directory of this one and start it again";
+              + " away the directory of this one and start it again. If one of the two is a clone"
+              + " of the other's machine, see \"A cloned machine\" in the runbook";
       case SUPERSEDED -> "another process was started on a copy of its directory; stop one of them";
       case FOUNDED_ALONE ->
           "it has created its own log, but is a member of another, and only one of them may be"

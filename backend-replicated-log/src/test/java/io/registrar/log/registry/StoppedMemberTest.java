@@ -75,7 +75,8 @@ class StoppedMemberTest {
       assertThat(lastWords(second(elsewhere, ensemble)))
           .endsWith(
               "its member id is in use by another running process; stop that first, then move away"
-                  + " the directory of this one and start it again");
+                  + " the directory of this one and start it again. If one of the two is a clone of the"
+                  + " other's machine, see \"A cloned machine\" in the runbook");
       ensemble.close(1);
       elsewhere.close(1);
       moveAway(elsewhere.directory(1));

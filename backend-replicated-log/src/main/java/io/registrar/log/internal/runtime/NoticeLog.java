@@ -55,7 +55,7 @@ final class NoticeLog {
               + " was ignored";
       case DUPLICATE_ID ->
           "is claimed by a second process with another directory, while the first is still"
-              + " running; the second is refused";
+              + " running; the second is refused. If it is a clone, see \"A cloned machine\" in the runbook";
     };
   }
 }
