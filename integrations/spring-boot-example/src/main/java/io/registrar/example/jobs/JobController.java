@@ -53,9 +53,10 @@ class JobController {
     }
     Job job = new Job(UUID.randomUUID().toString(), command, Optional.empty());
     String scope = "everybody"; // with logins: the user's name
+    // A new program gives fingerprintOf to "of". This one's first version gave the command, and
+    // knows no other, so the two change places only once that version cannot lead again.
     RequestKey request =
-        RequestKey.of(scope, key, RequestKey.fingerprintOf(submission))
-            .alsoAccepting(command); // which an earlier version gave as the fingerprint
+        RequestKey.of(scope, key, command).alsoAccepting(RequestKey.fingerprintOf(submission));
     try (var logged = MDC.putCloseable("key", key)) {
       return registrar
           .applyAndWait(
