@@ -1,12 +1,12 @@
 package io.registrar.release;
 
+import io.registrar.tck.fault.internal.ReleaseCheckout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -25,39 +25,14 @@ record BuiltRelease(Path checkout) {
    * -Dregistrar.built.COMMIT} names a checkout.
    */
   static BuiltRelease of(Release release, Path directory) throws IOException, InterruptedException {
-    String built = System.getProperty("registrar.built." + release.commit());
-    if (built != null) {
-      return new BuiltRelease(Path.of(built));
-    }
-    Path copy = directory.resolve(release.commit());
-    if (!Files.exists(copy)) {
-      build(release, copy);
-    }
-    return new BuiltRelease(copy);
-  }
-
-  private static void build(Release release, Path copy) throws IOException, InterruptedException {
-    run(today().checkout, "git", "clone", "--quiet", "--no-checkout", ".", copy.toString());
-    run(copy, "git", "checkout", "--quiet", release.commit());
-    run(
-        copy,
-        Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
-        "-q",
-        "-B",
-        "-Dmaven.test.skip",
-        "-Dspotless.check.skip",
-        "package",
-        "-pl",
-        "examples/reference-master",
-        "-am");
-  }
-
-  private static void run(Path where, String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).directory(where.toFile()).inheritIO().start();
-    if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
-      process.destroyForcibly();
-      throw new IOException(String.join(" ", command) + " failed in " + where);
-    }
+    return new BuiltRelease(
+        ReleaseCheckout.built(
+            today().checkout,
+            release.commit(),
+            directory,
+            "-pl",
+            "examples/reference-master",
+            "-am"));
   }
 
   /** The command that starts a program: its module in {@code examples}, and its main class. */

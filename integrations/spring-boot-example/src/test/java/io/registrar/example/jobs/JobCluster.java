@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Three processes of the service behind HAProxy, with the example's own configuration. */
+/** Three processes of the service. {@link #start} puts them behind the example's own HAProxy. */
 final class JobCluster implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(3);
   static final List<Integer> INSTANCES = List.of(1, 2, 3);
+  static final List<String> TODAY =
+      List.of("-cp", System.getProperty("java.class.path"), JobService.class.getName());
 
   final URI balancer = URI.create("http://127.0.0.1:" + FreePorts.next());
   private final Map<Integer, Integer> ports = new HashMap<>();
@@ -65,19 +67,24 @@ final class JobCluster implements AutoCloseable {
   }
 
   void launch(int instance) throws IOException {
+    launch(instance, TODAY);
+  }
+
+  /** Starts another program as this instance: the JVM's arguments, with any of its own. */
+  void launch(int instance, List<String> program) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                JobService.class.getName(),
-                "--instance=" + instance,
-                "--server.port=" + ports.get(instance),
-                "--management.endpoint.health.show-details=always"));
+                "-XX:+UseSerialGC"));
+    command.addAll(program);
+    command.addAll(
+        List.of(
+            "--instance=" + instance,
+            "--server.port=" + ports.get(instance),
+            "--management.endpoint.health.show-details=always"));
     command.addAll(storage);
     run(instance, command);
   }
@@ -91,6 +98,10 @@ final class JobCluster implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(output)
             .start());
+  }
+
+  URI address(int instance) {
+    return URI.create("http://127.0.0.1:" + ports.get(instance));
   }
 
   Path log(int instance) {
@@ -113,8 +124,7 @@ final class JobCluster implements AutoCloseable {
   }
 
   private String readiness(int instance) {
-    URI probe =
-        URI.create("http://127.0.0.1:" + ports.get(instance) + "/actuator/health/readiness");
+    URI probe = address(instance).resolve("/actuator/health/readiness");
     return Requests.sendAsync("GET", probe, "")
         .handle(
             (answer, failure) ->
@@ -127,9 +137,13 @@ final class JobCluster implements AutoCloseable {
     assertThat(new ProcessBuilder("sh", "-c", kill).start().waitFor()).isZero();
   }
 
-  void restart(int instance, String signal) throws Exception {
+  void stop(int instance, String signal) throws Exception {
     signal(instance, signal);
     assertThat(processes.get(instance).waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+  }
+
+  void restart(int instance, String signal) throws Exception {
+    stop(instance, signal);
     launch(instance);
     awaitReady();
   }
