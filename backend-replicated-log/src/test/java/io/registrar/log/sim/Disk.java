@@ -88,7 +88,10 @@ final class Disk {
     while (!waiting.isEmpty() && left > 0) {
       Batch batch = waiting.removeFirst();
       int kept = (int) Math.min(left, batch.records().size());
-      keep(batch, kept, durable);
+      // As in the store, a segment gets its name only once its whole checkpoint is synced.
+      if (!batch.opensSegment() || kept == batch.records().size()) {
+        keep(batch, kept, durable);
+      }
       left -= Math.max(1, kept);
     }
     waiting.clear();

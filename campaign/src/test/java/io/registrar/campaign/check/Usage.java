@@ -6,7 +6,8 @@ import java.util.function.ToLongFunction;
 
 /** What a process holds in a calm moment, after a full collection. */
 public record Usage(long heapBytes, long threads, long descriptors) {
-  private static final int ENOUGH_SAMPLES = 9;
+  /** A third of these must reach beyond the first rounds, in which the registry itself grows. */
+  private static final int ENOUGH_SAMPLES = 15;
 
   /**
    * Fails if the last third of one process's samples lies wholly above the first third. The margins
