@@ -190,9 +190,9 @@ class CheckerTest {
   @Test
   void aLeakIsToldFromASpike() {
     Usage.requireNoGrowth(
-        "m", LongStream.range(0, 12).mapToObj(i -> new Usage(0, i == 11 ? 99 : 30, 0)).toList());
+        "m", LongStream.range(0, 15).mapToObj(i -> new Usage(0, i == 14 ? 99 : 30, 0)).toList());
     List<Usage> leaking =
-        LongStream.range(0, 12).mapToObj(i -> new Usage(0, 30 + 2 * i, 0)).toList();
+        LongStream.range(0, 15).mapToObj(i -> new Usage(0, 30 + 2 * i, 0)).toList();
     assertThatThrownBy(() -> Usage.requireNoGrowth("m", leaking))
         .hasMessageContaining("threads grows");
   }
