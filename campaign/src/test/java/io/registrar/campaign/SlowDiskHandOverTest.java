@@ -1,8 +1,5 @@
 package io.registrar.campaign;
 
-import java.nio.file.Files;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.campaign.check.History;
@@ -11,11 +8,14 @@ import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Hardware;
 import io.registrar.campaign.cluster.Master;
 import io.registrar.tck.fault.Deadline;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three masters on the log, of which the leader's syncs take longer than its lease, or hang. */
 @Tag("full")
@@ -25,7 +25,8 @@ class SlowDiskHandOverTest {
 
   @ParameterizedTest
   @CsvSource({"SYNC_MILLIS, 1000", "SYNCS_STALLED, 1"})
-  void theLeaderGoesOnAndThenHandsOver(Hardware.Knob knob, int value, @TempDir Path directory) throws Exception {
+  void theLeaderGoesOnAndThenHandsOver(Hardware.Knob knob, int value, @TempDir Path directory)
+      throws Exception {
     Path home = directory.toRealPath();
     try (Cluster cluster = new Cluster(Engine.LOG, home, history, events::add);
         Schedule schedule = new Schedule(history, home.resolve("schedule.log"))) {

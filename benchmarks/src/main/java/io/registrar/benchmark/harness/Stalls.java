@@ -1,9 +1,9 @@
 package io.registrar.benchmark.harness;
 
-import java.util.Locale;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Finds the stalls in a run at a fixed rate, so that they can be matched with other logs. */
 final class Stalls {
