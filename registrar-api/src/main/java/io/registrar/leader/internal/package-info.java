@@ -1,2 +1,2 @@
-/** What metrics and the admin port need to know of an elector. Any release may change it. */
+/** What an elector shares with metrics and the admin port. Any release may change it. */
 package io.registrar.leader.internal;

@@ -1,18 +1,16 @@
 package io.registrar.admin.internal.state;
 
 import io.registrar.Operation;
-import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistryEdit;
+import io.registrar.leader.internal.BackgroundWrite;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.RecordKey;
 import java.net.URI;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,17 +47,7 @@ record AdminAddress(String master, String address) {
           }
           return own.isPresent();
         };
-    registrar
-        .apply(put, Principal.MASTER)
-        .whenCompleteAsync(
-            (outcome, failure) -> {
-              if (failure != null && !registrar.hasTerminated()) {
-                LOG.warn(
-                    "cannot record the admin port's address; retrying: {}", failure.toString());
-                publish(registrar, address);
-              }
-            },
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+    BackgroundWrite.start(registrar, "the admin port's address", put);
   }
 
   private static Optional<AdminAddress> stored(RegistryEdit edit) {

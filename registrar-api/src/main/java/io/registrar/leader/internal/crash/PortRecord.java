@@ -1,14 +1,12 @@
 package io.registrar.leader.internal.crash;
 
 import io.registrar.Operation;
-import io.registrar.Principal;
 import io.registrar.Registrar;
+import io.registrar.leader.internal.BackgroundWrite;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,17 +53,6 @@ record PortRecord(int format, String master, String address) {
           edit.put(TYPE, this);
           return true;
         };
-    registrar
-        .apply(put, Principal.MASTER)
-        .whenCompleteAsync(
-            (outcome, failure) -> {
-              if (failure != null && !registrar.hasTerminated()) {
-                LOG.warn(
-                    "cannot record the address for crash detection; retrying: {}",
-                    failure.toString());
-                publish(registrar);
-              }
-            },
-            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+    BackgroundWrite.start(registrar, "the address for crash detection", put);
   }
 }
