@@ -53,6 +53,8 @@ final class SlowDiskHandOver {
     Optional<MemberReport> next = endTerm.flatMap(it -> reports.fastestSuccessor(refuses));
     if (endTerm.isPresent() && next.isPresent()) {
       endTerm.get().ifLeading(() -> name(next.get().id()));
+    } else if (handOver.isEmpty()) {
+      warn("it cannot hand over because its master runs without a LeaderElector");
     } else if (allowed.hasPassed()) {
       warn("it goes on leading because no other master is ready to");
     } else {

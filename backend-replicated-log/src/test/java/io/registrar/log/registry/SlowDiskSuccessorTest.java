@@ -2,6 +2,9 @@ package io.registrar.log.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.node.Pace;
 import io.registrar.log.paxos.Bytes;
@@ -17,6 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** To whom member 1 hands over when its disk stays behind, if to anybody. */
 @Timeout(240)
@@ -35,6 +39,11 @@ class SlowDiskSuccessorTest {
       assertThat(successor(one.log(), true, Set.of(2))).containsExactly(3);
       assertThat(successor(one.log(), true, Set.of(3))).containsExactly(2);
       assertThat(successor(one.log(), true, Set.of(2, 3))).isEmpty();
+
+      assertThat(warningsWithoutAnElector(behind(one.log(), true)))
+          .singleElement()
+          .asString()
+          .contains("cannot hand over because its master runs without a LeaderElector");
 
       assertThat(new MemberReports(behind(one.log(), true), id -> Optional.empty()).list())
           .map(member -> member.health().orElseThrow().state())
@@ -73,6 +82,21 @@ class SlowDiskSuccessorTest {
     handOver.check(); // as in a later term, soon after
     assertThat(named).as("nobody is named without an end of the term").isEqualTo(whenEnded);
     return whenEnded;
+  }
+
+  private static List<String> warningsWithoutAnElector(LogMember log) {
+    MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
+    LeadershipTransfer transfer = new LeadershipTransfer(new MemberId(1), List::of, (a, b) -> {});
+    Logger logger = (Logger) LoggerFactory.getLogger(SlowDiskHandOver.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      new SlowDiskHandOver(log, reports, transfer, id -> false).check();
+    } finally {
+      logger.detachAppender(lines);
+    }
+    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   private static LogMember behind(LogMember real, boolean behind) {
