@@ -3,7 +3,9 @@ package io.registrar.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
+import io.registrar.tck.fault.internal.MachineTooBusy;
 import io.registrar.tck.plain.ChosenStorageProvider;
 import io.registrar.tck.plain.ForgetfulPlainStorage;
 import io.registrar.tck.plain.PlainStorageProvider;
@@ -11,7 +13,9 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +24,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -33,6 +39,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * SharedPlainTckTest}.
  */
 class BrokenStoragesTest {
+  private static final int ATTEMPTS = 20;
+
   static Stream<Arguments> broken() {
     return KillMatrix.rows().stream().map(row -> Arguments.of(row.rule(), row.storage()));
   }
@@ -59,26 +67,56 @@ class BrokenStoragesTest {
         .contains(KillMatrix.markdown());
   }
 
-  /** Runs one rule's tests, or one test by its name, on a storage, and answers how they failed. */
+  /**
+   * Runs one rule's tests, or one test by its name, on a storage, and answers how they failed. A
+   * test for which the machine was too busy gives no verdict, so it is repeated unless another has
+   * failed.
+   *
+   * @throws MachineTooBusy if there is still no verdict
+   */
   static List<Throwable> run(Class<? extends StorageTck> kit, Class<?> provider, String rule) {
+    Failures failures = execute(provider, testsOf(kit, rule));
+    for (int attempt = 1; failures.causes.isEmpty() && !failures.notRun.isEmpty(); attempt++) {
+      if (attempt == ATTEMPTS) {
+        throw failures.notRun.values().iterator().next();
+      }
+      failures =
+          execute(
+              provider, failures.notRun.keySet().stream().map(id -> selectUniqueId(id)).toList());
+    }
+    return failures.causes;
+  }
+
+  /** As {@link #run}, but repeats nothing. */
+  static List<Throwable> runOnce(Class<? extends StorageTck> kit, Class<?> provider, String rule) {
+    return execute(provider, testsOf(kit, rule)).causes;
+  }
+
+  private static List<MethodSelector> testsOf(Class<? extends StorageTck> kit, String rule) {
+    return ContractRules.tests().stream()
+        .filter(test -> isOf(rule, test))
+        .map(test -> selectMethod(kit, test))
+        .toList();
+  }
+
+  private static boolean isOf(String rule, Method test) {
+    boolean aboutTheCatalog = test.getName().endsWith("theProviderIsFoundByItsName");
+    return (test.getAnnotation(Rule.class).value().equals(rule) && !aboutTheCatalog)
+        || test.getName().equals(rule);
+  }
+
+  private static Failures execute(Class<?> provider, List<? extends DiscoverySelector> tests) {
     KitOfTheBroken.PROVIDER.set(provider);
-    LauncherDiscoveryRequestBuilder request =
+    LauncherDiscoveryRequest request =
         LauncherDiscoveryRequestBuilder.request()
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
-            .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "false");
-    for (Method test : ContractRules.tests()) {
-      Rule marked = test.getAnnotation(Rule.class);
-      boolean aboutTheCatalog = test.getName().endsWith("theProviderIsFoundByItsName");
-      if ((marked.value().equals(rule) && !aboutTheCatalog) || test.getName().equals(rule)) {
-        request.selectors(selectMethod(kit, test));
-      }
-    }
+            .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "false")
+            .selectors(tests)
+            .build();
     Failures failures = new Failures();
-    LauncherDiscoveryRequest built = request.build();
-    LauncherFactory.create().execute(built, failures);
-    assertFalse(
-        failures.started.isEmpty() && failures.causes.isEmpty(), "no test ran for rule " + rule);
-    return failures.causes;
+    LauncherFactory.create().execute(request, failures);
+    assertFalse(failures.started.isEmpty() && failures.causes.isEmpty(), "no test ran of " + tests);
+    return failures;
   }
 
   /** The kit, run by {@link #run} alone. */
@@ -103,6 +141,7 @@ class BrokenStoragesTest {
   private static final class Failures implements TestExecutionListener {
     final List<TestIdentifier> started = new ArrayList<>();
     final List<Throwable> causes = new ArrayList<>();
+    final Map<String, MachineTooBusy> notRun = new LinkedHashMap<>();
 
     @Override
     public void executionStarted(TestIdentifier test) {
@@ -115,6 +154,8 @@ class BrokenStoragesTest {
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
       if (result.getStatus() == TestExecutionResult.Status.FAILED) {
         result.getThrowable().ifPresent(causes::add);
+      } else if (result.getThrowable().orElse(null) instanceof MachineTooBusy busy) {
+        notRun.put(test.getUniqueId(), busy);
       }
     }
   }

@@ -85,7 +85,9 @@ class RuleExtensionTest {
 
   @Test
   void aTestOnABusyMachineIsNeitherPassedNorInapplicable() throws Exception {
-    assertThat(run(RunsOutOfTimeOnce.class)).isEmpty();
+    assertThat(
+            BrokenStoragesTest.runOnce(RunsOutOfTimeOnce.class, PlainStorageProvider.class, "2.5"))
+        .isEmpty();
 
     TckReport report = TckReport.read(Path.of("target/tck-report/RunsOutOfTimeOnce/report.json"));
     assertThat(report.verdict("2.5")).contains(Verdict.NOT_RUN);

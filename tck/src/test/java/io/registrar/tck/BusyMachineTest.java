@@ -1,0 +1,54 @@
+package io.registrar.tck;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.registrar.spi.Batch;
+import io.registrar.spi.StorageException;
+import io.registrar.tck.fault.internal.MachineTooBusy;
+import io.registrar.tck.plain.PlainSession;
+import io.registrar.tck.plain.PlainStorage;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** The kit's own tests never take a rule that was not run for one that was kept. */
+class BusyMachineTest {
+  private static final AtomicInteger BUSY_COMMITS = new AtomicInteger();
+
+  @Test
+  void aRuleThatWasNotRunIsRepeated() {
+    BUSY_COMMITS.set(2);
+
+    assertThat(run()).singleElement().isInstanceOf(RuleBroken.class);
+  }
+
+  @Test
+  void aMachineThatStaysBusyGivesNoVerdict() {
+    BUSY_COMMITS.set(Integer.MAX_VALUE);
+
+    assertThatThrownBy(BusyMachineTest::run).isInstanceOf(MachineTooBusy.class);
+  }
+
+  private static List<Throwable> run() {
+    return BrokenStoragesTest.run(
+        BrokenStoragesTest.KitOfTheBroken.class,
+        ForgetsDeletesWhenCalm.class,
+        "rule_2_5_aDeletedRecordIsAbsent");
+  }
+
+  public static class ForgetsDeletesWhenCalm extends PlainStorage {
+    @Override
+    protected long commit(PlainSession by, Batch batch) throws StorageException {
+      if (BUSY_COMMITS.getAndDecrement() > 0) {
+        throw new MachineTooBusy("the test says so");
+      }
+      return super.commit(by, batch);
+    }
+
+    @Override
+    protected void apply(Batch batch) {
+      batch.puts().forEach(put -> records.put(put.key(), put.value().clone()));
+    }
+  }
+}
