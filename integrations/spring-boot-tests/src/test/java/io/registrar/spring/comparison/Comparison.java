@@ -37,7 +37,7 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
   /** The two values of each fact that differs and must not. */
   Map<String, String> differences() {
     Map<String, String> differences = new TreeMap<>();
-    if (isRefusal() || isOddFormThatAFilterAnswered()) {
+    if (isRefusal() || isOddFormThatAFilterAnswered() || isUploadWhoseErrorPageFailed()) {
       return differences;
     }
     Map<String, String> expected = direct.facts();
@@ -86,12 +86,31 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
             && Set.of(Body.MALFORMED_FORM, Body.LATIN_FORM, Body.GZIP_FORM).contains(body);
     boolean otherErrorPage =
         status >= 400 && status == forwarded.reply().status() && body.isMultipart();
+    return reachedNoController()
+        && Set.of(302, 401, 403, 500).contains(forwarded.reply().status())
+        && (malformed || otherErrorPage);
+  }
+
+  /**
+   * When a filter sends an error, Jetty drops what has arrived of the body, and Spring's error page
+   * then parses the rest. How that fails depends on timing, with or without forwarding.
+   */
+  private boolean isUploadWhoseErrorPageFailed() {
+    int lower = Math.min(direct.reply().status(), forwarded.reply().status());
+    int higher = Math.max(direct.reply().status(), forwarded.reply().status());
+    return sample.get(SETUP).server.equals("Jetty")
+        && sample.get(BODY).isMultipart()
+        && reachedNoController()
+        && Set.of(401, 403).contains(lower)
+        && higher == 500;
+  }
+
+  /** Neither answer is a controller's, nor one that forwarding has made. */
+  private boolean reachedNoController() {
     return direct.calls().isEmpty()
         && forwarded.calls().isEmpty()
         && forwarded.callsOnStandby() == 0
-        && Set.of(302, 401, 403, 500).contains(forwarded.reply().status())
-        && !forwarded.reply().text().contains("outcome")
-        && (malformed || otherErrorPage);
+        && !forwarded.reply().text().contains("outcome");
   }
 
   private boolean filtersConsumeBody() {
