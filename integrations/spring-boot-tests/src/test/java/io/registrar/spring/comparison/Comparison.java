@@ -100,8 +100,9 @@ record Comparison(Sample sample, Observation direct, Observation forwarded) {
     int higher = Math.max(direct.reply().status(), forwarded.reply().status());
     return sample.get(SETUP).server.equals("Jetty")
         && sample.get(BODY).isMultipart()
+        && sample.get(LOGIN) == Login.WRONG_PASSWORD
         && reachedNoController()
-        && Set.of(401, 403).contains(lower)
+        && lower == 401
         && higher == 500;
   }
 
