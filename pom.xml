@@ -619,7 +619,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm.args}</argLine>
+          <argLine>${test.jvm.args} "-Djava.io.tmpdir=${java.io.tmpdir}"</argLine>
           <forkCount>${test.jvms}</forkCount>
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>

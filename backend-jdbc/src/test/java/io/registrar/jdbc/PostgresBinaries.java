@@ -4,8 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,13 +63,22 @@ final class PostgresBinaries {
       Path fresh = Files.createTempDirectory(temporary, "registrar-test-postgres-unpacking-");
       unpack(archive, fresh);
       Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rwxr-xr-x"));
-      try {
-        Files.move(fresh, home, StandardCopyOption.ATOMIC_MOVE);
-      } catch (FileAlreadyExistsException | DirectoryNotEmptyException e) {
-        delete(fresh); // another build was faster
-      }
+      publish(fresh, home);
     }
     return home.resolve("bin");
+  }
+
+  /** Gives the unpacked programs their name, unless another JVM has published its own first. */
+  static void publish(Path fresh, Path home) throws IOException {
+    try {
+      Files.move(fresh, home, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      // An atomic move reports a name that is taken without a more specific exception.
+      delete(fresh);
+      if (!Files.exists(home.resolve("bin/postgres"))) {
+        throw e;
+      }
+    }
   }
 
   private static void unpack(InputStream archive, Path into) throws IOException {

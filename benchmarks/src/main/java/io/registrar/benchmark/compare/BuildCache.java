@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.registrar.benchmark.harness.FileTree;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -39,16 +40,24 @@ record BuildCache(Path repository, Path directory, List<String> builder) {
         run(List.of("git", "archive", "--output=" + archive, commit), repository, log);
         run(List.of("tar", "-xf", archive), unfinished, log);
         run(builder, unfinished, log);
-        // Only a finished build gets the name. Another run may have been quicker.
-        if (!Files.isDirectory(tree)) {
-          Files.move(unfinished, tree, StandardCopyOption.ATOMIC_MOVE);
-        }
+        publish(unfinished, tree);
         Files.deleteIfExists(log);
       } finally {
         FileTree.delete(scratch);
       }
     }
     return new Build(tree);
+  }
+
+  /** Only a finished build gets the name. Another run may have been quicker. */
+  private static void publish(Path finished, Path tree) throws IOException {
+    try {
+      Files.move(finished, tree, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      if (!Files.isDirectory(tree)) {
+        throw e;
+      }
+    }
   }
 
   private String commit(String revision) throws IOException, InterruptedException {
