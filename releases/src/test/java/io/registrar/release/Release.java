@@ -27,7 +27,8 @@ enum Release {
   FIRST("8f58f07"),
   SIXTH("044760f"),
   SEVENTH("36e527b"),
-  V1_0_0("3c81d95");
+  V1_0_0("3c81d95"),
+  V1_1_0("f1aa403");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
