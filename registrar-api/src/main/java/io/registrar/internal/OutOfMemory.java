@@ -1,5 +1,6 @@
 package io.registrar.internal;
 
+import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,22 @@ public final class OutOfMemory {
 
   /** Describes an unexpected failure, with the remedy if memory ran out. */
   public static String describe(Throwable fault) {
-    return fault + (fault instanceof OutOfMemoryError ? " (java's -Xmx sets the heap's size)" : "");
+    return fault + (fault instanceof OutOfMemoryError ? remedy(fault) : "");
+  }
+
+  /** The JVM says only in its message which memory has run out; it does not translate that. */
+  private static String remedy(Throwable fault) {
+    String message = String.valueOf(fault.getMessage()).toLowerCase(Locale.ROOT);
+    if (message.contains("direct buffer")) {
+      return " (java's -XX:MaxDirectMemorySize limits direct memory)";
+    }
+    if (message.contains("metaspace")) {
+      return " (java's -XX:MaxMetaspaceSize limits the memory for classes)";
+    }
+    if (message.contains("native thread")) {
+      return " (the system's limits on threads or memory allow no further thread)";
+    }
+    return " (java's -Xmx sets the heap's size)";
   }
 
   private static void retry(Runnable step) {

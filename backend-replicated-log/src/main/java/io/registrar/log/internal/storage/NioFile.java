@@ -19,10 +19,12 @@ final class NioFile implements SegmentFile {
   public int read(ByteBuffer into, long at) throws IOException {
     int total = 0;
     while (into.hasRemaining()) {
-      int count = channel.read(into, at + total);
+      int most = Math.min(into.remaining(), PIECE_BYTES);
+      int count = channel.read(into.slice(into.position(), most), at + total);
       if (count < 0) {
         break;
       }
+      into.position(into.position() + count);
       total += count;
     }
     return total;

@@ -12,6 +12,12 @@ import java.nio.ByteBuffer;
  */
 interface SegmentFile extends Closeable {
   /**
+   * The most to write or read in one system call. The JDK copies each through direct memory and
+   * keeps that for the thread, and a container may allow only a few megabytes of it.
+   */
+  int PIECE_BYTES = 256 << 10;
+
+  /**
    * Fills the buffer from this offset, stopping at the end of the file.
    *
    * @return the number of bytes read, possibly 0

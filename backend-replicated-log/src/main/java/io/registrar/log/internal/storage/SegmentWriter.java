@@ -4,6 +4,8 @@ import io.registrar.log.paxos.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Appends frames to one segment. Not thread-safe.
@@ -19,12 +21,13 @@ final class SegmentWriter implements Closeable {
   static final int MARGIN = Frame.BLOCK;
 
   private static final int PAGE = 4096;
-  private static final int REWRITE_BYTES = 256 << 10;
 
   private final SegmentFile file;
   private final SegmentHeader header;
   private final SegmentSizes sizes;
-  private ByteBuffer batch = ByteBuffer.allocateDirect(16 << 10);
+  private final List<byte[]> batch = new ArrayList<>();
+  private final ByteBuffer piece = ByteBuffer.allocate(SegmentFile.PIECE_BYTES);
+  private int batchBytes;
   private long written;
   private long size;
   private long syncedSize;
@@ -45,7 +48,7 @@ final class SegmentWriter implements Closeable {
     SegmentFile file = directory.create(unfinished(header));
     SegmentWriter writer = new SegmentWriter(file, header, sizes, 0, 0);
     writer.syncedSize = Long.MAX_VALUE; // nobody reads it before publish has synced it
-    writer.batch.put(header.encode());
+    writer.put(header.encode());
     return writer;
   }
 
@@ -74,28 +77,25 @@ final class SegmentWriter implements Closeable {
     long offset = Frame.nextOffset(end());
     byte[] frame = Frame.encode(kind, sequence, synced, payload, header.salt(), offset);
     int gap = (int) (offset - end());
-    reserve(gap + frame.length);
-    for (int i = 0; i < gap; i++) {
-      batch.put((byte) 0);
+    if (gap > 0) {
+      put(new byte[gap]);
     }
-    batch.put(frame);
+    put(frame);
     return offset;
   }
 
   private long end() {
-    return written + batch.position();
+    return written + batchBytes;
   }
 
-  private void reserve(int more) {
-    if (batch.remaining() < more) {
-      int capacity = Math.max(batch.position() + more, batch.capacity() * 2);
-      batch = ByteBuffer.allocateDirect(capacity).put(batch.flip());
-    }
+  private void put(byte[] bytes) {
+    batch.add(bytes);
+    batchBytes += bytes.length;
   }
 
-  /** Writes the current batch in one call. */
+  /** Writes the current batch. */
   void flush() throws IOException {
-    largestRecentBatch = Math.max(largestRecentBatch, batch.position());
+    largestRecentBatch = Math.max(largestRecentBatch, batchBytes);
     long next = Frame.nextOffset(end());
     // Growing before it is necessary lets the batch's own sync make the new size durable.
     long soon = Math.min(next + 2L * largestRecentBatch, sizes.segmentBytes() - MARGIN);
@@ -105,10 +105,36 @@ final class SegmentWriter implements Closeable {
     if (next + MARGIN > syncedSize) {
       sync();
     }
-    batch.flip();
-    file.write(batch, written);
-    written += batch.limit();
+    for (byte[] bytes : batch) {
+      copy(bytes);
+    }
+    writePiece();
     batch.clear();
+    batchBytes = 0;
+  }
+
+  /**
+   * A full piece ends at the end of a block. A process that is killed between two pieces thus
+   * leaves whole blocks unwritten, which recovery recognises as a torn write.
+   */
+  private void copy(byte[] bytes) throws IOException {
+    for (int at = 0; at < bytes.length; ) {
+      int room = (int) (piece.remaining() - written % PAGE);
+      int length = Math.min(room, bytes.length - at);
+      piece.put(bytes, at, length);
+      at += length;
+      if (length == room) {
+        writePiece();
+      }
+    }
+  }
+
+  private void writePiece() throws IOException {
+    if (piece.position() > 0) {
+      file.write(piece.flip(), written);
+      written += piece.limit();
+      piece.clear();
+    }
   }
 
   private void grow(long next) throws IOException {
@@ -130,11 +156,11 @@ final class SegmentWriter implements Closeable {
    * may hold pages that are marked clean but never reached the disk.
    */
   void rewriteAndSync(long from) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(REWRITE_BYTES);
-    for (long at = from; at < written; at += REWRITE_BYTES) {
-      bytes.clear().limit((int) Math.min(REWRITE_BYTES, written - at));
-      file.read(bytes, at);
-      file.write(bytes.flip(), at);
+    for (long at = from; at < written; at += piece.capacity()) {
+      piece.limit((int) Math.min(piece.capacity(), written - at));
+      file.read(piece, at);
+      file.write(piece.flip(), at);
+      piece.clear();
     }
     sync();
   }
