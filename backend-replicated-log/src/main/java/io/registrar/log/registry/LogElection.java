@@ -68,7 +68,7 @@ final class LogElection implements Election, Succession, AutoCloseable {
     this.transfer = transfer;
     this.memberReports = memberReports;
     this.slowDisk = new SlowDiskHandOver(log, memberReports, transfer, this::wouldRefuse);
-    log.peers().eachSecond(this::checkDisk);
+    log.peers().eachSecond(this::checkLeadership);
     stateMachine.onElected(this::elected);
     stateMachine.onLeaseEnded(this::leaseEnded);
     stateMachine.atEnd(this::replicaEnded);
@@ -221,8 +221,10 @@ final class LogElection implements Election, Succession, AutoCloseable {
     slowDisk.use(endTerm);
   }
 
-  private void checkDisk() {
-    if (leadership != null) {
+  /** The leader's announcements must end with its lease, even if nobody awaits that end. */
+  private void checkLeadership() {
+    LogLeadership holder = leadership;
+    if (holder != null && holder.checkClock() > 0) {
       slowDisk.check();
     }
   }

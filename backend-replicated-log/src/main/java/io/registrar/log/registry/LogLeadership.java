@@ -51,9 +51,25 @@ final class LogLeadership implements Leadership {
     }
   }
 
+  /** How long the lease runs unless it is renewed. Ends the leadership if it has run out. */
+  long checkClock() {
+    long left = log.leaseNanosLeft(lease);
+    if (left == 0) {
+      lost();
+    }
+    return left;
+  }
+
   @Override
   public boolean awaitEnd(Duration timeout) throws InterruptedException {
-    return ended.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    Deadline deadline = Deadline.after(timeout);
+    do {
+      long left = checkClock();
+      if (ended.await(Math.min(left, deadline.leftNanos()), TimeUnit.NANOSECONDS)) {
+        return true;
+      }
+    } while (!deadline.hasPassed());
+    return false;
   }
 
   @Override

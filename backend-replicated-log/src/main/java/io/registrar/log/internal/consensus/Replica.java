@@ -10,6 +10,7 @@ import io.registrar.log.internal.consensus.state.AwaitingSync;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.consensus.step.RandomSource;
@@ -203,14 +204,14 @@ public final class Replica {
     return roles.coordinator.leading().isPresent();
   }
 
-  /**
-   * Whether it can get entries chosen while its own sync is under way: it leads, the other voters
-   * are a quorum, and its disk is not too far behind.
-   */
-  public boolean runsAhead() {
-    return coordinates()
-        && context.log.membership().voters().size() > context.log.membership().quorum()
-        && context.journal.mayRunAhead();
+  /** The lease that it holds. */
+  public Optional<HeldLease> lease() {
+    return roles.coordinator.lease().held();
+  }
+
+  /** Whether every record is synced that says who it is, whether it votes, and which log it has. */
+  public boolean isIdentitySynced() {
+    return context.journal.isIdentitySynced();
   }
 
   /** The observed durable progress of the members, including this replica. */

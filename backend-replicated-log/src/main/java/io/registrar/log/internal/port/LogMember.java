@@ -68,6 +68,12 @@ public interface LogMember extends AutoCloseable {
    */
   OptionalLong campaign(long nanos) throws InterruptedException, ReplicaEndedException;
 
+  /**
+   * How long the lease with this number runs unless it is renewed; 0 once it has run out. This does
+   * not depend on the replica's thread, which may be too late to report the end.
+   */
+  long leaseNanosLeft(long lease);
+
   /** Gives up the lease, or the campaign for it. Does not block. */
   void resign();
 

@@ -7,14 +7,15 @@ import java.util.Deque;
 
 /**
  * Tells whether a leader's disk stays behind a majority of the others. A sync is <em>late</em> if
- * the others had chosen one of its entries half an election timeout before it ended. Disks that are
- * all slow are therefore not late. Times are those of {@link System#nanoTime}. Not thread-safe.
+ * the others had chosen one of its entries long before it ended: by the time that they took, and
+ * half an election timeout. Disks that are all slow are therefore not late, even if they are out of
+ * step. Times are those of {@link System#nanoTime}. Not thread-safe.
  */
 final class DiskLag {
   /** One slow sync proves nothing, and neither do two that are hours apart. */
   private static final int LEAST_LATE_SYNCS = 3;
 
-  private record Outrun(long sequence, long at) {}
+  private record Outrun(long sequence, long at, long round) {}
 
   private final long lateNanos;
   private final long patienceNanos;
@@ -28,15 +29,21 @@ final class DiskLag {
     this.patienceNanos = tick.toNanos() * timing.silence();
   }
 
-  /** The others have chosen an entry that this disk will hold with this sequence number. */
-  void outrun(long sequence, long now) {
-    unsynced.add(new Outrun(sequence, now));
+  /**
+   * The others have chosen an entry that this disk will hold with this sequence number.
+   *
+   * @param round how long they took for it
+   */
+  void outrun(long sequence, long now, long round) {
+    unsynced.add(new Outrun(sequence, now, round));
   }
 
   /** A sync has ended. */
   void synced(long through, long now) {
     Outrun oldest = unsynced.peek();
-    if (oldest != null && oldest.sequence() <= through && now - oldest.at() >= lateNanos) {
+    if (oldest != null
+        && oldest.sequence() <= through
+        && now - oldest.at() >= oldest.round() + lateNanos) {
       firstLateAt = lateSyncs == 0 ? oldest.at() : firstLateAt;
       lastLateAt = now;
       lateSyncs++;

@@ -3,18 +3,21 @@ package io.registrar.log.internal.runtime;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work queue of the replica's thread: many producers, one consumer.
+ * The work queue of the {@link ReplicaThreads}. A new item wakes one of the two only if neither is
+ * about to look for it.
  *
  * <p>Frames from peers are bounded in bytes; the excess is dropped, and the protocol retries. Local
  * requests are bounded by their callers, each of which waits for a result.
  */
 final class Mailbox {
-  /** A task for the replica's thread. */
+  /** A task for the thread whose turn it is. */
   @FunctionalInterface
   interface Step {
     void take() throws IOException;
@@ -30,7 +33,10 @@ final class Mailbox {
   private final ConcurrentLinkedQueue<Item> items = new ConcurrentLinkedQueue<>();
   private final AtomicLong frameBytes = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
-  private volatile @Nullable Thread sleeper;
+  private final AtomicReferenceArray<@Nullable Thread> sleepers =
+      new AtomicReferenceArray<>(ReplicaThreads.COUNT);
+  private final AtomicInteger attending = new AtomicInteger(ReplicaThreads.COUNT);
+  private volatile boolean closed;
 
   /** Queues a local task, which is never dropped. */
   void put(Step step) {
@@ -38,9 +44,16 @@ final class Mailbox {
     wake();
   }
 
-  /** Ends the consumer's current or next wait. */
-  void nudge() {
-    put(() -> {});
+  /** Ends every current and later wait. */
+  void close() {
+    closed = true;
+    for (int i = 0; i < sleepers.length(); i++) {
+      LockSupport.unpark(sleepers.get(i));
+    }
+  }
+
+  boolean isClosed() {
+    return closed;
   }
 
   /** Queues the task for a peer's frame of this size, or drops it if the queue is full. */
@@ -69,23 +82,41 @@ final class Mailbox {
     return Optional.of(item.step());
   }
 
-  /** Waits at most {@code nanos} for an item; may return early. */
-  void await(long nanos) {
-    sleeper = Thread.currentThread();
+  /** Lets the consumer with this number wait at most {@code nanos}; it may return early. */
+  void await(int consumer, long nanos) {
+    sleepers.set(consumer, Thread.currentThread());
+    attending.decrementAndGet();
     try {
-      // Recheck after publishing this thread: any later producer will unpark it.
-      if (items.isEmpty() && nanos > 0) {
+      // Recheck after publishing this thread: any later producer will wake a sleeper.
+      if (items.isEmpty() && !closed && nanos > 0) {
         LockSupport.parkNanos(this, nanos);
       }
     } finally {
-      sleeper = null;
+      attending.incrementAndGet();
+      sleepers.set(consumer, null);
+    }
+  }
+
+  /** Leaves the items to the other consumer while this one runs a task that may block. */
+  void leaveFor(Runnable task) {
+    attending.decrementAndGet();
+    try {
+      if (!items.isEmpty()) {
+        wake();
+      }
+      task.run();
+    } finally {
+      attending.incrementAndGet();
     }
   }
 
   private void wake() {
-    Thread asleep = sleeper;
-    if (asleep != null) {
-      LockSupport.unpark(asleep);
+    for (int i = 0; i < sleepers.length() && attending.get() == 0; i++) {
+      Thread asleep = sleepers.get(i);
+      if (asleep != null) {
+        LockSupport.unpark(asleep);
+        return;
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.log.internal.runtime;
 
+import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.RequestId;
 import io.registrar.log.replica.ReplicaEndedException;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class PendingRequests {
     return pending;
   }
 
-  Optional<PendingRequest> take(RequestId request) {
+  private Optional<PendingRequest> take(RequestId request) {
     return Optional.ofNullable(open.remove(request));
   }
 
@@ -41,5 +42,22 @@ final class PendingRequests {
     ended = why;
     open.values().forEach(pending -> pending.fail(why));
     open.clear();
+  }
+
+  /** Completes the request that this delivery answers, if any. */
+  void complete(Delivery delivery) {
+    Optional<PendingRequest> answered = Optional.empty();
+    if (delivery instanceof Delivery.Settled it) {
+      answered = take(it.request());
+    } else if (delivery instanceof Delivery.Acquired it) {
+      answered = take(it.request());
+    } else if (delivery instanceof Delivery.Confirmed it) {
+      answered = take(it.request());
+    } else if (delivery instanceof Delivery.Readable it) {
+      answered = take(it.request());
+    } else if (delivery instanceof Delivery.Elected it) {
+      answered = take(it.request());
+    }
+    answered.ifPresent(pending -> pending.complete(delivery));
   }
 }

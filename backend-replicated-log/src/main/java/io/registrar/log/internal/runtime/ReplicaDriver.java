@@ -6,6 +6,7 @@ import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.Output;
 import io.registrar.log.internal.storage.DamagedEntryException;
@@ -25,16 +26,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Connects a replica to its store: steps it with an input, and carries out the output in the order
- * that {@link Output} specifies. Used by one thread at a time, except for {@link #read} and {@link
- * #latest}.
+ * that {@link Output} specifies. Used by one thread at a time, except for {@link #read}, {@link
+ * #latest} and {@link #lease}.
  */
 final class ReplicaDriver {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaDriver.class);
@@ -46,31 +47,33 @@ final class ReplicaDriver {
   private final ReplicaMetrics metrics;
   private final RecordStore store;
   private final StoreWriter writer;
+  private final CatchUpLoader loader;
   private final NoticeLog notices = new NoticeLog();
   private final Deque<Delivery> waiting = new ArrayDeque<>();
+  private final LeaseClock lease = new LeaseClock();
+  private TickClock ticks;
   private Replica replica;
   private Optional<StopReason> stopped = Optional.empty();
   private volatile ReplicaStatus latest;
   private DiskLag lag;
   private long reported;
-  private boolean readsFail;
-  private final AtomicBoolean truncated = new AtomicBoolean(true);
+  private long lastWriteAt;
 
   private ReplicaDriver(
       ReplicaSetup setup,
       ReplicaListener listener,
       PendingRequests requests,
       ReplicaMetrics metrics,
-      Replica replica,
-      Runnable wake) {
+      Replica replica) {
     this.setup = setup;
     this.listener = listener;
     this.requests = requests;
     this.metrics = metrics;
     this.store = setup.store();
     this.replica = replica;
-    this.writer =
-        new StoreWriter(setup, this::checkpoint, metrics, wake, () -> truncated.set(true));
+    this.writer = new StoreWriter(setup, this::checkpoint, metrics);
+    this.loader = new CatchUpLoader(writer);
+    this.ticks = new TickClock(setup.tick(), System.nanoTime());
     this.lag = new DiskLag(setup.config().timing(), setup.tick());
     this.latest = status();
   }
@@ -78,11 +81,9 @@ final class ReplicaDriver {
   /**
    * Restores the replica from its store.
    *
-   * @param wake called on another thread when {@link #persist} has something to do
    * @throws IOException if the store cannot be read, or is damaged and cannot be set aside
    */
-  static ReplicaDriver open(
-      ReplicaSetup setup, ReplicaListener listener, PendingRequests requests, Runnable wake)
+  static ReplicaDriver open(ReplicaSetup setup, ReplicaListener listener, PendingRequests requests)
       throws IOException {
     RecordStore store = setup.store();
     Damage damage = store.damage();
@@ -102,7 +103,36 @@ final class ReplicaDriver {
     } catch (UncheckedIOException e) {
       throw e.getCause(); // the records are read lazily
     }
-    return new ReplicaDriver(setup, listener, requests, metrics, replica, wake);
+    return new ReplicaDriver(setup, listener, requests, metrics, replica);
+  }
+
+  /** The first step; the replica's time begins now. */
+  void start() throws IOException {
+    ticks = new TickClock(setup.tick(), System.nanoTime());
+    step(new Input.Start());
+  }
+
+  /** Steps the replica with the ticks that are due. */
+  void tick() throws IOException {
+    long now = System.nanoTime();
+    if (now - nextTickAt() < 0) {
+      return;
+    }
+    while (ticks.take(now, voters())) {
+      step(new Input.Tick());
+    }
+    metrics.seen(PeerMetrics.of(replica));
+    metrics.diskStaysBehind(replica.coordinates() && lag.staysBehind(now));
+    latest.base().ifPresent(writer::save); // addresses change outside of the status
+  }
+
+  long nextTickAt() {
+    return ticks.timeOf(1);
+  }
+
+  private TickClock.Voters voters() {
+    boolean alone = latest.base().filter(it -> it.membership().voters().size() == 1).isPresent();
+    return alone ? TickClock.Voters.ALONE : TickClock.Voters.OTHERS;
   }
 
   void step(Input input) throws IOException {
@@ -114,32 +144,28 @@ final class ReplicaDriver {
     notices.log(new Delivery.Noticed(Delivery.Notice.FOREIGN, from));
   }
 
-  /** Whether {@link #persist} has something to do now. */
-  boolean hasToPersist() {
-    return writer.hasWork() || writer.synced() > reported;
+  /** See {@link StoreWriter#takeJob}. */
+  Optional<Runnable> takeJob() {
+    if (!isMembershipSaved()) {
+      latest.base().ifPresent(writer::save);
+    }
+    return writer.takeJob();
   }
 
-  /**
-   * Syncs the written records and notifies the replica, which may then write more. For a replica
-   * that runs ahead it only begins the sync, and a later call notifies the replica.
-   */
-  void persist() throws IOException {
-    writer.collect();
-    reportSynced();
-    if (writer.hasWork() && replica.runsAhead()) {
-      writer.syncInBackground();
-    } else if (writer.hasWork()) {
-      syncAll();
-    }
+  private boolean isMembershipSaved() {
+    return latest.base().isEmpty() || latest.base().map(LogBase::membership).equals(writer.saved());
   }
 
   /** Syncs all records on this thread, and notifies the replica. */
   void syncAll() throws IOException {
-    writer.syncHere();
-    reportSynced();
+    latest.base().ifPresent(writer::save);
+    writer.finish();
+    collectJob();
   }
 
-  private void reportSynced() throws IOException {
+  /** Notifies the replica of what a job has synced, if one has ended. */
+  void collectJob() throws IOException {
+    writer.collect();
     if (writer.synced() > reported) {
       reported = writer.synced();
       lag.synced(reported, System.nanoTime());
@@ -154,17 +180,24 @@ final class ReplicaDriver {
 
   /** Whether segments may have become obsolete since the last call, or before the first. */
   boolean takeTruncation() {
-    return truncated.getAndSet(false);
+    return writer.takeTruncation();
   }
 
   ReplicaMetrics metrics() {
     return metrics;
   }
 
-  /** Refreshes what is known of the peers, and of this disk beside theirs. */
-  void refreshPeerMetrics() {
-    metrics.seen(PeerMetrics.of(replica));
-    metrics.diskStaysBehind(replica.coordinates() && lag.staysBehind(System.nanoTime()));
+  LeaseClock lease() {
+    return lease;
+  }
+
+  /**
+   * The status, unless the listener has not been told all of it, or a power loss could still take
+   * back the replica's phase or the record of its ensemble.
+   */
+  Optional<ReplicaStatus> durableStatus() {
+    boolean durable = waiting.isEmpty() && replica.isIdentitySynced() && isMembershipSaved();
+    return durable ? Optional.of(latest) : Optional.empty();
   }
 
   ReplicaStatus status() {
@@ -207,57 +240,63 @@ final class ReplicaDriver {
   }
 
   private void take(Output output) throws IOException {
-    output.send().forEach(outgoing -> setup.network().send(outgoing.to(), outgoing.frame()));
+    output.send().forEach(this::send);
     latest = status(); // before the store drops entries, so that a reader can tell why they went
-    boolean runsAhead = replica.runsAhead();
-    if (runsAhead && writer.isUnsynced() && hasChosen(output)) {
-      lag.outrun(writer.sequence(), System.nanoTime());
+    if (replica.coordinates() && writer.isUnsynced() && hasChosen(output)) {
+      long now = System.nanoTime();
+      lag.outrun(writer.sequence(), now, now - lastWriteAt);
     }
     if (!output.persist().isEmpty()) {
-      writer.add(output.persist(), output.sequence(), runsAhead);
+      writer.add(output.persist(), output.sequence());
+      lastWriteAt = System.nanoTime();
     }
+    boolean renewedInTime = replica.lease().map(this::publish).orElse(true);
     waiting.addAll(output.deliver());
     if (!canDeferDelivery(output)) {
       deliverWaiting();
     }
-    if (!runsAhead) {
-      writer.writeHere(); // after the deliveries: the end of a lease must not wait for this disk
-    }
     for (Output.Load load : output.load()) {
       load(load);
     }
+    if (!renewedInTime) { // or the replica would renew for ever what its master has given up
+      step(new Input.Resign());
+    }
+  }
+
+  private void send(Output.Outgoing outgoing) {
+    if (outgoing.urgent()) {
+      setup.network().sendUrgent(outgoing.to(), outgoing.frame());
+    } else {
+      setup.network().send(outgoing.to(), outgoing.frame());
+    }
+  }
+
+  private boolean publish(HeldLease held) {
+    OptionalLong end =
+        voters() == TickClock.Voters.ALONE
+            ? OptionalLong.empty()
+            : OptionalLong.of(ticks.timeOf(held.ticksLeft()));
+    return lease.runsUntil(held.campaign().number(), end);
   }
 
   private static boolean hasChosen(Output output) {
     return output.deliver().stream().anyMatch(Delivery.Chosen.class::isInstance);
   }
 
-  /** Reads synchronously: a load is limited to one message, and usually hits the page cache. */
   private void load(Output.Load load) throws IOException {
-    List<Entry> entries;
+    if (!replica.isIdentitySynced()) {
+      return; // the store may not have a newly installed log yet; the peer will ask again
+    }
+    Optional<Input.Loaded> loaded;
     try {
-      entries = writer.read(load.from(), load.through(), load.most());
+      loaded = loader.load(load);
     } catch (DamagedEntryException e) {
       damaged(e);
       return;
-    } catch (IOException e) {
-      readFailed(load, e);
-      return;
     }
-    readsFail = false;
-    step(new Input.Loaded(load, entries));
-  }
-
-  /** The peer gets no reply, and retries here or elsewhere. Logs once per run of failures. */
-  private void readFailed(Output.Load load, IOException why) {
-    if (!readsFail) {
-      LOG.warn(
-          "entries from position {} on cannot be read now, and member {} has to wait for them: {}",
-          load.from().value(),
-          load.to().value(),
-          why.toString());
+    if (loaded.isPresent()) {
+      step(loaded.get());
     }
-    readsFail = true;
   }
 
   private void damaged(DamagedEntryException found) throws IOException {
@@ -268,11 +307,13 @@ final class ReplicaDriver {
 
   /**
    * A follower defers applying chosen entries until after the sync, because the coordinator is
-   * waiting for its vote, and the vote requires the sync.
+   * waiting for its vote, and the vote requires the sync. While a sync is under way, applying them
+   * delays nothing.
    */
   private boolean canDeferDelivery(Output output) {
     return writer.isUnsynced()
         && !replica.coordinates()
+        && !(writer.isRunning() && hasChosen(output))
         && output.deliver().stream().allMatch(Delivery.Chosen.class::isInstance);
   }
 
@@ -300,24 +341,8 @@ final class ReplicaDriver {
         metrics.elected();
       }
       listener.onDelivery(delivery);
-      completeRequest(delivery);
+      requests.complete(delivery);
     }
-  }
-
-  private void completeRequest(Delivery delivery) {
-    Optional<PendingRequest> waiting = Optional.empty();
-    if (delivery instanceof Delivery.Settled it) {
-      waiting = requests.take(it.request());
-    } else if (delivery instanceof Delivery.Acquired it) {
-      waiting = requests.take(it.request());
-    } else if (delivery instanceof Delivery.Confirmed it) {
-      waiting = requests.take(it.request());
-    } else if (delivery instanceof Delivery.Readable it) {
-      waiting = requests.take(it.request());
-    } else if (delivery instanceof Delivery.Elected it) {
-      waiting = requests.take(it.request());
-    }
-    waiting.ifPresent(pending -> pending.complete(delivery));
   }
 
   private void replay(Delivery.Replay replay) throws IOException {

@@ -1,7 +1,5 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.Daemons;
-import io.registrar.internal.OutOfMemory;
 import io.registrar.log.internal.consensus.model.Content;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.step.Delivery;
@@ -18,7 +16,6 @@ import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.Patience;
 import io.registrar.spi.support.Deadline;
-import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,18 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica's event loop. One thread drains the mailbox into the core, sends, writes, syncs once,
- * and reports the sync to the core; a leader's {@link StoreWriter} writes and syncs meanwhile. No
- * other thread touches the core or supplies its time.
+ * A running replica, as other threads use it. Their requests go through a mailbox to the {@link
+ * ReplicaThreads}; no other thread touches the core or supplies its time.
  *
  * <p>A failed write or sync ends the replica, never the process; pending and later calls fail. All
  * methods are thread-safe.
  */
 public final class ReplicaLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
-
-  /** The most mailbox items processed between two syncs. */
-  private static final int MAX_STEPS = 1_000;
 
   private static final long CLOSE_SECONDS = 10;
 
@@ -58,20 +51,14 @@ public final class ReplicaLoop implements AutoCloseable {
   private final LastHeard lastHeard = new LastHeard();
   private final Patience patience = new Patience();
   private final StatusPublisher published;
-  private final SegmentDeleter deleter;
-  private final Thread thread;
-  private volatile boolean closing;
-
-  // Confined to the replica's thread.
-  private ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
+  private final ReplicaThreads threads;
 
   private ReplicaLoop(ReplicaSetup setup, ReplicaListener listener) throws IOException {
     this.setup = setup;
     this.listener = listener;
-    this.driver = ReplicaDriver.open(setup, listener, requests, mailbox::nudge);
+    this.driver = ReplicaDriver.open(setup, listener, requests);
     this.published = new StatusPublisher(driver.status());
-    this.deleter = new SegmentDeleter(setup.config().self(), setup.store(), mailbox);
-    this.thread = Daemons.unstarted("log-replica-" + setup.config().self(), this::run);
+    this.threads = new ReplicaThreads(setup, listener, driver, requests, mailbox, published);
   }
 
   /**
@@ -86,13 +73,13 @@ public final class ReplicaLoop implements AutoCloseable {
   }
 
   /**
-   * Starts the network and the replica's thread.
+   * Starts the network and the replica's threads.
    *
    * @throws IOException if the address is in use; the replica is then not started
    */
   public void start() throws IOException {
     setup.network().start(new FrameReceiver(mailbox, listener, driver, lastHeard));
-    thread.start();
+    threads.start();
   }
 
   /** Submits a request; the function builds the input from the assigned request id. */
@@ -179,6 +166,11 @@ public final class ReplicaLoop implements AutoCloseable {
     return elected ? Optional.of(pending.request()) : Optional.empty();
   }
 
+  /** How long the lease of this campaign still runs; 0 once it has ended. Never blocks. */
+  public long leaseNanosLeft(RequestId campaign) {
+    return driver.lease().nanosLeft(campaign.number(), System.nanoTime());
+  }
+
   /** Gives up the lease, or the campaign for it. */
   public void resign() {
     mailbox.put(() -> driver.step(new Input.Resign()));
@@ -213,7 +205,7 @@ public final class ReplicaLoop implements AutoCloseable {
         .now()
         .base()
         .map(base -> new PeerNote(base.ensemble(), Bytes.of(note)))
-        .ifPresent(message -> setup.network().send(to, message.frame()));
+        .ifPresent(message -> setup.network().sendUrgent(to, message.frame()));
   }
 
   /**
@@ -268,7 +260,7 @@ public final class ReplicaLoop implements AutoCloseable {
     return mailbox.dropped();
   }
 
-  /** Ends the thread, the network and the store. Waits for at most ten seconds. Idempotent. */
+  /** Ends the threads, the network and the store. Waits for at most ten seconds. Idempotent. */
   @Override
   public void close() {
     close(TimeUnit.SECONDS.toNanos(CLOSE_SECONDS));
@@ -276,109 +268,6 @@ public final class ReplicaLoop implements AutoCloseable {
 
   /** Like {@link #close()}, but waits at most {@code nanos}. */
   public void close(long nanos) {
-    closing = true;
-    mailbox.nudge();
-    if (!Uninterruptibly.join(Deadline.after(Duration.ofNanos(nanos)), thread)) {
-      LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
-    }
-  }
-
-  private void run() {
-    Runnable end = OutOfMemory.retrying(this::end);
-    try {
-      runUntilClosed();
-    } catch (IOException e) {
-      why = failed("the log's store has failed: " + e.getMessage(), e);
-    } catch (RuntimeException | Error e) {
-      why = failed("an internal error has ended the replica: " + OutOfMemory.describe(e), e);
-    } finally {
-      end.run();
-    }
-  }
-
-  private ReplicaEndedException failed(String what, Throwable cause) {
-    LOG.error("{}; this replica is stopped until it is reopened", what, cause);
-    published.publishFailure(driver.status(), cause);
-    return new ReplicaEndedException(what + "; close the storage and open it again", cause);
-  }
-
-  private void runUntilClosed() throws IOException {
-    TickClock ticks = new TickClock(setup.tick(), System.nanoTime());
-    driver.step(new Input.Start());
-    saveEnsemble(driver.status());
-    while (!closing) {
-      if (!driver.hasToPersist()) {
-        mailbox.await(ticks.nanosLeft(System.nanoTime()));
-      }
-      int due = ticks.due(System.nanoTime(), voters());
-      for (int left = due; left > 0; left--) {
-        driver.step(new Input.Tick());
-      }
-      if (due > 0) {
-        driver.refreshPeerMetrics();
-      }
-      drainMailbox();
-      driver.persist();
-      publish();
-      if (due > 0) {
-        saveEnsemble(published.now()); // addresses change outside of the status
-      }
-      if (driver.takeTruncation()) {
-        deleter.wake();
-      }
-    }
-    driver.syncAll();
-    saveEnsemble(published.now());
-  }
-
-  private void drainMailbox() throws IOException {
-    Optional<Mailbox.Step> step = mailbox.poll();
-    for (int taken = 1; step.isPresent(); taken++) {
-      step.get().take();
-      step = taken < MAX_STEPS ? mailbox.poll() : Optional.empty();
-    }
-  }
-
-  private TickClock.Voters voters() {
-    boolean alone =
-        published.now().base().filter(it -> it.membership().voters().size() == 1).isPresent();
-    return alone ? TickClock.Voters.ALONE : TickClock.Voters.OTHERS;
-  }
-
-  private void publish() throws IOException {
-    ReplicaStatus status = driver.status();
-    if (!status
-        .base()
-        .map(LogBase::membership)
-        .equals(published.now().base().map(LogBase::membership))) {
-      saveEnsemble(status);
-    }
-    published.publish(status);
-  }
-
-  private void saveEnsemble(ReplicaStatus status) throws IOException {
-    if (status.base().isPresent()) {
-      LogBase base = status.base().get();
-      setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());
-    }
-  }
-
-  private void end() {
-    requests.end(why);
-    if (!published.now().hasEnded()) {
-      published.publishFailure(published.now(), why);
-    }
-    listener.ended();
-    deleter.close();
-    try {
-      setup.network().close();
-    } catch (RuntimeException e) {
-      LOG.error("internal error while closing the network", e);
-    }
-    try {
-      driver.close();
-    } catch (IOException e) {
-      LOG.warn("the log's store could not be closed: {}", e.getMessage(), e);
-    }
+    threads.close(Deadline.after(Duration.ofNanos(nanos)));
   }
 }

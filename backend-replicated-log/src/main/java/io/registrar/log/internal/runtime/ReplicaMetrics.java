@@ -4,6 +4,7 @@ import java.time.Duration;
 
 /** A replica's counters since startup. Each is written by one thread at a time, and read by any. */
 public final class ReplicaMetrics {
+  private final DiskDelay disk = new DiskDelay();
   private volatile Duration lastSync = Duration.ZERO;
   private volatile long recoveries;
   private volatile long damages;
@@ -44,6 +45,10 @@ public final class ReplicaMetrics {
   /** Whether it leads and its disk stays behind the others', as of the last tick; see DiskLag. */
   public boolean diskStaysBehind() {
     return diskStaysBehind;
+  }
+
+  DiskDelay disk() {
+    return disk;
   }
 
   void diskStaysBehind(boolean behind) {

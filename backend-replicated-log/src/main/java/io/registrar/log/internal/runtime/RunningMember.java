@@ -108,6 +108,11 @@ public final class RunningMember implements LogMember {
   }
 
   @Override
+  public long leaseNanosLeft(long lease) {
+    return loop.leaseNanosLeft(new RequestId(lease));
+  }
+
+  @Override
   public void resign() {
     loop.resign();
   }

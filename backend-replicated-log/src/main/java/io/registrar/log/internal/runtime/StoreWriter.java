@@ -1,89 +1,94 @@
 package io.registrar.log.internal.runtime;
 
-import io.registrar.internal.Daemons;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.Footing;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and syncs a replica's records, either on the calling thread or in the background. A leader
- * that runs ahead of its disk needs the background; for any other replica, the change of thread
- * would only delay its vote. One job runs at a time, and takes all that was queued before it.
+ * Collects all that a replica has to write, and hands it out as jobs that run outside the replica's
+ * turns. One job runs at a time, and takes all that was queued before it.
  *
- * <p>Confined to the replica's thread, except for {@link #read}.
+ * <p>Confined to the replica's thread, except for {@link #read} and the jobs themselves.
  */
 final class StoreWriter {
-  /** A piece of the store's work. */
-  @FunctionalInterface
-  private interface Job {
-    /** Returns the sequence number that is synced afterwards. */
-    long run() throws IOException;
-  }
+  /** The work of one job, in this order. */
+  private record Work(
+      List<DurableRecord> records,
+      List<DurableRecord> checkpoint,
+      boolean needsSync,
+      long sequence,
+      @Nullable Footing truncation,
+      @Nullable LogBase ensemble) {}
 
+  private final ReplicaSetup setup;
   private final RecordStore store;
   private final Supplier<List<DurableRecord>> checkpoint;
   private final ReplicaMetrics metrics;
   private final UnwrittenEntries unwritten;
-  private final Runnable afterJob;
-  private final Runnable afterTruncation;
-  private final ExecutorService background;
+
   private List<DurableRecord> queued = new ArrayList<>();
   private @Nullable Footing truncation;
-  private @Nullable Future<Long> running;
+  private @Nullable LogBase ensemble;
+  private @Nullable Future<Work> running;
   private long sequence;
   private long synced;
+  private Optional<Membership> saved = Optional.empty();
+  private boolean truncated = true;
 
   /**
-   * @param checkpoint called on the replica's thread, when the replica has emitted nothing but what
-   *     was given to this writer
-   * @param afterJob called on the background thread when {@link #collect} has something to find
-   * @param afterTruncation called on either thread when segments may have become obsolete
+   * @param checkpoint called when the replica has emitted nothing but what was given to this writer
    */
   StoreWriter(
-      ReplicaSetup setup,
-      Supplier<List<DurableRecord>> checkpoint,
-      ReplicaMetrics metrics,
-      Runnable afterJob,
-      Runnable afterTruncation) {
+      ReplicaSetup setup, Supplier<List<DurableRecord>> checkpoint, ReplicaMetrics metrics) {
+    this.setup = setup;
     this.store = setup.store();
     this.checkpoint = checkpoint;
     this.metrics = metrics;
     this.unwritten = new UnwrittenEntries(store);
-    this.afterJob = afterJob;
-    this.afterTruncation = afterTruncation;
-    this.background =
-        Executors.newSingleThreadExecutor(Daemons.named("log-writer-" + setup.config().self()));
   }
 
-  /** Takes a step's records. Unless it is told to defer them, it writes them at once if it can. */
-  void add(List<DurableRecord> records, long through, boolean defer) throws IOException {
+  /** Queues a step's records. */
+  void add(List<DurableRecord> records, long through) {
     sequence = through;
-    if (defer || running != null || !queued.isEmpty()) {
-      queued.addAll(records);
-      unwritten.add(records);
-    } else {
-      store.append(records, checkpoint);
-    }
+    queued.addAll(records);
+    unwritten.add(records);
   }
 
-  /** Has the next sync truncate the store. */
+  /** Has the next job truncate the store. */
   void truncate(Footing footing) {
     truncation = footing;
+  }
+
+  /** Has the next job bring the {@link EnsembleMemory} up to date. */
+  void save(LogBase base) {
+    ensemble = base;
+  }
+
+  /** The membership that the {@link EnsembleMemory} is known to hold. */
+  Optional<Membership> saved() {
+    return saved;
+  }
+
+  /** Whether segments may have become obsolete since the last call, or before the first. */
+  boolean takeTruncation() {
+    boolean was = truncated;
+    truncated = false;
+    return was;
   }
 
   /** The sequence number of the last record that needs a sync. */
@@ -100,47 +105,46 @@ final class StoreWriter {
     return synced;
   }
 
-  /** Whether anything waits for a job, and none is running. */
-  boolean hasWork() {
-    return running == null && (isUnsynced() || truncation != null || !queued.isEmpty());
+  boolean isRunning() {
+    return running != null;
   }
 
-  /** Waits for the running job, and writes what is queued on this thread. Does not sync. */
-  void writeHere() throws IOException {
-    awaitJob();
-    if (!queued.isEmpty()) {
-      store.append(takeQueued(), checkpoint);
-      unwritten.keepOnly(queued);
+  /** The next job, which the caller must run; empty if one is running or nothing is to be done. */
+  Optional<Runnable> takeJob() {
+    if (running != null || (queued.isEmpty() && truncation == null && ensemble == null)) {
+      return Optional.empty();
     }
-  }
-
-  /** Does all the work on this thread. */
-  void syncHere() throws IOException {
-    writeHere();
-    synced = syncJob().run();
-  }
-
-  /** Begins all the work in the background. Requires {@link #hasWork}. */
-  void syncInBackground() {
-    List<DurableRecord> records = takeQueued();
-    List<DurableRecord> state = checkpoint.get(); // the replica will have moved on
-    Job sync = syncJob();
-    Callable<Long> work =
-        () -> {
-          if (!records.isEmpty()) {
-            store.append(records, () -> state);
-          }
-          return sync.run();
-        };
-    FutureTask<Long> job =
-        new FutureTask<>(work) {
-          @Override
-          protected void done() {
-            afterJob.run();
-          }
-        };
-    background.execute(job);
+    // The replica will have moved on by the time that the store asks for a checkpoint.
+    List<DurableRecord> state = queued.isEmpty() ? List.of() : checkpoint.get();
+    Work work = new Work(queued, state, isUnsynced(), sequence, truncation, ensemble);
+    FutureTask<Work> job = new FutureTask<>(() -> perform(work));
+    Optional<Runnable> taken = Optional.of(job);
+    queued = new ArrayList<>();
+    truncation = null;
+    ensemble = null;
     running = job;
+    return taken;
+  }
+
+  private Work perform(Work work) throws IOException {
+    metrics.disk().begin(System.nanoTime());
+    if (!work.records().isEmpty()) {
+      store.append(work.records(), work::checkpoint);
+    }
+    if (work.needsSync()) {
+      long began = System.nanoTime();
+      store.sync();
+      metrics.synced(Duration.ofNanos(System.nanoTime() - began));
+    }
+    if (work.truncation() != null) {
+      store.truncate(work.truncation());
+    }
+    LogBase base = work.ensemble();
+    if (base != null) { // last, because this file without its log would mean that a log was lost
+      setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());
+    }
+    metrics.disk().end(System.nanoTime());
+    return work;
   }
 
   /** Takes note of a job that has ended, and throws what it threw. Does not block. */
@@ -148,6 +152,13 @@ final class StoreWriter {
     if (running != null && running.isDone()) {
       awaitJob();
     }
+  }
+
+  /** Waits for the running job, and does the rest of the work on this thread. */
+  void finish() throws IOException {
+    awaitJob();
+    takeJob().ifPresent(Runnable::run);
+    awaitJob();
   }
 
   /** As {@link RecordStore#read}, written or not. Any thread may call this. */
@@ -161,6 +172,7 @@ final class StoreWriter {
     queued.clear();
     unwritten.keepOnly(queued);
     truncation = null;
+    ensemble = null;
     sequence = 0;
     synced = 0;
     store.setAside();
@@ -168,45 +180,29 @@ final class StoreWriter {
 
   /** Waits for the running job, and closes the store. */
   void close() throws IOException {
-    background.shutdown();
     try (store) {
       awaitJob();
     }
   }
 
-  private List<DurableRecord> takeQueued() {
-    List<DurableRecord> taken = queued;
-    queued = new ArrayList<>();
-    return taken;
-  }
-
-  private Job syncJob() {
-    long through = sequence;
-    boolean needsSync = isUnsynced();
-    Footing footing = truncation;
-    truncation = null;
-    return () -> {
-      if (needsSync) {
-        long began = System.nanoTime();
-        store.sync();
-        metrics.synced(Duration.ofNanos(System.nanoTime() - began));
-      }
-      if (footing != null) {
-        store.truncate(footing);
-        afterTruncation.run();
-      }
-      return through;
-    };
-  }
-
   private void awaitJob() throws IOException {
-    Future<Long> job = running;
+    Future<Work> job = running;
     if (job == null) {
       return;
     }
     running = null;
+    Work done = outcome(job);
+    synced = done.sequence();
+    truncated = truncated || done.truncation() != null;
+    if (done.ensemble() != null) {
+      saved = Optional.of(done.ensemble().membership());
+    }
+    unwritten.keepOnly(queued);
+  }
+
+  private static Work outcome(Future<Work> job) throws IOException {
     try {
-      synced = job.get();
+      return job.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while a write was under way");
@@ -218,6 +214,5 @@ final class StoreWriter {
       }
       throw new IllegalStateException(e.getCause());
     }
-    unwritten.keepOnly(queued);
   }
 }

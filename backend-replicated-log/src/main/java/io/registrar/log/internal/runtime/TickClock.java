@@ -3,8 +3,8 @@ package io.registrar.log.internal.runtime;
 import java.time.Duration;
 
 /**
- * Counts elapsed ticks. After a pause it reports all missed ticks, so that the replica notices an
- * expired lease.
+ * Counts elapsed ticks. After a pause it yields all missed ticks, so that the replica notices an
+ * expired lease. Times are those of {@link System#nanoTime}.
  */
 final class TickClock {
   /** Caps the ticks after a pause; every timeout in Timing is far shorter. */
@@ -19,23 +19,26 @@ final class TickClock {
   }
 
   private final long tick;
-  private long next;
+  private long last;
 
   TickClock(Duration tick, long now) {
     this.tick = tick.toNanos();
-    this.next = now + this.tick;
+    this.last = now;
   }
 
-  long nanosLeft(long now) {
-    return Math.max(0, next - now);
+  /** When the tick is due that comes so many after the last one taken. */
+  long timeOf(long ticksAhead) {
+    return last + ticksAhead * tick;
   }
 
-  int due(long now, Voters voters) {
-    if (now - next < 0) {
-      return 0;
+  /** Takes the next tick, if it is due. */
+  boolean take(long now, Voters voters) {
+    long due = (now - last) / tick;
+    if (due < 1) {
+      return false;
     }
-    long missed = (now - next) / tick + 1;
-    next += missed * tick;
-    return voters == Voters.ALONE ? 1 : (int) Math.min(missed, MAX_TICKS);
+    long skipped = Math.max(0, due - (voters == Voters.ALONE ? 1 : MAX_TICKS));
+    last += (skipped + 1) * tick;
+    return true;
   }
 }

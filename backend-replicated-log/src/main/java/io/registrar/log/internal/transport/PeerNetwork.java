@@ -40,6 +40,11 @@ public interface PeerNetwork extends AutoCloseable {
    */
   void send(MemberId to, Bytes frame);
 
+  /** As {@link #send}, for a small frame that should overtake large ones in transit. */
+  default void sendUrgent(MemberId to, Bytes frame) {
+    send(to, frame);
+  }
+
   /** The members' addresses, including those learned from connected peers. */
   AddressBook addresses();
 

@@ -35,11 +35,22 @@ class DiskLagTest {
   void aSyncThatHangsCountsOnlyIfTheOthersHaveGoneOn() {
     DiskLag lag = new DiskLag(Pace.DEFAULT.timing(), Pace.DEFAULT.tick());
     assertThat(lag.staysBehind(60_000 * MILLIS)).isFalse();
-    lag.outrun(1, 60_000 * MILLIS);
+    lag.outrun(1, 60_000 * MILLIS, 0);
     assertThat(lag.staysBehind(63_999 * MILLIS)).isFalse();
     assertThat(lag.staysBehind(64_000 * MILLIS)).isTrue();
     lag.synced(1, 70_000 * MILLIS);
     assertThat(lag.staysBehind(70_000 * MILLIS)).isFalse();
+  }
+
+  @Test
+  void aDiskThatIsAsSlowAsTheOthersButOutOfStepNeverStaysBehind() {
+    DiskLag lag = new DiskLag(Pace.DEFAULT.timing(), Pace.DEFAULT.tick());
+    long round = 1_500 * MILLIS;
+    for (int sync = 1; sync <= 100; sync++) {
+      lag.outrun(sync, sync * round, round);
+      lag.synced(sync, (sync + 1) * round - 1);
+      assertThat(lag.staysBehind((sync + 1) * round)).isFalse();
+    }
   }
 
   /** -1 if it never does. Commits come back to back, or up to an hour apart. */
@@ -48,7 +59,7 @@ class DiskLagTest {
     int longestPause = random.nextBoolean() ? 1 : 3_600_000;
     long now = random.nextLong();
     for (int sync = 1; sync <= 100; sync++) {
-      lag.outrun(sync, now);
+      lag.outrun(sync, now, 0);
       now += lagMillis.applyAsLong(sync) * MILLIS;
       boolean before = lag.staysBehind(now);
       lag.synced(sync, now);

@@ -3,6 +3,7 @@ package io.registrar.log.internal.consensus.leader;
 import io.registrar.log.internal.consensus.model.Ballot;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.RequestId;
 import java.util.Optional;
 
@@ -33,6 +34,11 @@ public final class LeaderLease {
       elected.ifPresent(
           request -> context.deliveries.addAtOnce(new Delivery.Elected(request, ballot)));
     }
+  }
+
+  /** The lease, from the election until its end. */
+  public Optional<HeldLease> held() {
+    return elected.map(campaign -> new HeldLease(campaign, until - context.now()));
   }
 
   /** Ends the lease if it has expired. */

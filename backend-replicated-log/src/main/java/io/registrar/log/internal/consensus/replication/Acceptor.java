@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *       at which this incarnation (disk identity) was admitted.
  *   <li>It never votes again on a learned position.
  *   <li>Every prepare and accept gets a reply, if only an abstention.
+ *   <li>A lease is granted ahead of the disk. No grant is stored: a restart waits one out instead.
  * </ol>
  */
 public final class Acceptor {
@@ -117,6 +118,9 @@ public final class Acceptor {
     } else if (context.log.next().isAfter(m.position())) {
       raise(m.ballot());
       abstain(e, m.ballot(), m.position(), Reason.CHOSEN);
+    } else if (context.journal.isBacklogFull()) {
+      raise(m.ballot());
+      abstain(e, m.ballot(), m.position(), Reason.BEHIND);
     } else {
       accept(new Vote(m.ballot(), m.entry()));
       context.send(e.from(), new Message.Accepted(m.ballot(), m.position()));
@@ -168,12 +172,13 @@ public final class Acceptor {
       lease.answered(m);
     }
     Following.Lease answer = granted ? Following.Lease.GRANTED : Following.Lease.WITHHELD;
-    context.send(e.from(), new Following(m.ballot(), m.round(), context.log.chosen(), answer));
+    context.sendAhead(
+        e.from().id(), new Following(m.ballot(), m.round(), context.log.chosen(), answer));
   }
 
   public void onPreVote(Message.PreVote m, Envelope e) {
     if (votesAt(context.log.next()) && lease.isFreeFor(e.from(), context.now())) {
-      context.send(e.from(), new Message.PreVoteGranted(m.round()));
+      context.sendAhead(e.from().id(), new Message.PreVoteGranted(m.round()));
     }
   }
 

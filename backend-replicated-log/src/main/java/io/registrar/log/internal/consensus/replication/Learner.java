@@ -195,7 +195,7 @@ public final class Learner {
 
   private void fetch() {
     boolean isFetched = staging != null && staging.isComplete();
-    if (ahead.isEmpty() || isFetched) {
+    if (ahead.isEmpty() || isFetched || context.journal.isBacklogFull()) {
       return;
     }
     Optional<MemberId> peer =
@@ -205,7 +205,7 @@ public final class Learner {
     if (peer.isPresent() && context.ensemble().isPresent()) {
       Position from = wanted();
       pending = new PendingFetch(peer.get(), from, context.now() + 2L * context.timing().retry());
-      context.send(peer.get(), new Message.Fetch(from, fetchBytes));
+      context.sendAhead(peer.get(), new Message.Fetch(from, fetchBytes));
     }
   }
 

@@ -42,6 +42,10 @@ public final class AwaitingSync<T> {
     return free;
   }
 
+  int size() {
+    return queue.size();
+  }
+
   void clear() {
     queue.clear();
   }

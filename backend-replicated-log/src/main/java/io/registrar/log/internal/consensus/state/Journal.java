@@ -58,7 +58,12 @@ public final class Journal {
     return backlog.mayRunAhead(now.getAsLong());
   }
 
-  /** Whether so much is unsynced that no further entry may be proposed. */
+  /** Whether the records are synced that {@link SyncBacklog} lets nothing overtake. */
+  public boolean isIdentitySynced() {
+    return backlog.isIdentitySynced();
+  }
+
+  /** Whether so much is unsynced that no further entry may be proposed, accepted or fetched. */
   public boolean isBacklogFull() {
     return backlog.isFull();
   }
@@ -82,6 +87,6 @@ public final class Journal {
           "sequence " + through + " reported as synced, but only " + sequence + " was issued");
     }
     persisted = Math.max(persisted, through);
-    backlog.synced(persisted);
+    backlog.synced(persisted, now.getAsLong());
   }
 }

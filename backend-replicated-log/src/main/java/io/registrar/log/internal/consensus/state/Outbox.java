@@ -22,10 +22,13 @@ import java.util.TreeMap;
  *       nothing of this replica's disk may be {@linkplain #sendAhead sent ahead} of them.
  *   <li>It reports only synced progress, so that a crash never looks like a rollback.
  *   <li>It is encoded in the highest protocol version that both sides are known to support.
+ *   <li>At most {@value #MAX_WAITING} messages wait for a sync. Further ones are lost, as on a
+ *       network.
  * </ol>
  */
 public final class Outbox {
   private static final int MAX_PEERS = 1024;
+  private static final int MAX_WAITING = 1024;
 
   private record Addressed(MemberId to, Message message) {}
 
@@ -54,7 +57,9 @@ public final class Outbox {
   }
 
   void send(MemberId to, Message message) {
-    waiting.add(new Addressed(to, message));
+    if (waiting.size() < MAX_WAITING) {
+      waiting.add(new Addressed(to, message));
+    }
   }
 
   /** Never for a vote or a promise, which a power loss would then take back. */
@@ -109,7 +114,8 @@ public final class Outbox {
       Encoded encoded =
           same.orElseGet(
               () -> Encoded.of(addressed.message(), version, maker.wrap(addressed.message())));
-      frames.add(new Output.Outgoing(addressed.to(), encoded.frame()));
+      boolean urgent = addressed.message() instanceof Message.Leading;
+      frames.add(new Output.Outgoing(addressed.to(), encoded.frame(), urgent));
       last = Optional.of(encoded);
     }
     outbound.clear();

@@ -9,12 +9,13 @@ import java.util.Deque;
  * What is written but not yet synced, and whether the replica may run ahead of it.
  *
  * <ol>
- *   <li>It may run ahead only of records that extend or shorten the log. Any other changes who the
- *       replica is, what it has promised or which log it has.
- *   <li>It may run ahead for twice the silence timeout. A disk that hangs therefore stops its
- *       leader's heartbeats, and another member takes over.
- *   <li>Beyond a number of bytes it proposes nothing more. Its heartbeats go on, so that a burst of
- *       writes slows the leader down and does not depose it.
+ *   <li>It may not run ahead of a record that changes who the replica is, whether it votes or which
+ *       log it has.
+ *   <li>It may run ahead until its disk has completed no sync for twice the silence timeout. A disk
+ *       that hangs therefore stops its leader's heartbeats, and another member takes over.
+ *   <li>Beyond a number of bytes it proposes, accepts and fetches nothing more. Heartbeats and
+ *       their answers go on, so that a burst of writes slows the leader down and does not depose
+ *       it.
  * </ol>
  */
 final class SyncBacklog {
@@ -27,6 +28,7 @@ final class SyncBacklog {
   private final Deque<Write> writes = new ArrayDeque<>();
   private long bytes;
   private long barrier;
+  private long syncedAt;
 
   SyncBacklog(ReplicaConfig config) {
     this.config = config;
@@ -36,36 +38,50 @@ final class SyncBacklog {
     Write write = new Write(mark, RECORD_BYTES + entryBytes(durable), now);
     writes.add(write);
     bytes += write.bytes();
-    if (!onlyMovesTheLog(durable)) {
+    if (!keepsTheIdentity(durable)) {
       barrier = mark;
     }
   }
 
-  void synced(long through) {
+  void synced(long through, long now) {
+    syncedAt = now;
     while (!writes.isEmpty() && writes.peek().mark() <= through) {
       bytes -= writes.remove().bytes();
     }
   }
 
+  boolean isIdentitySynced() {
+    Write oldest = writes.peek();
+    return oldest == null || oldest.mark() > barrier;
+  }
+
   boolean mayRunAhead(long now) {
     Write oldest = writes.peek();
-    return oldest == null
-        || oldest.mark() > barrier && now - oldest.at() < 2L * config.timing().silence();
+    boolean hangs =
+        oldest != null && now - Math.max(oldest.at(), syncedAt) >= 2L * config.timing().silence();
+    return isIdentitySynced() && !hangs;
   }
 
   boolean isFull() {
     return bytes > config.bounds().unsyncedBytes();
   }
 
-  private static boolean onlyMovesTheLog(DurableRecord durable) {
+  private static boolean keepsTheIdentity(DurableRecord durable) {
     return durable instanceof DurableRecord.Accepted
         || durable instanceof DurableRecord.Learned
-        || durable instanceof DurableRecord.Truncated;
+        || durable instanceof DurableRecord.ChosenThrough
+        || durable instanceof DurableRecord.Truncated
+        || durable instanceof DurableRecord.Promised
+        || durable instanceof DurableRecord.Staging
+        || durable instanceof DurableRecord.Staged;
   }
 
   private static int entryBytes(DurableRecord durable) {
     if (durable instanceof DurableRecord.Accepted it) {
       return it.vote().entry().content().encodedSize();
+    }
+    if (durable instanceof DurableRecord.Staged it) {
+      return it.entry().content().encodedSize();
     }
     return durable instanceof DurableRecord.Learned it ? it.entry().content().encodedSize() : 0;
   }

@@ -44,8 +44,9 @@ public record Output(
    *
    * @param to the recipient's id, whichever incarnation is connected under it
    * @param frame the encoded {@link Envelope} ({@link EnvelopeCodec})
+   * @param urgent whether a lease depends on it, so that it should overtake entries in transit
    */
-  public record Outgoing(MemberId to, Bytes frame) {}
+  public record Outgoing(MemberId to, Bytes frame, boolean urgent) {}
 
   /**
    * Asks the runtime to read chosen entries from its store, for a peer that is catching up.

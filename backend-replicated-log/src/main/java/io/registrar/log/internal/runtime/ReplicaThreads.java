@@ -1,0 +1,172 @@
+package io.registrar.log.internal.runtime;
+
+import io.registrar.internal.Daemons;
+import io.registrar.internal.OutOfMemory;
+import io.registrar.log.replica.ReplicaEndedException;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The two threads that run a replica, in turns. In its turn a thread drains the mailbox into the
+ * core. If that leaves something to write, the thread goes to the disk itself, and the other takes
+ * the turns meanwhile. So no vote waits for a change of thread, and no heartbeat for a disk.
+ *
+ * <p>Elsewhere, "the replica's thread" means the one whose turn it is.
+ */
+final class ReplicaThreads {
+  static final int COUNT = 2;
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
+
+  /** The most mailbox items processed before what they have written is synced. */
+  private static final int MAX_STEPS = 1_000;
+
+  private final ReplicaSetup setup;
+  private final ReplicaListener listener;
+  private final ReplicaDriver driver;
+  private final PendingRequests requests;
+  private final Mailbox mailbox;
+  private final StatusPublisher published;
+  private final SegmentDeleter deleter;
+  private final List<Thread> threads;
+  private final Runnable end = OutOfMemory.retrying(this::end);
+
+  // Guarded by this.
+  private boolean started;
+  private boolean ended;
+  private ReplicaEndedException why = new ReplicaEndedException("the log was closed", null);
+
+  // Read by a thread after its turn.
+  private volatile long nextTickAt;
+
+  ReplicaThreads(
+      ReplicaSetup setup,
+      ReplicaListener listener,
+      ReplicaDriver driver,
+      PendingRequests requests,
+      Mailbox mailbox,
+      StatusPublisher published) {
+    this.setup = setup;
+    this.listener = listener;
+    this.driver = driver;
+    this.requests = requests;
+    this.mailbox = mailbox;
+    this.published = published;
+    this.deleter = new SegmentDeleter(setup.config().self(), setup.store(), mailbox);
+    String name = "log-replica-" + setup.config().self() + "-";
+    this.threads =
+        IntStream.range(0, COUNT)
+            .mapToObj(number -> Daemons.unstarted(name + number, () -> run(number)))
+            .toList();
+  }
+
+  void start() {
+    threads.forEach(Thread::start);
+  }
+
+  /** Ends the replica, and waits for that until the deadline. */
+  void close(Deadline deadline) {
+    mailbox.close();
+    if (!threads.stream().allMatch(thread -> Uninterruptibly.join(deadline, thread))) {
+      LOG.warn("a write or a sync hangs; the log's files stay open until it ends");
+    }
+  }
+
+  private void run(int number) {
+    boolean last;
+    do {
+      last = mailbox.isClosed();
+      Runnable job = takeTurn();
+      if (job != null) {
+        mailbox.leaveFor(job);
+      } else {
+        mailbox.await(number, nextTickAt - System.nanoTime());
+      }
+    } while (!last);
+  }
+
+  /** Returns the work on the disk that the caller must do next. A failure ends the replica. */
+  private synchronized @Nullable Runnable takeTurn() {
+    if (ended) {
+      return null;
+    }
+    ended = true; // until the turn has succeeded, so that nobody steps a core that has thrown
+    try {
+      if (!started) {
+        started = true;
+        driver.start();
+      }
+      if (mailbox.isClosed()) {
+        driver.syncAll();
+        return null;
+      }
+      work();
+      Runnable job = driver.takeJob().orElse(null);
+      ended = false;
+      return job;
+    } catch (IOException e) {
+      why = failed("the log's store has failed: " + e.getMessage(), e);
+      return null;
+    } catch (RuntimeException | Error e) {
+      why = failed("an internal error has ended the replica: " + OutOfMemory.describe(e), e);
+      return null;
+    } finally {
+      if (ended) {
+        end.run();
+      }
+    }
+  }
+
+  private void work() throws IOException {
+    driver.tick();
+    driver.collectJob();
+    driver.durableStatus().ifPresent(published::publish);
+    for (int taken = 0; taken < MAX_STEPS; taken++) {
+      Optional<Mailbox.Step> step = mailbox.poll();
+      if (step.isEmpty()) {
+        break;
+      }
+      // However long the mailbox is, heartbeats leave in time, and a grant counts from now.
+      driver.tick();
+      step.get().take();
+    }
+    driver.durableStatus().ifPresent(published::publish);
+    if (driver.takeTruncation()) {
+      deleter.wake();
+    }
+    nextTickAt = driver.nextTickAt();
+  }
+
+  private ReplicaEndedException failed(String what, Throwable cause) {
+    LOG.error("{}; this replica is stopped until it is reopened", what, cause);
+    published.publishFailure(driver.status(), cause);
+    return new ReplicaEndedException(what + "; close the storage and open it again", cause);
+  }
+
+  private synchronized void end() {
+    mailbox.close();
+    requests.end(why);
+    if (!published.now().hasEnded()) {
+      published.publishFailure(published.now(), why);
+    }
+    listener.ended();
+    deleter.close();
+    try {
+      setup.network().close();
+    } catch (RuntimeException e) {
+      LOG.error("internal error while closing the network", e);
+    }
+    try {
+      driver.close();
+    } catch (IOException e) {
+      LOG.warn("the log's store could not be closed: {}", e.getMessage(), e);
+    }
+  }
+}
