@@ -1,16 +1,12 @@
 package io.registrar.log.registry;
 
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * Sizes the chunks of one snapshot by the commits between them. One entry is in flight at a time,
  * so each chunk takes a round that a commit may have to wait for. Among small commits that round
- * should be short; among large ones, few rounds should go to chunks. Where even a small chunk's
- * round is slow, as on a cloud volume, more bytes add little to it, and fewer commits then meet a
- * chunk. With syncs of 2 ms and 10,000 writes a second, that lowers the 99th percentile by about a
- * quarter. Not thread-safe.
+ * should be short; among large ones, the snapshot must still outpace the log's growth. How long a
+ * round takes is no guide: it may be slow because the link is thin. Not thread-safe.
  */
 final class ChunkSizes implements LongSupplier {
   static final int MIN_BYTES = 32 << 10;
@@ -20,21 +16,14 @@ final class ChunkSizes implements LongSupplier {
 
   private static final int FACTOR = 4;
 
-  /** Sending and writing this takes a fraction of a millisecond. */
-  private static final long BYTES_PER_MILLI = 48 << 10;
-
   private final LongSupplier committed;
-  private final LongSupplier nanoTime;
   private long before;
-  private OptionalLong askedAt = OptionalLong.empty();
-  private long fastestRound = Long.MAX_VALUE;
 
   /**
    * @param committed a count of bytes that grows with each commit
    */
-  ChunkSizes(LongSupplier committed, LongSupplier nanoTime) {
+  ChunkSizes(LongSupplier committed) {
     this.committed = committed;
-    this.nanoTime = nanoTime;
     this.before = committed.getAsLong();
   }
 
@@ -44,18 +33,6 @@ final class ChunkSizes implements LongSupplier {
     long now = committed.getAsLong();
     long since = now - before;
     before = now;
-    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, Math.max(FACTOR * since, bytesForRound())));
-  }
-
-  /** Goes by the fastest round, or each larger chunk would justify a still larger one. */
-  private long bytesForRound() {
-    long now = nanoTime.getAsLong();
-    OptionalLong previous = askedAt;
-    askedAt = OptionalLong.of(now);
-    if (previous.isEmpty()) {
-      return 0;
-    }
-    fastestRound = Math.min(fastestRound, now - previous.getAsLong());
-    return TimeUnit.NANOSECONDS.toMillis(fastestRound) * BYTES_PER_MILLI;
+    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, FACTOR * since));
   }
 }

@@ -7,6 +7,7 @@ import io.registrar.log.internal.port.PendingCall;
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.LogBase;
 import io.registrar.log.replica.ReplicaEndedException;
+import io.registrar.log.replica.ReplicaStatus;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.time.Duration;
@@ -50,7 +51,10 @@ final class LogCompactor implements AutoCloseable {
     thread.start();
   }
 
-  /** Enables compaction for as long as this member's session epoch is the latest. */
+  /**
+   * Enables compaction for as long as this member's session epoch is the latest, and it
+   * coordinates.
+   */
   void leads(long newEpoch) {
     epoch = newEpoch;
   }
@@ -71,9 +75,16 @@ final class LogCompactor implements AutoCloseable {
 
   private boolean isDue() {
     long worthwhile = Math.max(MIN_TAIL_BYTES, stateMachine.bytes());
-    return stateMachine.epoch() == epoch
-        && stateMachine.tailBytes() > (stateMachine.wasLed() ? 1 : FILLING_FACTOR) * worthwhile
-        && !log.status().hasEnded();
+    return mayWrite(epoch)
+        && stateMachine.tailBytes() > (stateMachine.wasLed() ? 1 : FILLING_FACTOR) * worthwhile;
+  }
+
+  /** A deposed master must not compete with its successor for the sake of a snapshot. */
+  private boolean mayWrite(long session) {
+    ReplicaStatus status = log.status();
+    return stateMachine.epoch() == session
+        && status.role() == ReplicaStatus.Role.COORDINATOR
+        && !status.hasEnded();
   }
 
   private void compact() throws InterruptedException, ReplicaEndedException {
@@ -85,12 +96,11 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = capture.get().base();
     long session = base.epoch();
-    Iterator<Bytes> chunks =
-        capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes, System::nanoTime));
+    Iterator<Bytes> chunks = capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes));
     int written = 0;
     while (chunks.hasNext()) {
 
-      if (session != epoch || !succeeds(log.appendChunk(base, written, chunks.next()))) {
+      if (!mayWrite(session) || !succeeds(log.appendChunk(base, written, chunks.next()))) {
         LOG.info("abandoned the snapshot at position {}", base.begin().value());
         return;
       }

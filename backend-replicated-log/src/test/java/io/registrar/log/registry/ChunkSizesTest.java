@@ -10,7 +10,7 @@ class ChunkSizesTest {
   @Test
   void aChunkGrowsWithTheCommitsSinceTheLastWithinBounds() {
     AtomicLong committed = new AtomicLong(9_000_000);
-    ChunkSizes sizes = new ChunkSizes(committed::get, () -> 0);
+    ChunkSizes sizes = new ChunkSizes(committed::get);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
 
     committed.addAndGet(100_000);
@@ -18,19 +18,6 @@ class ChunkSizesTest {
     committed.addAndGet(3_000_000);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MAX_BYTES);
     committed.addAndGet(300);
-    assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
-  }
-
-  @Test
-  void aChunkGrowsWithTheFastestRound() {
-    AtomicLong nanos = new AtomicLong(-5_000_000_000L);
-    ChunkSizes sizes = new ChunkSizes(() -> 0, nanos::get);
-    assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
-    nanos.addAndGet(8_000_000);
-    assertThat(sizes.getAsLong()).isEqualTo(384 << 10);
-    nanos.addAndGet(20_000_000);
-    assertThat(sizes.getAsLong()).isEqualTo(384 << 10);
-    nanos.addAndGet(600_000);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
   }
 

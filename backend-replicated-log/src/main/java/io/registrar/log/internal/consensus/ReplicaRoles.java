@@ -200,6 +200,7 @@ final class ReplicaRoles implements MessageHandler {
   @Override
   public void onEndIs(Message.EndIs m, Envelope e) {
     reads.onEndIs(m, e);
+    coordinator.leading().ifPresent(leading -> leading.onEndIs(m, e));
     identityCheck.onEndIs(m, e);
   }
 

@@ -4,7 +4,9 @@ import io.registrar.log.paxos.Bytes;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.Socket;
@@ -43,12 +45,24 @@ final class Connection {
   private volatile long confirmed;
   private volatile long received;
   private volatile long lastAckSent;
+  private volatile long lastReadAt = System.nanoTime();
 
   private Connection(Socket raw, Socket secured) throws IOException {
     this.raw = raw;
-    this.in = new DataInputStream(new BufferedInputStream(secured.getInputStream(), BUFFER_BYTES));
+    this.in = new DataInputStream(new BufferedInputStream(timed(secured), BUFFER_BYTES));
     this.out = secured.getOutputStream();
     this.window = Math.min(MAX_UNACKNOWLEDGED, raw.getSendBufferSize() / 2);
+  }
+
+  private InputStream timed(Socket socket) throws IOException {
+    return new FilterInputStream(socket.getInputStream()) {
+      @Override
+      public int read(byte[] into, int at, int most) throws IOException {
+        int count = super.read(into, at, most);
+        lastReadAt = System.nanoTime();
+        return count;
+      }
+    };
   }
 
   /**
@@ -116,7 +130,17 @@ final class Connection {
 
   /** Whether a packet can be written now without waiting for the other end. */
   boolean canWriteWithoutBlocking(Packet packet) {
-    return sent - confirmed + weight(packet.content().size()) <= window;
+    return unacknowledged() + weight(packet.content().size()) <= window;
+  }
+
+  /** The weight of what was written and is not known to have arrived. */
+  long unacknowledged() {
+    return sent - confirmed;
+  }
+
+  /** When bytes last arrived. On a thin link, a whole packet may take longer than any timeout. */
+  long lastReadAt() {
+    return lastReadAt;
   }
 
   /** Whether an acknowledgement is due. Called by the reader thread; returns true once for each. */

@@ -133,7 +133,7 @@ final class PeerConnections {
           throw new ConnectionRejectedException(
               RejectReason.MALFORMED, "a packet of kind " + packet.kind() + " after the hellos");
     }
-    stream.heard();
+    stream.acknowledge();
   }
 
   /** Validates the identity in a hello. */

@@ -5,6 +5,7 @@ import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Both sides dial, so there are normally two streams; one is enough.
  *   <li>A frame uses the stream that last delivered one from this member. So two processes with one
  *       id each get their replies, and any member that can be heard can be reached.
+ *   <li>While a stream is busy with large frames, further frames queue behind them, and urgent ones
+ *       take the other stream, if that leads to the same incarnation. A heartbeat thus shares a
+ *       thin link with an entry instead of waiting for it.
  *   <li>A new stream replaces the older one of its kind, since the peer notices a lost connection
  *       first.
  *   <li>A visitor, meaning a member of another ensemble, is read but never answered, and does not
@@ -29,7 +33,10 @@ final class PeerLink {
   private @Nullable PeerStream dialed;
   private @Nullable PeerStream accepted;
   private @Nullable PeerStream visitor;
+  private @Nullable Member dialedAs;
+  private @Nullable Member acceptedAs;
   private volatile @Nullable PeerStream route;
+  private volatile @Nullable PeerStream lastUsed;
   private volatile Optional<Member> shown = Optional.empty();
 
   PeerLink(MemberId peer, NetworkMeter meter) {
@@ -43,6 +50,29 @@ final class PeerLink {
 
   void send(Bytes frame) {
     PeerStream way = route;
+    PeerStream last = lastUsed;
+    if (way != null && last != null && last != way && last.isBusy() && besides(way) == last) {
+      way = last;
+    }
+    lastUsed = way;
+    send(way, frame);
+  }
+
+  void sendUrgent(Bytes frame) {
+    PeerStream way = route;
+    PeerStream other = way != null && way.isBusy() ? besides(way) : null;
+    send(other == null || other.isBusy() ? way : other, frame);
+  }
+
+  /** The other stream to the same incarnation, if there is one. */
+  private synchronized @Nullable PeerStream besides(PeerStream stream) {
+    if (!Objects.equals(dialedAs, acceptedAs)) {
+      return null;
+    }
+    return stream == dialed ? accepted : dialed;
+  }
+
+  private void send(@Nullable PeerStream way, Bytes frame) {
     if (way == null || !way.send(new Packet(Packet.Kind.FRAME, frame))) {
       dropped.increment();
       meter.framesDropped.increment();
@@ -59,6 +89,7 @@ final class PeerLink {
     synchronized (this) {
       before = dialed;
       dialed = stream;
+      dialedAs = as;
       joined(stream, before, as);
     }
     replace(before);
@@ -69,6 +100,7 @@ final class PeerLink {
     synchronized (this) {
       before = accepted;
       accepted = stream;
+      acceptedAs = as;
       joined(stream, before, as);
     }
     replace(before);

@@ -17,6 +17,9 @@ final class PeerStream {
   /** The number of consecutive checks that must find the peer silent. */
   private static final int BEATS = 2;
 
+  /** More than the peer leaves unacknowledged, so that some of it must be under way. */
+  private static final int BUSY_BYTES = 64 << 10;
+
   private final MemberId peer;
   private final Connection connection;
   private final Runnable leave;
@@ -29,7 +32,6 @@ final class PeerStream {
   private boolean writing;
 
   private Optional<String> ending = Optional.empty();
-  private volatile long heard = System.nanoTime();
   private volatile long sent = System.nanoTime();
   private int silentBeats;
 
@@ -125,9 +127,8 @@ final class PeerStream {
     }
   }
 
-  /** Records that the peer is alive, and sends an acknowledgement if one is due. */
-  void heard() {
-    heard = System.nanoTime();
+  /** Sends an acknowledgement if one is due. Called after each packet that was read. */
+  void acknowledge() {
     if (connection.owesAcknowledgement()) {
       send(Packet.pulse());
     }
@@ -144,12 +145,17 @@ final class PeerStream {
       send(Packet.pulse());
     }
     // Two checks give the reader time to catch up after a pause of this process.
-    silentBeats = now - heard > timing.silence().toNanos() ? silentBeats + 1 : 0;
+    silentBeats = now - connection.lastReadAt() > timing.silence().toNanos() ? silentBeats + 1 : 0;
     return silentBeats < BEATS;
   }
 
   private synchronized boolean isIdle() {
     return ending.isEmpty() && !writing;
+  }
+
+  /** Whether a new packet would have to wait for much that is queued or under way. */
+  synchronized boolean isBusy() {
+    return waitingBytes + connection.unacknowledged() > BUSY_BYTES;
   }
 
   synchronized long bytesWaiting() {

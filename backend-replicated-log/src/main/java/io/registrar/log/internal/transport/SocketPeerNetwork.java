@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -130,12 +131,21 @@ public final class SocketPeerNetwork implements PeerNetwork {
 
   @Override
   public void send(MemberId to, Bytes frame) {
+    send(to, frame, PeerLink::send);
+  }
+
+  @Override
+  public void sendUrgent(MemberId to, Bytes frame) {
+    send(to, frame, PeerLink::sendUrgent);
+  }
+
+  private void send(MemberId to, Bytes frame, BiConsumer<PeerLink, Bytes> how) {
     PeerConnections connected = connections;
     Optional<PeerLink> link = connected == null ? Optional.empty() : connected.existing(to);
     if (frame.size() > options.limits().frameBytes()) {
       meter.tooLarge(to, frame.size(), options.limits().frameBytes());
     } else if (link.isPresent()) {
-      link.get().send(frame);
+      how.accept(link.get(), frame);
     } else {
       meter.framesDropped.increment();
     }

@@ -48,7 +48,8 @@ public final class AcceptPhase extends CoordinatorPhase {
     OWN
   }
 
-  private record InFlight(Entry entry, VoteCounter votes, Origin origin, long since) {}
+  private record InFlight(
+      Entry entry, VoteCounter votes, Origin origin, long since, Retransmission copies) {}
 
   private final Coordinator coordinator;
   private final ReplicaContext context;
@@ -204,17 +205,11 @@ public final class AcceptPhase extends CoordinatorPhase {
 
   private void startAccept(Entry entry, Origin origin) {
     VoteCounter votes = new VoteCounter(membership, context.observations);
-    inFlight = Optional.of(new InFlight(entry, votes, origin, context.now()));
-    sendAccepts();
-  }
-
-  private void sendAccepts() {
-    inFlight.ifPresent(
-        open -> {
-          Message accept = new Message.Accept(ballot, position, open.entry(), context.log.tag());
-          open.votes().missing().forEach(member -> context.sendAhead(member.id(), accept));
-          announced = context.log.chosen();
-        });
+    Message.Accept accept = new Message.Accept(ballot, position, entry, context.log.tag());
+    Retransmission copies = new Retransmission(context, accept);
+    inFlight = Optional.of(new InFlight(entry, votes, origin, context.now(), copies));
+    votes.missing().forEach(member -> context.sendAhead(member.id(), accept));
+    announced = context.log.chosen();
     resendAt = context.now() + context.timing().retry();
   }
 
@@ -224,7 +219,8 @@ public final class AcceptPhase extends CoordinatorPhase {
    */
   private void retryAndHeartbeat() {
     if (inFlight.isPresent() && context.now() >= resendAt) {
-      sendAccepts();
+      inFlight.get().votes().missing().forEach(inFlight.get().copies()::remind);
+      resendAt = context.now() + context.timing().retry();
     }
     if ((hasPendingCommitNotice() && context.now() > chosenAt) || context.now() >= heartbeatAt) {
       heartbeat();
@@ -305,6 +301,13 @@ public final class AcceptPhase extends CoordinatorPhase {
       inFlight.ifPresent(open -> answered.merge(e.from(), open.since(), Math::max));
       inFlight.ifPresent(open -> open.votes().count(e));
     }
+  }
+
+  /** Takes an answer that may show the entry in flight to be lost. */
+  public void onEndIs(Message.EndIs m, Envelope e) {
+    inFlight
+        .filter(open -> !open.votes().counts(e.from()))
+        .ifPresent(open -> open.copies().onEndIs(m, e.from()));
   }
 
   @Override

@@ -31,10 +31,15 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class Acceptor {
+  /** What a thin link carries in a tick. */
+  private static final int BYTES_A_TICK = 16 << 10;
+
   private final ReplicaContext context;
   private final GrantedLease lease;
   private Ballot promised = Ballot.NONE;
   private @Nullable Position votesAfter;
+  private Ballot lastReported = Ballot.NONE;
+  private long promiseAgainAt;
 
   public Acceptor(ReplicaContext context) {
     this.context = context;
@@ -96,8 +101,18 @@ public final class Acceptor {
       }
       Optional<Vote> accepted =
           context.log.next().equals(m.position()) ? context.log.accepted() : Optional.empty();
-      context.send(
+      promise(
           e.from(), new Message.Promise(m.ballot(), m.position(), context.log.chosen(), accepted));
+    }
+  }
+
+  /** A promise that reports a large entry is not repeated while it may still be on a thin link. */
+  private void promise(Member to, Message.Promise promise) {
+    if (context.now() >= promiseAgainAt || !promise.ballot().equals(lastReported)) {
+      int bytes = promise.accepted().map(vote -> vote.entry().content().encodedSize()).orElse(0);
+      lastReported = promise.ballot();
+      promiseAgainAt = context.now() + bytes / BYTES_A_TICK;
+      context.send(to, promise);
     }
   }
 

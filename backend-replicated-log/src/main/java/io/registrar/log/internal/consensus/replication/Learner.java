@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Entries that continue the local log are taken however late they arrive; on a slow link
  *       every reply may be late.
  *   <li>One fetch is outstanding at a time. A peer that does not reply is skipped until it is heard
- *       again, and the next fetch asks for half as much.
+ *       again, and the next fetch asks for half as much and waits twice as long.
  *   <li>A snapshot replaces the log only when fully written. The record that installs it is synced
  *       before anything older may be deleted.
  *   <li>A snapshot replaces a log or another snapshot only after the application has been told to
@@ -37,13 +37,10 @@ public final class Learner {
 
   private static final int MAX_SOURCES = 64;
 
-  /** The minimum fetch size in bytes. A reply holds at least one entry, whatever its size. */
-  private static final int MIN_FETCH_BYTES = 16 << 10;
-
   private final ReplicaContext context;
   private final Map<MemberId, Position> ahead = new TreeMap<>();
   private @Nullable PendingFetch pending;
-  private int fetchBytes;
+  private final FetchPace pace;
   private Position furthest = Position.ZERO;
   private Position awaited = Position.ZERO;
   private long replayMark;
@@ -52,7 +49,7 @@ public final class Learner {
 
   public Learner(ReplicaContext context) {
     this.context = context;
-    this.fetchBytes = context.config.bounds().catchUpBytes();
+    this.pace = new FetchPace(context.config);
   }
 
   /** The restored log is delivered to the application with the first batch. */
@@ -96,7 +93,7 @@ public final class Learner {
     PendingFetch asked = pending;
     if (asked != null && asked.to.equals(e.from().id()) && asked.from.equals(m.from())) {
       pending = null;
-      fetchBytes = Math.min(2 * fetchBytes, context.config.bounds().catchUpBytes());
+      pace.answered(context.now());
     }
     Position at = m.from();
     for (Entry entry : m.entries()) {
@@ -163,7 +160,7 @@ public final class Learner {
     if (pending != null && context.now() >= pending.until) {
       ahead.remove(pending.to);
       pending = null;
-      fetchBytes = Math.max(fetchBytes / 2, Math.min(fetchBytes, MIN_FETCH_BYTES));
+      pace.missed();
     }
     ahead.values().removeIf(chosen -> !isUseful(chosen));
     if (pending == null && !awaitsCommitNotice()) {
@@ -204,8 +201,8 @@ public final class Learner {
             .map(Map.Entry::getKey);
     if (peer.isPresent() && context.ensemble().isPresent()) {
       Position from = wanted();
-      pending = new PendingFetch(peer.get(), from, context.now() + 2L * context.timing().retry());
-      context.sendAhead(peer.get(), new Message.Fetch(from, fetchBytes));
+      pending = new PendingFetch(peer.get(), from, pace.ask(from, context.now()));
+      context.sendAhead(peer.get(), new Message.Fetch(from, pace.bytes()));
     }
   }
 
