@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Lets a leader designate its successor: all other members briefly stop campaigning. The note may
- * be lost, in which case the first candidate wins. Thread-safe.
+ * Lets a leader designate its successor: all other members briefly stop campaigning, for as long as
+ * they hear from it. The note may be lost, in which case the first candidate wins. Thread-safe.
  */
 final class LeadershipTransfer {
   /** Long enough for the outgoing leader to commit its queue, and for the next election. */
@@ -27,15 +28,20 @@ final class LeadershipTransfer {
   private final MemberId self;
   private final Supplier<Collection<MemberId>> others;
   private final BiConsumer<MemberId, byte[]> send;
+  private final Predicate<MemberId> answers;
   private volatile int successor;
   private volatile boolean yielding;
   private volatile long since;
 
   LeadershipTransfer(
-      MemberId self, Supplier<Collection<MemberId>> others, BiConsumer<MemberId, byte[]> send) {
+      MemberId self,
+      Supplier<Collection<MemberId>> others,
+      BiConsumer<MemberId, byte[]> send,
+      Predicate<MemberId> answers) {
     this.self = self;
     this.others = others;
     this.send = send;
+    this.answers = answers;
   }
 
   /** Announces the successor to all other members. */
@@ -50,7 +56,7 @@ final class LeadershipTransfer {
     if (ours) {
       successor = (note.at(3) & 0xFF) << 8 | note.at(4) & 0xFF;
       since = System.nanoTime();
-      yielding = successor != self.value();
+      yielding = successor != self.value() && successor > 0;
     }
     return ours && yielding;
   }
@@ -76,6 +82,8 @@ final class LeadershipTransfer {
 
   /** Whether this member should currently leave the election to a designated successor. */
   boolean shouldYield() {
-    return yielding && System.nanoTime() - since < YIELD_NANOS;
+    return yielding
+        && System.nanoTime() - since < YIELD_NANOS
+        && answers.test(new MemberId(successor));
   }
 }

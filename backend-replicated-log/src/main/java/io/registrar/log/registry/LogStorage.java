@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -296,6 +297,10 @@ final class LogStorage implements Storage, MembershipAdmin {
 
   @Override
   public List<String> warnings() {
+    return Stream.concat(otherLogs(), log.slowParts().stream()).toList();
+  }
+
+  private Stream<String> otherLogs() {
     return log.status().base().stream()
         .flatMap(base -> log.peers().ofOtherLogs(base.ensemble()).stream())
         .map(
@@ -303,8 +308,7 @@ final class LogStorage implements Storage, MembershipAdmin {
                 "member "
                     + id.value()
                     + " runs with another log, which could have a leader of its own: stop and reset"
-                    + " the members of the outdated log")
-        .toList();
+                    + " the members of the outdated log");
   }
 
   @Override

@@ -131,6 +131,7 @@ final class MemberReports {
   private boolean isHealthyPeer(MemberReport member) {
     return member.role() != Role.LEARNER
         && member.id() != log.status().member().id().value()
+        && log.peers().answers(new MemberId(member.id()))
         && member.health().filter(now -> now.state() == State.HEALTHY).isPresent();
   }
 

@@ -190,7 +190,10 @@ public final class ReplicatedLogStorageProvider implements StorageProvider {
             announcer,
             gossip,
             new LeadershipTransfer(
-                options.self(), () -> others(options.self(), log), log.peers()::sendNote),
+                options.self(),
+                () -> others(options.self(), log),
+                log.peers()::sendNote,
+                log.peers()::answers),
             memberReports,
             spelling),
         clocks,

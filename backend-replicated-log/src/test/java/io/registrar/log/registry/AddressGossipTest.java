@@ -61,7 +61,7 @@ class AddressGossipTest {
     there.announce(ONE, MemberAddress.read("one:1"));
     teller.broadcast();
     LeadershipTransfer leader =
-        new LeadershipTransfer(ONE, () -> List.of(TWO), (to, note) -> sent.add(note));
+        new LeadershipTransfer(ONE, () -> List.of(TWO), (to, note) -> sent.add(note), any -> true);
     leader.name(new MemberId(3));
     LeaderAnnouncer announcer =
         new LeaderAnnouncer(
@@ -72,7 +72,8 @@ class AddressGossipTest {
     Candidate leads = new Candidate("one", "http://one");
     assertThat(sent).hasSize(2);
 
-    LeadershipTransfer standby = new LeadershipTransfer(TWO, List::of, (to, note) -> {});
+    LeadershipTransfer standby =
+        new LeadershipTransfer(TWO, List::of, (to, note) -> {}, any -> true);
     assertThat(standby.onNote(Bytes.of(sent.get(0)))).isFalse();
     assertThat(standby.shouldYield()).isFalse();
     assertThat(standby.onNote(Bytes.of(sent.get(1)))).isTrue();

@@ -64,10 +64,12 @@ class SlowDiskSuccessorTest {
             new MemberId(1),
             () -> List.of(new MemberId(2), new MemberId(3)),
             (to, note) -> {
-              if (!new LeadershipTransfer(to, List::of, (a, b) -> {}).onNote(Bytes.of(note))) {
+              if (!new LeadershipTransfer(to, List::of, (a, b) -> {}, any -> true)
+                  .onNote(Bytes.of(note))) {
                 named.add(to.value());
               }
-            });
+            },
+            any -> true);
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
     SlowDiskHandOver handOver = new SlowDiskHandOver(log, reports, transfer, outOfOrder::contains);
     List<Integer> whenEnded = new ArrayList<>();
@@ -86,7 +88,8 @@ class SlowDiskSuccessorTest {
 
   private static List<String> warningsWithoutAnElector(LogMember log) {
     MemberReports reports = new MemberReports(log, id -> Optional.of("http://m" + id.value()));
-    LeadershipTransfer transfer = new LeadershipTransfer(new MemberId(1), List::of, (a, b) -> {});
+    LeadershipTransfer transfer =
+        new LeadershipTransfer(new MemberId(1), List::of, (a, b) -> {}, any -> true);
     Logger logger = (Logger) LoggerFactory.getLogger(SlowDiskHandOver.class);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();

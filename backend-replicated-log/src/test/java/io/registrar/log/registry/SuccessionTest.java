@@ -11,6 +11,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
+import io.registrar.spi.MembershipAdmin.State;
 import io.registrar.spi.UnavailableException;
 import io.registrar.tck.fault.Deadline;
 import java.lang.reflect.Proxy;
@@ -37,10 +38,11 @@ class SuccessionTest {
 
   @Test
   void aLeaseIsGivenBackIfASuccessorWasNamedJustBeforeTheCampaign() throws Exception {
-    LeadershipTransfer standby = new LeadershipTransfer(TWO, List::of, (to, note) -> {});
+    LeadershipTransfer standby =
+        new LeadershipTransfer(TWO, List::of, (to, note) -> {}, any -> true);
     LeadershipTransfer leader =
         new LeadershipTransfer(
-            ONE, () -> List.of(TWO), (to, note) -> standby.onNote(Bytes.of(note)));
+            ONE, () -> List.of(TWO), (to, note) -> standby.onNote(Bytes.of(note)), any -> true);
     List<String> calls = new ArrayList<>();
     LogMember log =
         (LogMember)
@@ -59,13 +61,57 @@ class SuccessionTest {
 
   @Test
   void membersYieldOnlyUntilTheSuccessorLeads() {
-    LeadershipTransfer standby = new LeadershipTransfer(TWO, List::of, (to, note) -> {});
-    new LeadershipTransfer(ONE, () -> List.of(TWO), (to, note) -> standby.onNote(Bytes.of(note)))
+    LeadershipTransfer standby =
+        new LeadershipTransfer(TWO, List::of, (to, note) -> {}, any -> true);
+    new LeadershipTransfer(
+            ONE, () -> List.of(TWO), (to, note) -> standby.onNote(Bytes.of(note)), any -> true)
         .name(new MemberId(3));
     standby.leads(ONE);
     assertThat(standby.shouldYield()).isTrue();
     standby.leads(new MemberId(3));
     assertThat(standby.shouldYield()).isFalse();
+  }
+
+  @Test
+  void membersDoNotYieldToASuccessorThatIsGone() {
+    AtomicBoolean lives = new AtomicBoolean(true);
+    LeadershipTransfer standby =
+        new LeadershipTransfer(TWO, List::of, (to, note) -> {}, member -> lives.get());
+    new LeadershipTransfer(
+            ONE, () -> List.of(TWO), (to, note) -> standby.onNote(Bytes.of(note)), any -> true)
+        .name(new MemberId(3));
+    assertThat(standby.shouldYield()).isTrue();
+
+    lives.set(false);
+
+    assertThat(standby.shouldYield()).isFalse();
+  }
+
+  @Tag("slow")
+  @Test
+  void aMemberThatHasJustEndedIsNotNamed() throws Exception {
+    Pace pace = new Pace(Duration.ofSeconds(8), Duration.ofMillis(200));
+    try (TestEnsemble ensemble = TestEnsemble.ofThree(root, pace)) {
+      Election one = ensemble.member(1).election();
+      ensemble.member(3).election().announce(new Candidate("m3", "http://m3"));
+      one.campaign(FIRST, CALL).orElseThrow();
+      Deadline.after(CALL)
+          .await(
+              "its master is known",
+              () -> ensemble.member(1).members().get(2).master().isPresent());
+      assertThat(one.nameSuccessor("3")).isEqualTo("http://m3");
+
+      ensemble.close(3);
+
+      Deadline.after(CALL)
+          .await(
+              "its connections have ended",
+              () -> !ensemble.member(1).log().peers().answers(new MemberId(3)));
+      assertThat(ensemble.member(1).members().get(2).health().orElseThrow().state())
+          .as("it is not yet reported as silent")
+          .isEqualTo(State.HEALTHY);
+      assertThatThrownBy(() -> one.nameSuccessor("3")).hasMessageContaining("cannot lead next");
+    }
   }
 
   @Test

@@ -7,14 +7,14 @@ import java.util.SplittableRandom;
  * One stream of chance, split from a run's seed by name, so that drawing more from one stream (the
  * network's, say) never disturbs another (the disks').
  */
-final class RandomStream {
+public final class RandomStream {
   private final SplittableRandom random;
 
   private RandomStream(long seed) {
     this.random = new SplittableRandom(seed);
   }
 
-  static RandomStream of(long seed, String stream) {
+  public static RandomStream of(long seed, String stream) {
     return new RandomStream(mix(seed, stream.hashCode(), stream.length(), 0));
   }
 
@@ -36,20 +36,20 @@ final class RandomStream {
   }
 
   /** True in {@code perMille} of 1,000 draws. */
-  boolean perMille(int perMille) {
+  public boolean perMille(int perMille) {
     return random.nextInt(1000) < perMille;
   }
 
   /** A number from {@code low} to {@code high}, both included. */
-  long between(long low, long high) {
+  public long between(long low, long high) {
     return random.nextLong(low, high + 1);
   }
 
-  int below(int bound) {
+  public int below(int bound) {
     return random.nextInt(bound);
   }
 
-  long bits() {
+  public long bits() {
     return random.nextLong();
   }
 

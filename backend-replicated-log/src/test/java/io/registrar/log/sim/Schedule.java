@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
  * millisecond happens in an order drawn from the seed, so that no run can come to depend on the
  * order in which things were put in.
  */
-final class Schedule {
+public final class Schedule {
   private record Entry(long time, long tie, long sequence, Runnable what)
       implements Comparable<Entry> {
     @Override
@@ -26,16 +26,16 @@ final class Schedule {
   private long now;
   private long sequence;
 
-  Schedule(long seed) {
+  public Schedule(long seed) {
     this.seed = seed;
   }
 
   /** Virtual milliseconds since the run began. */
-  long now() {
+  public long now() {
     return now;
   }
 
-  void after(long millis, Runnable what) {
+  public void after(long millis, Runnable what) {
     at(now + Math.max(0, millis), what);
   }
 
@@ -48,7 +48,7 @@ final class Schedule {
    * Lets the next thing happen, unless it lies beyond {@code until}; then time stands at {@code
    * until} and nothing happens.
    */
-  boolean step(long until) {
+  public boolean step(long until) {
     Entry next = queue.peek();
     if (next == null || next.time() > until) {
       now = Math.max(now, until);

@@ -5,6 +5,7 @@ import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,6 +80,9 @@ public interface LogMember extends AutoCloseable {
 
   /** Whether this member leads, and a majority of the others has for a while had faster disks. */
   boolean diskStaysBehind();
+
+  /** Names this member's disk and its links, if they are nearly too slow for the timeouts. */
+  List<String> slowParts();
 
   /** The status that the replica last published. */
   ReplicaStatus status();

@@ -32,6 +32,12 @@ public interface Peers {
   /** The time since this incarnation's last message; empty if there was none since startup. */
   Optional<Duration> sinceHeard(EnsembleId ensemble, Member member);
 
+  /**
+   * Whether this member is connected, and its process has sent something just now. A live one does
+   * so at least twice a second, even while its disk is slow.
+   */
+  boolean answers(MemberId member);
+
   /** The members that have lately spoken for another log than this one. */
   List<MemberId> ofOtherLogs(EnsembleId ours);
 

@@ -14,6 +14,7 @@ import io.registrar.log.internal.transport.NetworkOptions;
 import io.registrar.log.internal.transport.NoPeers;
 import io.registrar.log.internal.transport.PeerIdentity;
 import io.registrar.log.internal.transport.PeerNetwork;
+import io.registrar.log.internal.transport.PeerState;
 import io.registrar.log.internal.transport.SocketPeerNetwork;
 import io.registrar.log.node.LogOptions;
 import io.registrar.log.node.Pace;
@@ -46,6 +47,7 @@ public final class LogNode implements Peers, AutoCloseable {
   private final ReplicaLoop loop;
   private final PeerNetwork network;
   private final PeriodicTasks periodicTasks;
+  private final SlowParts slowParts;
   private final Pace pace;
   private final boolean noneKnownAtStart;
 
@@ -53,11 +55,13 @@ public final class LogNode implements Peers, AutoCloseable {
       ReplicaLoop loop,
       PeerNetwork network,
       PeriodicTasks periodicTasks,
+      SlowParts slowParts,
       Pace pace,
       boolean noneKnownAtStart) {
     this.loop = loop;
     this.network = network;
     this.periodicTasks = periodicTasks;
+    this.slowParts = slowParts;
     this.pace = pace;
     this.noneKnownAtStart = noneKnownAtStart;
   }
@@ -124,12 +128,20 @@ public final class LogNode implements Peers, AutoCloseable {
       started = true;
       listening(network).ifPresent(initialAddresses::listensAt);
       PeriodicTasks periodicTasks = new PeriodicTasks(loop);
+      SlowParts slowParts =
+          new SlowParts(
+              options.self(),
+              options.pace(),
+              loop.metrics().disk(),
+              () -> links(network),
+              spelling);
       if (network instanceof SocketPeerNetwork sockets) {
+        periodicTasks.add(slowParts);
         periodicTasks.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST, spelling));
         periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
-      return new LogNode(loop, network, periodicTasks, options.pace(), noneKnownAtStart);
+      return new LogNode(loop, network, periodicTasks, slowParts, options.pace(), noneKnownAtStart);
     } finally {
       if (!started) {
         network.close();
@@ -155,6 +167,10 @@ public final class LogNode implements Peers, AutoCloseable {
     SocketPeerNetwork network = new SocketPeerNetwork(networkOptions, identity);
     network.serve(clients);
     return network;
+  }
+
+  private static Map<MemberId, PeerState> links(PeerNetwork network) {
+    return network instanceof SocketPeerNetwork sockets ? sockets.counters().peers() : Map.of();
   }
 
   private static PeerIdentity identity(ReplicaLoop loop) {
@@ -221,6 +237,17 @@ public final class LogNode implements Peers, AutoCloseable {
   @Override
   public Optional<Duration> sinceHeard(EnsembleId ensemble, Member member) {
     return loop.lastHeard().sinceHeard(ensemble, member);
+  }
+
+  @Override
+  public boolean answers(MemberId member) {
+    PeerState link = links(network).get(member);
+    Duration limit = Duration.ofSeconds(1).plus(pace.election().dividedBy(2));
+    return link != null && link.silentFor().filter(it -> it.compareTo(limit) < 0).isPresent();
+  }
+
+  List<String> slowParts() {
+    return slowParts.describe();
   }
 
   @Override

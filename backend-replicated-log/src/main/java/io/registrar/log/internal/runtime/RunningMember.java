@@ -17,6 +17,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -120,6 +121,11 @@ public final class RunningMember implements LogMember {
   @Override
   public boolean diskStaysBehind() {
     return loop.metrics().diskStaysBehind();
+  }
+
+  @Override
+  public List<String> slowParts() {
+    return node.slowParts();
   }
 
   @Override

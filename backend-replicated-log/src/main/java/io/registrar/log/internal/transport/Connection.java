@@ -40,6 +40,7 @@ final class Connection {
   private final DataInputStream in;
   private final OutputStream out;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+  private final AckDelay delay = new AckDelay();
   private final long window;
   private volatile long sent;
   private volatile long confirmed;
@@ -109,6 +110,7 @@ final class Connection {
     }
     received += weight(length);
     confirmed = Math.min(ack, sent);
+    delay.acknowledged(confirmed, lastReadAt);
     return new Packet(known, Bytes.of(content));
   }
 
@@ -118,6 +120,7 @@ final class Connection {
     long ack = received;
     lastAckSent = ack;
     sent += weight(length);
+    delay.sent(sent, System.nanoTime());
     ByteBuffer bytes =
         HEADER_BYTES + length <= BUFFER_BYTES
             ? buffer.clear()
@@ -136,6 +139,10 @@ final class Connection {
   /** The weight of what was written and is not known to have arrived. */
   long unacknowledged() {
     return sent - confirmed;
+  }
+
+  AckDelay delay() {
+    return delay;
   }
 
   /** When bytes last arrived. On a thin link, a whole packet may take longer than any timeout. */

@@ -1,8 +1,11 @@
 package io.registrar.log.internal.transport;
 
+import static java.util.Comparator.naturalOrder;
+
 import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.Member;
 import io.registrar.log.paxos.MemberId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -168,8 +171,23 @@ final class PeerLink {
   }
 
   PeerState state(Optional<String> failure) {
-    long bytes = members().stream().mapToLong(PeerStream::bytesWaiting).sum();
-    return new PeerState(reach(), shown, dropped.sum(), bytes, failure);
+    List<PeerStream> streams = members();
+    long now = System.nanoTime();
+    return new PeerState(
+        reach(),
+        shown,
+        dropped.sum(),
+        streams.stream().mapToLong(PeerStream::bytesWaiting).sum(),
+        failure,
+        streams.stream().map(it -> it.silentFor(now)).min(naturalOrder()),
+        streams.stream()
+            .map(it -> it.delay().roundTrip())
+            .min(naturalOrder())
+            .orElse(Duration.ZERO),
+        streams.stream()
+            .map(it -> it.delay().latest(now))
+            .max(naturalOrder())
+            .orElse(Duration.ZERO));
   }
 
   private synchronized PeerState.Reach reach() {

@@ -1,6 +1,7 @@
 package io.registrar.log.internal.transport;
 
 import io.registrar.log.paxos.Member;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -11,13 +12,19 @@ import java.util.Optional;
  * @param framesDropped frames dropped for lack of a connection or queue space
  * @param bytesWaiting bytes queued for it
  * @param failure why the last dial failed; empty after a success
+ * @param silentFor the time since bytes last came from it; empty without a connection
+ * @param roundTrip the shortest recent time until a packet was acknowledged; zero if not known
+ * @param queueTime that time for the latest packet, which may have been large or behind large ones
  */
 public record PeerState(
     Reach reach,
     Optional<Member> shown,
     long framesDropped,
     long bytesWaiting,
-    Optional<String> failure) {
+    Optional<String> failure,
+    Optional<Duration> silentFor,
+    Duration roundTrip,
+    Duration queueTime) {
 
   /** The open connections to a member. Both ends dial, and one connection is enough. */
   public enum Reach {

@@ -2,6 +2,7 @@ package io.registrar.log.internal.transport;
 
 import io.registrar.log.paxos.MemberId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -156,6 +157,14 @@ final class PeerStream {
   /** Whether a new packet would have to wait for much that is queued or under way. */
   synchronized boolean isBusy() {
     return waitingBytes + connection.unacknowledged() > BUSY_BYTES;
+  }
+
+  AckDelay delay() {
+    return connection.delay();
+  }
+
+  Duration silentFor(long now) {
+    return Duration.ofNanos(now - connection.lastReadAt());
   }
 
   synchronized long bytesWaiting() {

@@ -12,16 +12,13 @@ import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.Input;
 import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Member;
-import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Membership;
 import io.registrar.log.paxos.Position;
 import io.registrar.log.paxos.Timing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Paxos phase 2 for successive positions, under a quorum's promises for all later positions of this
@@ -56,6 +53,7 @@ public final class AcceptPhase extends CoordinatorPhase {
   private final ProposalQueue proposals;
   private final Ballot ballot;
   private final Membership membership;
+  private final Heartbeats heartbeats;
   private final HeartbeatTracker followers;
   private final Map<Long, Long> rounds = new TreeMap<>();
 
@@ -69,7 +67,6 @@ public final class AcceptPhase extends CoordinatorPhase {
   private Position announced = Position.ZERO;
   private long chosenAt;
   private long resendAt;
-  private long heartbeatAt;
 
   AcceptPhase(
       Coordinator coordinator,
@@ -83,9 +80,10 @@ public final class AcceptPhase extends CoordinatorPhase {
     this.barrier = barrier;
     this.membership = context.log.membership();
     this.position = context.log.next();
-    this.followers = new HeartbeatTracker(membership, context.observations);
+    this.heartbeats = coordinator.heartbeats(ballot);
+    this.followers = heartbeats.followers;
     this.began = context.now();
-    this.heartbeatAt = began;
+    heartbeats.makeDue();
     adopted.ifPresent(vote -> startAccept(vote.entry(), Origin.ADOPTED));
   }
 
@@ -125,12 +123,8 @@ public final class AcceptPhase extends CoordinatorPhase {
   }
 
   /** Until when a quorum of these members has granted the lease; 0 if it has not. */
-  long leaseUntil(int lease) {
-    return followers.leaseUntil(lease);
-  }
-
-  void discardLeaseGrants() {
-    followers.discardGrants();
+  long leaseUntil() {
+    return heartbeats.leaseUntil();
   }
 
   /** The latest round that was sent. */
@@ -162,7 +156,7 @@ public final class AcceptPhase extends CoordinatorPhase {
     retryAndHeartbeat();
     confirm();
     if (proposals.campaign().isPresent()) {
-      coordinator.lease().granted(ballot, followers.leaseUntil(context.timing().lease()));
+      coordinator.lease().granted(ballot, leaseUntil());
     }
     return this;
   }
@@ -198,9 +192,19 @@ public final class AcceptPhase extends CoordinatorPhase {
         startAccept(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
       }
     }
-    if (inFlight.isEmpty() && proposals.toResolve().isPresent()) {
+    if (inFlight.isEmpty() && (proposals.toResolve().isPresent() || hasStrayVote())) {
       startAccept(new Entry(context.newTag(), new Content.NoOp()), Origin.OWN);
     }
+  }
+
+  /**
+   * Whether a voter holds an entry of an earlier ballot at this position. Its reads wait until the
+   * position is decided, and they leave that to a lease's holder.
+   */
+  private boolean hasStrayVote() {
+    return proposals.campaign().isPresent()
+        && membership.members().stream()
+            .anyMatch(voter -> context.observations.of(voter).end().equals(position));
   }
 
   private void startAccept(Entry entry, Origin origin) {
@@ -222,7 +226,7 @@ public final class AcceptPhase extends CoordinatorPhase {
       inFlight.get().votes().missing().forEach(inFlight.get().copies()::remind);
       resendAt = context.now() + context.timing().retry();
     }
-    if ((hasPendingCommitNotice() && context.now() > chosenAt) || context.now() >= heartbeatAt) {
+    if ((hasPendingCommitNotice() && context.now() > chosenAt) || heartbeats.isDue()) {
       heartbeat();
     }
   }
@@ -240,19 +244,8 @@ public final class AcceptPhase extends CoordinatorPhase {
 
   /** Starts a heartbeat round to all peers. */
   public void heartbeat() {
-    long round = coordinator.newRound();
-    followers.sent(round, context.now());
     announced = context.log.chosen();
-    heartbeatAt = context.now() + context.timing().heartbeat();
-    boolean campaigning = proposals.campaign().isPresent();
-    Message.Heartbeat.Lease lease =
-        campaigning ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
-    Message heartbeat =
-        new Message.Heartbeat(ballot, round, context.log.chosen(), context.log.tag(), lease);
-    SortedSet<MemberId> all = new TreeSet<>(context.peers());
-    all.addAll(membership.voters().keySet());
-    all.add(context.config.self());
-    all.forEach(member -> context.sendAhead(member, heartbeat));
+    heartbeats.send();
   }
 
   /** Answers each session confirmation once a quorum has acknowledged a heartbeat sent after it. */

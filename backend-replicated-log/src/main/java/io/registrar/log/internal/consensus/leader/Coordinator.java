@@ -21,7 +21,9 @@ import java.util.Optional;
  *   <li>A new ballot exceeds all that this replica has promised or heard of. No two process starts
  *       share a ballot.
  *   <li>A ballot that a voter rejects is abandoned. A random backoff precedes the next, so that two
- *       coordinators do not depose each other forever.
+ *       coordinators do not depose each other forever. A lease's holder raises its ballot at once
+ *       instead, and keeps the lease: the voter may only have lost an election long ago.
+ *   <li>Where leases are used, only a deliberate takeover ignores them; see {@link #wanted}.
  *   <li>Coordinating confers no authority, and two replicas may do it at once. The higher ballot
  *       decides what is chosen.
  * </ol>
@@ -35,6 +37,7 @@ public final class Coordinator {
   final Learner learner;
   private final LeaderLease lease;
   private CoordinatorPhase phase;
+  private Optional<Heartbeats> heartbeats = Optional.empty();
   private Ballot highest = Ballot.NONE;
   private long rounds;
   private int prepareTimeouts;
@@ -75,6 +78,50 @@ public final class Coordinator {
     return highest;
   }
 
+  /** The heartbeats of a ballot, which go on from one phase to the next. */
+  Heartbeats heartbeats(Ballot ballot) {
+    Heartbeats current =
+        heartbeats.filter(it -> it.areOf(ballot)).orElseGet(() -> new Heartbeats(this, ballot));
+    heartbeats = Optional.of(current);
+    return current;
+  }
+
+  /** Whether it holds the lease, or a quorum has granted it during phase 1. */
+  boolean isGranted() {
+    return lease.held().isPresent()
+        || heartbeats.filter(it -> it.leaseUntil() > context.now()).isPresent();
+  }
+
+  /**
+   * How the waiting requests may make this replica the coordinator; empty if none needs that. A
+   * member that was cut off may have old requests, and must not depose a healthy leader for them.
+   */
+  Optional<Message.Takeover> wanted() {
+    return proposals
+        .claim()
+        .map(
+            claim ->
+                ignoresLeases(claim) ? Message.Takeover.AT_ONCE : Message.Takeover.AFTER_LEASE);
+  }
+
+  private boolean ignoresLeases(Claim claim) {
+    boolean unused = acceptor.lease().holder().isEmpty();
+    return switch (claim) {
+      case CAMPAIGN -> false;
+      case READ -> context.log.exists() && context.log.membership().voters().size() == 1;
+      case LEFTOVER -> unused;
+      case SESSION -> unused || isLeftAloneByTheHolder();
+      case TAKEOVER -> true;
+    };
+  }
+
+  /** An election fences nobody, so a session must get through if the winner never acquires one. */
+  private boolean isLeftAloneByTheHolder() {
+    long since = context.now() - context.timing().silence();
+    return acceptor.lease().isHeldByAnotherSince(context.self, since, context.now())
+        && !learner.isBehind();
+  }
+
   /** The next heartbeat round number, unique within this process start. */
   long newRound() {
     return ++rounds;
@@ -102,6 +149,8 @@ public final class Coordinator {
 
   CoordinatorPhase backOff() {
     lease.end();
+    heartbeats = Optional.empty();
+    proposals.abandonInternal();
     Timing timing = context.timing();
     return new IdlePhase(
         this, context.now() + context.entropy.between(timing.backoff(), 2 * timing.backoff()));
@@ -123,8 +172,7 @@ public final class Coordinator {
    */
   public boolean isSettled() {
     Timing timing = context.timing();
-    boolean granted =
-        leading().filter(it -> it.leaseUntil(timing.lease()) > context.now()).isPresent();
+    boolean granted = leading().filter(it -> it.leaseUntil() > context.now()).isPresent();
     boolean neverChanged = membersSince.equals(Position.ZERO);
     return neverChanged
         || granted
@@ -143,7 +191,7 @@ public final class Coordinator {
 
   public void resign() {
     phase.ballot().ifPresent(this::releaseLeases);
-    leading().ifPresent(AcceptPhase::discardLeaseGrants);
+    heartbeats.ifPresent(it -> it.followers.discardGrants());
     lease.end();
     proposals
         .campaign()
@@ -167,9 +215,18 @@ public final class Coordinator {
     if (voter) {
       highest = Ballot.max(highest, m.promised());
       if (phase.ballot().filter(m.ballot()::equals).isPresent()) {
-        phase = backOff();
+        phase = outbid(m.ballot());
       }
     }
+  }
+
+  /** This replica's own acceptor promises a higher ballot only in a deliberate takeover. */
+  private CoordinatorPhase outbid(Ballot rejected) {
+    if (!isGranted() || acceptor.promised().beats(rejected)) {
+      return backOff();
+    }
+    return new PreparePhase(
+        this, newBallot(), Message.Takeover.AFTER_LEASE, PendingProposal.Barrier.AHEAD);
   }
 
   public void onAbstained(Message.Abstained m, Envelope e) {

@@ -28,6 +28,11 @@ public final class EntryProposal extends PendingProposal {
   }
 
   @Override
+  Claim claimOfCaller() {
+    return Claim.SESSION;
+  }
+
+  @Override
   Decision decide(ChosenLog log, Position position, Barrier barrier) {
     EntryRules rules = log.rules();
     if (rules.epoch() == 0 || input.content().epoch() != rules.epoch()) {

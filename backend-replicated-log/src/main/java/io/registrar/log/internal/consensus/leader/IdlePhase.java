@@ -23,7 +23,7 @@ final class IdlePhase extends CoordinatorPhase {
 
   @Override
   CoordinatorPhase progress() {
-    Optional<Message.Takeover> wanted = coordinator.proposals.wanted();
+    Optional<Message.Takeover> wanted = coordinator.wanted();
     if (wanted.isEmpty()) {
       catchUpDeadline = OptionalLong.empty();
       return this;

@@ -42,6 +42,15 @@ public abstract class PendingProposal {
   /** Why it can no longer take effect, if that is certain. Called only when not in flight. */
   abstract Optional<RequestResult.Reason> obsolete(EntryRules rules);
 
+  /** The claim of a proposal whose caller still waits. */
+  Claim claimOfCaller() {
+    return Claim.TAKEOVER;
+  }
+
+  final Claim claim() {
+    return abandoned || request().isEmpty() ? Claim.LEFTOVER : claimOfCaller();
+  }
+
   final void markInFlight(Position position, Entry entry) {
     inFlight = Optional.of(new InFlight(position, entry));
   }

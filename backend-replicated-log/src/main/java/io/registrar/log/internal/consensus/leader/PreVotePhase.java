@@ -67,7 +67,7 @@ final class PreVotePhase extends CoordinatorPhase {
 
   @Override
   CoordinatorPhase progress() {
-    Optional<Message.Takeover> wanted = coordinator.proposals.wanted();
+    Optional<Message.Takeover> wanted = coordinator.wanted();
     if (wanted.filter(takeover -> takeover == Message.Takeover.AFTER_LEASE).isEmpty()) {
       return new IdlePhase(coordinator, context.now());
     }

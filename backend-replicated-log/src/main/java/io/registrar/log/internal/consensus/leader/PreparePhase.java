@@ -23,6 +23,8 @@ import java.util.TreeMap;
  *       replica catches up and then prepares the following position.
  *   <li>If any member of the quorum has accepted an entry at the position, the one with the highest
  *       ballot must be proposed.
+ *   <li>A candidate sends heartbeats meanwhile. While a quorum grants them, it waits for slow
+ *       disks, and ignores a minority that has granted the lease to another.
  * </ol>
  */
 final class PreparePhase extends CoordinatorPhase {
@@ -34,6 +36,8 @@ final class PreparePhase extends CoordinatorPhase {
   private final Position position;
   private final VoteCounter votes;
   private final Map<Member, Vote> accepted = new TreeMap<>();
+  private final Heartbeats heartbeats;
+  private final long began;
   private final long deadline;
   private boolean leased;
   private long retryAt;
@@ -50,6 +54,8 @@ final class PreparePhase extends CoordinatorPhase {
     this.barrier = barrier;
     this.position = context.log.next();
     this.votes = new VoteCounter(context.log.membership(), context.observations);
+    this.heartbeats = coordinator.heartbeats(ballot);
+    this.began = context.now();
     this.deadline = context.now() + coordinator.prepareTimeout();
     sendPrepares();
   }
@@ -75,9 +81,15 @@ final class PreparePhase extends CoordinatorPhase {
     }
     if (votes.complete()) {
       coordinator.resetPrepareTimeout();
+      if (takeover == Message.Takeover.AFTER_LEASE && !isCandidate()) {
+        coordinator.releaseLeases(ballot);
+      }
       return new AcceptPhase(coordinator, ballot, barrier, highestAccepted());
     }
-    boolean campaign = takeover == Message.Takeover.AFTER_LEASE;
+    if (isCandidate()) {
+      keepGrants();
+    }
+    boolean campaign = takeover == Message.Takeover.AFTER_LEASE && !isWorthWaitingFor();
     if (campaign && leased) {
       coordinator.releaseLeases(ballot);
       return coordinator.backOff();
@@ -89,6 +101,25 @@ final class PreparePhase extends CoordinatorPhase {
       sendPrepares();
     }
     return this;
+  }
+
+  private boolean isCandidate() {
+    return coordinator.proposals.campaign().isPresent();
+  }
+
+  /** Renews a lease that is held. One is won only in phase 2, among voters known to be current. */
+  private void keepGrants() {
+    if (heartbeats.isDue()) {
+      heartbeats.send();
+    }
+    if (coordinator.lease().held().isPresent()) {
+      coordinator.lease().granted(ballot, heartbeats.leaseUntil());
+    }
+  }
+
+  /** The time is limited, so that a candidate which cannot catch up makes way for another. */
+  private boolean isWorthWaitingFor() {
+    return coordinator.isGranted() && context.now() - began < 2L * context.timing().silence();
   }
 
   /** The highest-ballot vote in the quorum (invariant P2c of Paxos Made Simple). */
@@ -122,7 +153,15 @@ final class PreparePhase extends CoordinatorPhase {
   }
 
   @Override
+  void onFollowing(Message.Following m, Envelope e) {
+    if (m.ballot().equals(ballot)) {
+      heartbeats.followers.count(m, e);
+    }
+  }
+
+  @Override
   void onMessage(Envelope e) {
+    heartbeats.followers.refresh(e);
     votes.refresh(e);
   }
 }

@@ -1,6 +1,5 @@
 package io.registrar.log.internal.consensus.leader;
 
-import io.registrar.log.internal.consensus.message.Message;
 import io.registrar.log.internal.consensus.model.Entry;
 import io.registrar.log.internal.consensus.state.EntryRules;
 import io.registrar.log.internal.consensus.state.ReplicaContext;
@@ -12,6 +11,7 @@ import io.registrar.log.internal.consensus.step.RequestResult;
 import io.registrar.log.paxos.Position;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -82,12 +82,21 @@ public final class ProposalQueue {
     return queue.stream().anyMatch(MembershipProposal.class::isInstance);
   }
 
-  /** How urgently a coordinator is needed; empty if none is. */
-  Optional<Message.Takeover> wanted() {
-    if (!queue.isEmpty() || !confirmations.isEmpty() || toResolve.isPresent()) {
-      return Optional.of(Message.Takeover.AT_ONCE);
+  /** The strongest reason for which a coordinator is needed; empty if none is. */
+  Optional<Claim> claim() {
+    Optional<Claim> strongest =
+        queue.stream().map(PendingProposal::claim).max(Comparator.naturalOrder());
+    if (!confirmations.isEmpty()) {
+      return strongest.filter(Claim.TAKEOVER::equals).or(() -> Optional.of(Claim.SESSION));
     }
-    return campaign.map(waiting -> Message.Takeover.AFTER_LEASE);
+    return strongest
+        .or(() -> toResolve.map(position -> Claim.READ))
+        .or(() -> campaign.map(request -> Claim.CAMPAIGN));
+  }
+
+  /** Gives up what this replica proposed as the coordinator; its successor decides anew. */
+  void abandonInternal() {
+    queue.stream().filter(it -> it.request().isEmpty()).forEach(PendingProposal::abandon);
   }
 
   /** The first proposal that is not in flight. */

@@ -25,9 +25,9 @@ import java.util.Optional;
  *   <li>If a membership is learned meanwhile, later positions may have other voters, so a new round
  *       starts.
  *   <li>A read fences no session and deposes no leader. Only if all but the last position are
- *       learned, and that one stays undecided for lack of a coordinator (Paxos leader), does this
- *       replica get it decided, without a new epoch. It first waits for other coordinators, unless
- *       it is the only voter. A larger gap is closed by catching up from a peer.
+ *       learned, and that one stays undecided after the quorum has replied, does this replica get
+ *       it decided, without a new epoch. For that a quorum must find the lease free, unless this is
+ *       the only voter. A larger gap is closed by catching up from a peer.
  * </ol>
  */
 public final class QuorumReads {
@@ -47,7 +47,7 @@ public final class QuorumReads {
     final Membership membership;
     final VoteCounter votes;
     final List<RequestId> requests;
-    final long begun;
+    long answeredAt;
     Position end;
     long retryAt;
 
@@ -57,7 +57,6 @@ public final class QuorumReads {
       this.membership = context.log.membership();
       this.votes = new VoteCounter(membership, context.observations);
       this.requests = List.copyOf(requests);
-      this.begun = context.now();
       this.end = context.log.chosen();
       this.retryAt = context.now();
     }
@@ -96,6 +95,9 @@ public final class QuorumReads {
         .filter(open -> open.number == m.round() && open.position.equals(m.position()))
         .ifPresent(
             open -> {
+              if (!open.votes.complete()) {
+                open.answeredAt = context.now();
+              }
               open.votes.count(e);
               if (open.membership.names(e.from())) {
                 open.end = Position.max(open.end, m.end());
@@ -152,14 +154,15 @@ public final class QuorumReads {
    * Waits to learn the round's end. If that takes too long, gets it decided or starts a new round.
    */
   private void awaitEnd(Round open) {
-    boolean isLate =
-        context.now() - open.begun >= context.timing().lease() + (long) context.timing().grace();
+    long waited = context.now() - open.answeredAt;
+    boolean isLate = waited >= context.timing().lease() + (long) context.timing().grace();
     boolean isAlone = open.membership.members().equals(List.of(context.self));
     boolean isNext = open.end.equals(context.log.next());
     if (isNext && (isLate || isAlone) && context.phase() == Phase.VOTING) {
       proposals.resolve(open.end);
     }
-    if (isLate) {
+    // A slow disk may be about to decide the position, and a new round would end still later.
+    if (isNext ? waited >= context.timing().silence() : isLate) {
       round = Optional.empty();
     }
   }

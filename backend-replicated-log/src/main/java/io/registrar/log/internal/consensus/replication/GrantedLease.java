@@ -25,6 +25,7 @@ public final class GrantedLease {
   private final Timing timing;
   private Optional<Member> holder = Optional.empty();
   private Optional<Message.Heartbeat> answered = Optional.empty();
+  private long since;
   private long until;
 
   GrantedLease(Timing timing) {
@@ -35,7 +36,15 @@ public final class GrantedLease {
     return now >= until || isHeldBy(candidate);
   }
 
+  /** Whether another member than this one has held the lease without a break since that time. */
+  public boolean isHeldByAnotherSince(Member self, long time, long now) {
+    return holder.isPresent() && !isFreeFor(self, now) && since <= time;
+  }
+
   public void grant(Member member, long now) {
+    if (!isHeldBy(member) || now >= until) {
+      since = now;
+    }
     if (!isHeldBy(member)) {
       answered = Optional.empty();
     }

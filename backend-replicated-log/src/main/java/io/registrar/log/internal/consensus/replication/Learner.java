@@ -75,6 +75,11 @@ public final class Learner {
     }
   }
 
+  /** Whether any peer, alive or not, has reported being ahead. */
+  public boolean isBehind() {
+    return furthest.isAfter(context.log.chosen());
+  }
+
   /** Whether any peer, alive or not, has reported being far ahead. */
   public boolean isFarBehind() {
     long near = context.log.chosen().value() + context.config.bounds().distance();

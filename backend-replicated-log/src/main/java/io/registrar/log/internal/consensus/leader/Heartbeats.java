@@ -1,0 +1,67 @@
+package io.registrar.log.internal.consensus.leader;
+
+import io.registrar.log.internal.consensus.message.Message;
+import io.registrar.log.internal.consensus.model.Ballot;
+import io.registrar.log.internal.consensus.state.ReplicaContext;
+import io.registrar.log.paxos.MemberId;
+import io.registrar.log.paxos.Membership;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The heartbeats of one ballot among one membership. A candidate begins them in phase 1: promises
+ * wait for disks, which may take longer than the grants that its prepare has won.
+ */
+final class Heartbeats {
+  final HeartbeatTracker followers;
+
+  private final Coordinator coordinator;
+  private final ReplicaContext context;
+  private final Ballot ballot;
+  private final Membership membership;
+  private long heartbeatAt;
+
+  Heartbeats(Coordinator coordinator, Ballot ballot) {
+    this.coordinator = coordinator;
+    this.context = coordinator.context;
+    this.ballot = ballot;
+    this.membership = context.log.membership();
+    this.followers = new HeartbeatTracker(membership, context.observations);
+    // A prepare asks for the lease too, but only a heartbeat renews one.
+    boolean renews = coordinator.lease().held().isPresent();
+    this.heartbeatAt = context.now() + (renews ? 0 : context.timing().heartbeat());
+  }
+
+  boolean areOf(Ballot other) {
+    return ballot.equals(other) && membership.equals(context.log.membership());
+  }
+
+  boolean isDue() {
+    return context.now() >= heartbeatAt;
+  }
+
+  void makeDue() {
+    heartbeatAt = context.now();
+  }
+
+  /** Starts a round to all peers. */
+  void send() {
+    long round = coordinator.newRound();
+    followers.sent(round, context.now());
+    heartbeatAt = context.now() + context.timing().heartbeat();
+    boolean campaigning = coordinator.proposals.campaign().isPresent();
+    Message.Heartbeat.Lease lease =
+        campaigning ? Message.Heartbeat.Lease.ASKED : Message.Heartbeat.Lease.NOT_ASKED;
+    Message heartbeat =
+        new Message.Heartbeat(ballot, round, context.log.chosen(), context.log.tag(), lease);
+    SortedSet<MemberId> all = new TreeSet<>(context.peers());
+    all.addAll(membership.voters().keySet());
+    all.add(context.config.self());
+    all.forEach(member -> context.sendAhead(member, heartbeat));
+  }
+
+  /** Until when a quorum has granted the lease; 0 if it has not. */
+  long leaseUntil() {
+    return followers.leaseUntil(context.timing().lease());
+  }
+}

@@ -1,0 +1,52 @@
+package io.registrar.log.sim.endurance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.log.sim.oracle.Violation;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The protocol core on poor links and disks. {@code -Dendurance.from} and {@code -Dendurance.seeds}
+ * choose the seeds, and {@code -Dendurance.hardships} restricts what they may draw.
+ */
+class EnduranceTest {
+  private static final long FROM = Long.getLong("endurance.from", 1);
+  private static final long SEEDS = Long.getLong("endurance.seeds", 150);
+
+  @Test
+  void theLeaderStaysAndCommitsWhileTheHardshipsLast() {
+    List<String> failures =
+        LongStream.range(FROM, FROM + SEEDS)
+            .parallel()
+            .mapToObj(EnduranceTest::failureOf)
+            .flatMap(Optional::stream)
+            .toList();
+
+    assertThat(failures).isEmpty();
+  }
+
+  private static Optional<String> failureOf(long seed) {
+    Conditions conditions = Conditions.draw(seed, allowed());
+    try {
+      new Endurance(seed, conditions).run();
+      return Optional.empty();
+    } catch (Violation e) {
+      String failure = "seed " + seed + " breaks " + e.getMessage() + ", under " + conditions;
+      System.out.println(failure);
+      return Optional.of(failure);
+    }
+  }
+
+  private static Set<Hardship> allowed() {
+    String names = System.getProperty("endurance.hardships", "");
+    return names.isEmpty()
+        ? EnumSet.allOf(Hardship.class)
+        : EnumSet.copyOf(Arrays.stream(names.split(",")).map(Hardship::valueOf).toList());
+  }
+}

@@ -1,0 +1,194 @@
+package io.registrar.log.sim.endurance;
+
+import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.message.EnvelopeCodec;
+import io.registrar.log.internal.consensus.model.DurableRecord;
+import io.registrar.log.internal.consensus.step.Damage;
+import io.registrar.log.internal.consensus.step.Delivery;
+import io.registrar.log.internal.consensus.step.Input;
+import io.registrar.log.internal.consensus.step.Output;
+import io.registrar.log.internal.consensus.step.ReplicaConfig;
+import io.registrar.log.internal.consensus.wire.MalformedException;
+import io.registrar.log.node.Pace;
+import io.registrar.log.paxos.LogBase;
+import io.registrar.log.sim.RandomStream;
+import io.registrar.log.sim.oracle.Image;
+import io.registrar.log.sim.oracle.Oracle;
+import io.registrar.log.sim.oracle.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One member with its disk, its uplink and its master. The oracle watches all that it does. */
+final class Machine {
+  private static final long TICK_MILLIS = Pace.DEFAULT.tick().toMillis();
+
+  /** The bound on what is unsynced, with the entry or the reply to a fetch that crosses it. */
+  private static final long MAX_UNSYNCED =
+      Conditions.BOUNDS.unsyncedBytes() + 2L * Conditions.BOUNDS.entryBytes();
+
+  private static final int MAX_MESSAGES_A_STEP = 1_100;
+
+  final int index;
+  final Uplink uplink;
+
+  private final Cluster cluster;
+  private final RandomStream random;
+  private final ReplicaConfig config;
+  private final List<DurableRecord> durable = new ArrayList<>();
+  private final List<DurableRecord> unsynced = new ArrayList<>();
+  private Replica replica;
+  private Image store;
+  private Master master;
+  private int life;
+  private boolean up;
+  private boolean syncing;
+  private long sequence;
+  private long synced;
+  private long unsyncedBytes;
+  private long hangsUntil;
+
+  Machine(Cluster cluster, int index, ReplicaConfig config, RandomStream random) {
+    this.cluster = cluster;
+    this.index = index;
+    this.config = config;
+    this.random = random;
+    this.uplink =
+        new Uplink(
+            cluster,
+            config.members().size(),
+            (to, frame) -> cluster.machine(to).step(new Input.Received(config.self(), frame)));
+  }
+
+  void start() {
+    if (up) {
+      return;
+    }
+    up = true;
+    syncing = false;
+    sequence = 0;
+    synced = 0;
+    store = new Image();
+    durable.forEach(store::apply);
+    cluster.oracle.starts(index, durable, Oracle.Kept.ALL);
+    replica = Replica.restore(config, durable, Damage.none(), random::bits);
+    master = new Master(cluster, this, random);
+    step(new Input.Start());
+    after(random.between(1, TICK_MILLIS), this::tick);
+  }
+
+  void losePower() {
+    up = false;
+    life++;
+    unsynced.clear();
+    unsyncedBytes = 0;
+    cluster.oracle.died(index);
+  }
+
+  /** No sync ends before this time. */
+  void hangUntil(long time) {
+    hangsUntil = time;
+  }
+
+  Master master() {
+    return master;
+  }
+
+  Optional<LogBase> base() {
+    return replica.base();
+  }
+
+  /** Schedules something that is dropped if this process dies first. */
+  void after(long millis, Runnable what) {
+    int inLife = life;
+    cluster.after(
+        millis,
+        () -> {
+          if (inLife == life) {
+            what.run();
+          }
+        });
+  }
+
+  private void tick() {
+    step(new Input.Tick());
+    after(TICK_MILLIS, this::tick);
+  }
+
+  void step(Input input) {
+    if (!up) {
+      return;
+    }
+    Output output = replica.step(input);
+    output.persist().forEach(this::write);
+    sequence = output.sequence();
+    beginSync();
+    if (unsyncedBytes > MAX_UNSYNCED || output.send().size() > MAX_MESSAGES_A_STEP) {
+      throw new Violation(
+          "R4",
+          config.self()
+              + " holds "
+              + unsyncedBytes
+              + " unsynced bytes, and sends "
+              + output.send().size()
+              + " messages at once");
+    }
+    output.send().forEach(this::send);
+    for (Delivery delivery : output.deliver()) {
+      cluster.oracle.told(index, delivery, store);
+      after(0, () -> master.told(delivery));
+    }
+    output.load().forEach(load -> step(new Input.Loaded(load, store.read(load))));
+  }
+
+  private void send(Output.Outgoing outgoing) {
+    try {
+      cluster.oracle.sent(index, EnvelopeCodec.decode(outgoing.frame()));
+    } catch (MalformedException e) {
+      throw new Violation("I19", "a replica sends what cannot be read", e);
+    }
+    uplink.send(outgoing.to().value() - 1, outgoing);
+  }
+
+  private void write(DurableRecord record) {
+    store.apply(record);
+    unsynced.add(record);
+    unsyncedBytes += bytesOf(record);
+  }
+
+  private static int bytesOf(DurableRecord record) {
+    if (record instanceof DurableRecord.Accepted it) {
+      return it.vote().entry().content().encodedSize();
+    } else if (record instanceof DurableRecord.Staged it) {
+      return it.entry().content().encodedSize();
+    }
+    return record instanceof DurableRecord.Learned it ? it.entry().content().encodedSize() : 0;
+  }
+
+  private void beginSync() {
+    if (!syncing && sequence > synced) {
+      syncing = true;
+      long through = sequence;
+      int records = unsynced.size();
+      long longest = cluster.conditions().syncMillis();
+      after(random.between(longest * 3 / 4, longest), () -> endSync(through, records));
+    }
+  }
+
+  private void endSync(long through, int records) {
+    if (cluster.now() < hangsUntil) {
+      after(TICK_MILLIS, () -> endSync(through, records));
+      return;
+    }
+    List<DurableRecord> done = unsynced.subList(0, records);
+    for (DurableRecord record : done) {
+      durable.add(record);
+      unsyncedBytes -= bytesOf(record);
+      cluster.oracle.persisted(index, record);
+    }
+    done.clear();
+    syncing = false;
+    synced = through;
+    step(new Input.Persisted(through));
+  }
+}
