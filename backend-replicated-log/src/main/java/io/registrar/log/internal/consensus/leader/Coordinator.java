@@ -104,6 +104,11 @@ public final class Coordinator {
                 ignoresLeases(claim) ? Message.Takeover.AT_ONCE : Message.Takeover.AFTER_LEASE);
   }
 
+  /** Whether a prepare that ignores leases may go on; its caller may have given up long ago. */
+  boolean mayIgnoreLeases() {
+    return isGranted() || ignoresLeases(proposals.claim().orElse(Claim.LEFTOVER));
+  }
+
   private boolean ignoresLeases(Claim claim) {
     boolean unused = acceptor.lease().holder().isEmpty();
     return switch (claim) {

@@ -86,6 +86,9 @@ final class PreparePhase extends CoordinatorPhase {
       }
       return new AcceptPhase(coordinator, ballot, barrier, highestAccepted());
     }
+    if (takeover == Message.Takeover.AT_ONCE && !coordinator.mayIgnoreLeases()) {
+      return coordinator.backOff();
+    }
     if (isCandidate()) {
       keepGrants();
     }
