@@ -12,6 +12,7 @@ import java.util.function.Function;
 final class ProxiedConnection {
   private final Socket client;
   private final Socket server;
+  private final Wire wire;
   private final Function<Direction, Valve> valves;
   private final Consumer<ProxiedConnection> atEnd;
   private final AtomicInteger pumps = new AtomicInteger(Direction.values().length);
@@ -20,10 +21,12 @@ final class ProxiedConnection {
   ProxiedConnection(
       Socket client,
       Socket server,
+      Wire wire,
       Function<Direction, Valve> valves,
       Consumer<ProxiedConnection> atEnd) {
     this.client = client;
     this.server = server;
+    this.wire = wire;
     this.valves = valves;
     this.atEnd = atEnd;
   }
@@ -84,6 +87,7 @@ final class ProxiedConnection {
       if (count < 0) {
         return true;
       }
+      wire.carry(direction, count);
       OptionalInt allowed = valves.apply(direction).admit(count, () -> cut);
       to(direction).getOutputStream().write(buffer, 0, allowed.orElse(count));
       if (allowed.isPresent()) {

@@ -34,6 +34,7 @@ public final class TcpProxy implements AutoCloseable {
 
   private final InetSocketAddress server;
   private final ServerSocket listener;
+  private final Wire wire;
   private final Map<Direction, Valve> valves = new EnumMap<>(Direction.class);
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
   private final Thread acceptor;
@@ -45,8 +46,9 @@ public final class TcpProxy implements AutoCloseable {
   private volatile boolean refusing;
   private volatile boolean closed;
 
-  private TcpProxy(InetSocketAddress server, ServerSocket listener) {
+  private TcpProxy(InetSocketAddress server, ServerSocket listener, Wire wire) {
     this.server = server;
+    this.wire = wire;
     this.listener = listener;
     for (Direction direction : Direction.values()) {
       valves.put(direction, new Valve());
@@ -56,7 +58,11 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Starts a proxy to this server on a free port of the loopback address. */
   public static TcpProxy to(InetSocketAddress server) throws IOException {
-    return new TcpProxy(server, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+    return over(Wire.UNLIMITED, server);
+  }
+
+  static TcpProxy over(Wire wire, InetSocketAddress server) throws IOException {
+    return new TcpProxy(server, new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), wire);
   }
 
   /**
@@ -181,13 +187,14 @@ public final class TcpProxy implements AutoCloseable {
   private void connect(Socket client) throws IOException {
     Socket toServer;
     try {
+      wire.attach(client);
       toServer = connectToServer();
     } catch (IOException e) {
       client.close();
       throw e;
     }
     ProxiedConnection connection =
-        new ProxiedConnection(client, toServer, this::valve, connections::remove);
+        new ProxiedConnection(client, toServer, wire, this::valve, connections::remove);
     connections.add(connection);
     connection.start();
   }
@@ -197,6 +204,7 @@ public final class TcpProxy implements AutoCloseable {
     while (true) {
       Socket socket = new Socket();
       try {
+        wire.attach(socket);
         socket.connect(server, CONNECT_MILLIS);
         return socket;
       } catch (IOException e) {
