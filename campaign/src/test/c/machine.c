@@ -30,6 +30,7 @@
 
 struct control {
   int32_t write_millis, sync_millis, writes_stalled, syncs_stalled, syncs_fail, full, clock_seconds;
+  int32_t send_buffer_bytes, stderr_stalled;
   int32_t detour[65536]; /* by port: the port to connect to instead, or 0 */
 };
 
@@ -68,6 +69,14 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
   return result;
 }
 
+static int with_send_buffer(int fd) {
+  int bytes = control->send_buffer_bytes;
+  if (fd >= 0 && bytes) setsockopt(fd, SOL_SOCKET, SO_SNDBUF, &bytes, sizeof bytes);
+  return fd;
+}
+
+int accept(int fd, __SOCKADDR_ARG from, socklen_t *length) { return with_send_buffer(REAL(accept)(fd, from, length)); }
+
 int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t length) {
   struct sockaddr_in6 address; /* IPv4 has its port in the same place */
   sa_family_t family = to.__sockaddr__->sa_family;
@@ -75,7 +84,7 @@ int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t length) {
   memcpy(&address, to.__sockaddr__, length);
   int detour = control->detour[ntohs(address.sin6_port)];
   if (detour) address.sin6_port = htons(detour);
-  return REAL(connect)(fd, &address, length);
+  return REAL(connect)(with_send_buffer(fd), &address, length);
 }
 
 static int64_t now(void) {
@@ -117,6 +126,7 @@ static int before_write(int fd, off_t at, size_t length, int *refused) {
   char path[PATH_MAX], kept[PATH_MAX];
   struct stat file;
   struct header header;
+  if (fd == STDERR_FILENO) delay(&untouched.write_millis, &control->stderr_stalled);
   if (!on_disk(fd, &file, path)) return -1;
   delay(&control->write_millis, &control->writes_stalled);
   int flags = fcntl(fd, F_GETFL), undo = lock_undo(&file, &header);

@@ -3,8 +3,8 @@ package io.registrar.campaign;
 import io.registrar.campaign.cluster.Moment;
 
 /**
- * The plan of a fault that waits for its moment. Before it, one master's links have delay, and
- * another may be deaf.
+ * The plan of a fault that waits for its moment. Before it, one master's links may have delay, and
+ * another be deaf.
  *
  * @param disks which are slow before it, to hold the window open
  * @param millis how long the fault lasts, unless another master takes over before

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * the moment has just promised.
  */
 final class Ambushes {
+  /** A lost write is the worst failure, so the pair that looks for it opens every campaign. */
   private static final List<Pair> SHARPEST =
       List.of(
+          new Pair(Moment.ACKNOWLEDGED, Fault.FADING_POWER, Target.KEEPERS, SlowDisks.NONE),
           new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_OTHERS),
           new Pair(Moment.ACKNOWLEDGED, Fault.POWER_LOSS, Target.MAJORITY, SlowDisks.THE_OTHERS),
           new Pair(Moment.COMMIT_IN_FLIGHT, Fault.SILENCE, Target.LEADER, SlowDisks.THE_OTHERS),
@@ -31,16 +33,22 @@ final class Ambushes {
           new Pair(Moment.SNAPSHOT_ENDED, Fault.POWER_LOSS, Target.KEEPERS, SlowDisks.THE_LEADERS));
 
   private final List<Fault> faults;
+  private final boolean hasStandbys;
   private final Random random;
   private final Deck<Moment> moments;
   private final List<Pair> sharpest;
   private final Deck<Pair> pairs;
   private final Deck<Boolean> frees;
 
-  private record Pair(Moment moment, Fault fault, Target target, SlowDisks disks) {}
+  private record Pair(Moment moment, Fault fault, Target target, SlowDisks disks) {
+    boolean deposes() {
+      return target == Target.LEADER || (target == Target.SCENE && moment != Moment.VOTE_SENT);
+    }
+  }
 
   Ambushes(Engine engine, List<Fault> faults, long seed) {
     this.faults = faults;
+    hasStandbys = engine.masters() > 1;
     random = new Random(seed);
     List<Moment> possible =
         Stream.of(Moment.values())
@@ -54,7 +62,7 @@ final class Ambushes {
             .filter(it -> possible.contains(it.moment()) && faults.contains(it.fault()))
             .filter(it -> replicated || it.target() != Target.MAJORITY)
             .toList();
-    pairs = new Deck<>(sharpest, random);
+    pairs = new Deck<>(sharpest, random).withFirstOnTop();
     frees = new Deck<>(List.of(true, true, false), random);
   }
 
@@ -85,8 +93,13 @@ final class Ambushes {
   }
 
   private Ambush plan(Pair pair, boolean free) {
-    // The sharpest last until another master can have taken over, on every storage.
-    int millis = random.nextInt(free ? 100 : 11_000, 15_000);
+    // The sharpest last until another master can have taken over, where that is their point.
+    int millis =
+        free
+            ? random.nextInt(100, 15_000)
+            : hasStandbys && pair.deposes()
+                ? random.nextInt(11_000, 15_000)
+                : random.nextInt(3_000, 4_000);
     // A leader that is the fault's own target must live to show what it makes of that, and a
     // standby falls behind only while the leader goes on.
     Sequel sequel =

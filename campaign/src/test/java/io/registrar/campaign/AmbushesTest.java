@@ -19,11 +19,19 @@ class AmbushesTest {
   }
 
   @Test
-  void twelveShortRoundsHaveEveryMomentWhateverTheSeed() {
+  void thirteenShortRoundsHaveEveryMomentWhateverTheSeed() {
     for (long seed = 0; seed < 100; seed++) {
-      assertThat(Stream.generate(new Ambushes(Engine.LOG, ALL, seed)::nextSharp).limit(12))
+      assertThat(Stream.generate(new Ambushes(Engine.LOG, ALL, seed)::nextSharp).limit(13))
           .extracting(Ambush::moment)
           .contains(Moment.values());
+    }
+  }
+
+  @Test
+  void theFirstLooksForALostWriteWhateverTheSeed() {
+    for (long seed = 0; seed < 100; seed++) {
+      assertThat(new Ambushes(Engine.LOG, ALL, seed).nextSharp().fault())
+          .isEqualTo(Fault.FADING_POWER);
     }
   }
 

@@ -6,9 +6,9 @@ import io.registrar.campaign.check.Usage;
 import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
-import io.registrar.campaign.cluster.Engine;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
+import io.registrar.campaign.cluster.MemoryWatch;
 import io.registrar.campaign.cluster.Moment;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,9 +39,6 @@ final class Campaign implements AutoCloseable {
 
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  /** The rounds between are short: other faults and the operator would spoil most ambushes. */
-  private static final int STORM_EVERY = 4;
-
   private final Plan plan;
   private final Path home;
   private final History history = new History();
@@ -53,21 +51,6 @@ final class Campaign implements AutoCloseable {
   private final Random random;
   private volatile CompletableFuture<Void> handOver = CompletableFuture.completedFuture(null);
   private Duration longestWait = Duration.ZERO;
-
-  /**
-   * In the lists, what is named twice comes twice as often.
-   *
-   * @param pace multiplies the clients' bursts and the operator's commands
-   * @param renewals of leases, in a second
-   */
-  record Plan(
-      Engine engine,
-      long seed,
-      Duration length,
-      List<Fault> faults,
-      List<Operator.Act> acts,
-      int pace,
-      int renewals) {}
 
   Campaign(Plan plan, Path home) throws IOException, SQLException {
     this.plan = plan;
@@ -96,11 +79,15 @@ final class Campaign implements AutoCloseable {
       schedule.every(100, cluster::supervise);
       schedule.every(20, clients::tick);
       schedule.every(20, readers::tick);
+      for (Master master : cluster.masters()) {
+        MemoryWatch memory = new MemoryWatch(master.machine().log());
+        schedule.every(300, () -> memory.look().ifPresent(history::add));
+      }
       if (plan.renewals() > 0) {
         schedule.every(1_000 / plan.renewals(), clients::renew);
       }
       settle();
-      int rounds = rounds();
+      String rounds = rounds();
       requireNoGrowth();
       schedule.note("a power loss of all machines");
       Fault.POWER_LOSS.strike(
@@ -112,12 +99,14 @@ final class Campaign implements AutoCloseable {
               schedule::note));
       settle();
       return rounds
-          + " rounds, the longest wait for a leader "
+          + ", the longest wait for a leader "
           + longestWait.toSeconds()
           + " s, "
           + history.summary()
           + ", "
-          + cluster.expiry().summary();
+          + cluster.judges().deposed().summary()
+          + ", "
+          + cluster.judges().expiry().summary();
     } catch (Exception | AssertionError e) {
       history.save(home.resolve("history.log"));
       throw new AssertionError(
@@ -135,27 +124,35 @@ final class Campaign implements AutoCloseable {
     }
   }
 
-  private int rounds() throws Exception {
+  /** Returns a summary. */
+  private String rounds() throws Exception {
     Optional<Machine> first = Optional.of(cluster.masters().get(0).machine());
-    // The only master must be killed too, so it is spared for the second half alone.
+    // All must lose power together too, so it is spared for the second half alone.
     boolean spares = plan.length().compareTo(LONG) >= 0;
     Deadline firstHalf = Deadline.after(plan.length().dividedBy(2));
-    Supplier<Optional<Machine>> elder =
-        () -> first.filter(it -> spares && (cluster.masters().size() > 1 || firstHalf.hasPassed()));
-    Striker striker = new Striker(cluster, schedule, plan.faults(), elder);
+    Supplier<Optional<Machine>> elder = () -> first.filter(it -> spares && firstHalf.hasPassed());
+    Striker striker = new Striker(cluster, schedule, plan.faults(), elder, new AtomicInteger());
     Nemesis nemesis = new Nemesis(striker, random.nextLong(), this::provoke);
+    Trials trials = new Trials(striker, clients, home, plan.possibleTrials(), random.nextLong());
+    List<Round> cycle = plan.possibleRounds();
+    CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
     int rounds = 0;
     for (Deadline end = Deadline.after(plan.length()); !end.hasPassed(); ) {
-      schedule.note("ROUND " + ++rounds);
-      if (rounds % STORM_EVERY == 1 || !nemesis.hasSkirmishes()) {
-        round(nemesis);
-      } else {
-        recoverFrom(nemesis.skirmish(), CompletableFuture.completedFuture(null));
-        settle();
+      Round round = cycle.get(rounds++ % cycle.size());
+      schedule.note("ROUND " + rounds + ", " + round);
+      switch (round) {
+        case SKIRMISH -> recoverFrom(nemesis.skirmish(), nothing);
+        case HAIL -> recoverFrom(nemesis.hail(), nothing);
+        case STORM -> storm(nemesis);
+        case TRIAL -> {
+          nemesis.endLimp();
+          trials.next();
+        }
       }
+      settle();
     }
     nemesis.endLimp();
-    return rounds;
+    return rounds + " rounds, " + striker.struck() + " faults, " + trials.summary();
   }
 
   private void provoke(Moment moment) {
@@ -167,7 +164,7 @@ final class Campaign implements AutoCloseable {
     }
   }
 
-  private void round(Nemesis nemesis) throws Exception {
+  private void storm(Nemesis nemesis) throws Exception {
     CompletableFuture<Void> cleared = new CompletableFuture<>();
     CompletableFuture<Void> weather = nemesis.weather(cleared);
     try {
@@ -193,7 +190,6 @@ final class Campaign implements AutoCloseable {
       cleared.complete(null);
     }
     weather.join();
-    settle();
   }
 
   private void recoverFrom(CompletableFuture<Void> faults, CompletableFuture<Void> acted)

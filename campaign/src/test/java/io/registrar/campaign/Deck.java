@@ -19,6 +19,16 @@ final class Deck<T> {
     this.random = random;
   }
 
+  /** Has the first card of the list come first. */
+  Deck<T> withFirstOnTop() {
+    if (!cards.isEmpty()) {
+      left.addAll(cards.subList(1, cards.size()));
+      Collections.shuffle(left, random);
+      left.add(cards.get(0));
+    }
+    return this;
+  }
+
   T draw() {
     if (left.isEmpty()) {
       left.addAll(cards);

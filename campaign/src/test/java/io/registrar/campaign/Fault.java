@@ -4,7 +4,9 @@ import io.registrar.campaign.cluster.Hardware;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -21,12 +23,27 @@ enum Fault {
   POWER_LOSS(Aim.ANY) {
     @Override
     void strike(Blow blow) throws Exception {
-      // Signals take milliseconds, in which a sync would end. The knob takes microseconds.
-      blow.each(victim -> victim.hardware().turn(Hardware.Knob.SYNCS_STALLED, 1));
-      blow.each(Machine::pause);
-      blow.each(Machine::cutPower);
-      blow.each(Machine::resume);
-      blow.each(victim -> victim.hardware().turnBack(Hardware.Knob.SYNCS_STALLED, 1));
+      cutPower(blow);
+      blow.restart();
+    }
+  },
+  /**
+   * The disks stop before the processes do, and the leader's last. Whatever is promised meanwhile
+   * without a sync is lost, so no narrow window has to be hit.
+   */
+  FADING_POWER(Aim.ANY) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      List<Machine> first = new ArrayList<>(blow.victims());
+      blow.cluster().leader().ifPresent(leader -> first.remove(leader.machine()));
+      for (Machine victim : first) {
+        victim.hardware().turn(Hardware.Knob.SYNCS_STALLED, 1);
+      }
+      blow.lastsAfter(300);
+      cutPower(blow);
+      for (Machine victim : first) {
+        victim.hardware().turnBack(Hardware.Knob.SYNCS_STALLED, 1);
+      }
       blow.restart();
     }
   },
@@ -67,14 +84,32 @@ enum Fault {
           () -> blow.with(Hardware.Knob.SYNC_MILLIS, millis, blow::last));
     }
   },
+  /** A volume that has used up its credit. */
+  CRAWLING_DISK(Aim.DISKS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      int millis = blow.random().nextInt(4) == 0 ? 700 : 1_500;
+      blow.with(Hardware.Knob.SYNC_MILLIS, millis, blow::last);
+    }
+  },
+  /** A master's own, which has its witness on every storage, and on request also its log file. */
+  HUNG_DISK(Aim.MASTERS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      Schedule.Task hang = () -> blow.with(anyStall(blow), 1, blow::last);
+      if (Boolean.getBoolean("campaign.hungLogging")) {
+        blow.with(Hardware.Knob.STDERR_STALLED, 1, hang);
+      } else {
+        hang.run();
+      }
+    }
+  },
   /** Ends in recovery, or in the loss of what was not synced. */
   STALLED_DISK(Aim.DISKS) {
     @Override
     void strike(Blow blow) throws Exception {
-      Hardware.Knob stalled =
-          blow.random().nextBoolean() ? Hardware.Knob.WRITES_STALLED : Hardware.Knob.SYNCS_STALLED;
       blow.with(
-          stalled,
+          anyStall(blow),
           1,
           () -> {
             blow.last();
@@ -151,6 +186,15 @@ enum Fault {
       }
     }
   },
+  /** Each victim sends 16 Mbit/s, over all its connections together. */
+  THIN_LINKS(Aim.LINKS) {
+    @Override
+    void strike(Blow blow) throws Exception {
+      blow.each(victim -> victim.uplink().limit(16_000_000));
+      blow.last();
+      blow.each(victim -> victim.uplink().lift());
+    }
+  },
   /** In one direction or both. What was sent meanwhile arrives late, or is dropped. */
   SILENCE(Aim.LINKS) {
     @Override
@@ -224,11 +268,24 @@ enum Fault {
   }
 
   boolean endsProcesses() {
-    return Set.of(KILL, POWER_LOSS, TERMINATE, STALLED_DISK).contains(this);
+    return Set.of(KILL, POWER_LOSS, FADING_POWER, TERMINATE, STALLED_DISK).contains(this);
   }
 
   boolean isDiskError() {
     return this == FAILING_SYNCS || this == FULL_DISK;
+  }
+
+  private static void cutPower(Blow blow) throws IOException {
+    // Signals take milliseconds, in which a sync would end. The knob takes microseconds.
+    blow.each(victim -> victim.hardware().turn(Hardware.Knob.SYNCS_STALLED, 1));
+    blow.each(Machine::pause);
+    blow.each(Machine::cutPower);
+    blow.each(Machine::resume);
+    blow.each(victim -> victim.hardware().turnBack(Hardware.Knob.SYNCS_STALLED, 1));
+  }
+
+  private static Hardware.Knob anyStall(Blow blow) {
+    return blow.random().nextBoolean() ? Hardware.Knob.WRITES_STALLED : Hardware.Knob.SYNCS_STALLED;
   }
 
   /** Blocks until it is healed. */

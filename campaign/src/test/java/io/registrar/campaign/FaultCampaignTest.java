@@ -35,11 +35,13 @@ class FaultCampaignTest {
   @ParameterizedTest
   @MethodSource("engines")
   void nothingIsLostAndSomebodyLeads(Engine engine) throws Exception {
-    Campaign.Plan plan =
-        new Campaign.Plan(
+    Plan plan =
+        new Plan(
             engine,
             Long.getLong("campaign.seed", new Random().nextInt(1_000_000_000)),
             Duration.ofSeconds(Long.getLong("campaign.seconds", 60)),
+            chosen("campaign.rounds", Round.class, Round.CYCLE),
+            chosen("campaign.trials", Trial.class),
             chosen("campaign.faults", Fault.class),
             chosen("campaign.acts", Operator.Act.class),
             Integer.getInteger("campaign.pace", 1),
@@ -63,9 +65,13 @@ class FaultCampaignTest {
   }
 
   private static <E extends Enum<E>> List<E> chosen(String property, Class<E> type) {
+    return chosen(property, type, List.of(type.getEnumConstants()));
+  }
+
+  private static <E extends Enum<E>> List<E> chosen(String property, Class<E> type, List<E> usual) {
     String names = System.getProperty(property, "");
     return names.isEmpty()
-        ? List.of(type.getEnumConstants())
+        ? usual
         : Stream.of(names.split(","))
             .map(it -> Enum.valueOf(type, it.toUpperCase(Locale.ROOT)))
             .toList();

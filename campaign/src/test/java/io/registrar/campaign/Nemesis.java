@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 
 /** Draws faults and their victims. A seed gives the same plan for each round. */
 final class Nemesis {
+  private static final int HAIL_MILLIS = 4_000;
+
   private final Cluster cluster;
   private final List<Fault> faults;
   private final Random random;
@@ -38,17 +40,17 @@ final class Nemesis {
     trapper = new Trapper(striker, provoke);
   }
 
-  /** Whether there are ambushes for {@link #skirmish}. */
-  boolean hasSkirmishes() {
-    return ambushes.hasSharp();
-  }
-
   /** Begins a sharp ambush that nothing else disturbs. Completes when it is healed. */
   CompletableFuture<Void> skirmish() {
     rounds++;
     limp();
     Ambush ambush = ambushes.nextSharp();
     return schedule.after(0, () -> trapper.spring(ambush, new CompletableFuture<>()));
+  }
+
+  /** Begins a few seconds of short faults at all machines. Completes when they are healed. */
+  CompletableFuture<Void> hail() {
+    return Hail.LIGHT.fall(striker, cluster.machines(), random, schedule.after(HAIL_MILLIS));
   }
 
   /**
@@ -71,9 +73,7 @@ final class Nemesis {
           own.nextInt(100, List.of(2_000, 6_000, 6_000, 13_000, 25_000).get(own.nextInt(5)));
       int start = own.nextInt(2_000);
       Schedule.Task blow =
-          () ->
-              striker.strike(
-                  fault, victims(fault.aim(), own), own, schedule.after(millis, () -> {}));
+          () -> striker.strike(fault, victims(fault.aim(), own), own, schedule.after(millis));
       all.add(begun.thenCompose(it -> schedule.after(start, blow)));
     }
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));

@@ -54,6 +54,10 @@ final class Schedule implements AutoCloseable {
     return String.join("\n", recent);
   }
 
+  CompletableFuture<Void> after(long millis) {
+    return after(millis, () -> {});
+  }
+
   /** A task that fails, fails the campaign. */
   CompletableFuture<Void> after(long millis, Task task) {
     return CompletableFuture.runAsync(
@@ -70,10 +74,15 @@ final class Schedule implements AutoCloseable {
   }
 
   void every(long millis, Task task) {
-    after(
+    until(new CompletableFuture<>(), millis, task);
+  }
+
+  /** Repeats a task, with this pause after each time. Completes when its last run has ended. */
+  CompletableFuture<Void> until(CompletableFuture<?> end, long millis, Task task) {
+    return after(
         0,
         () -> {
-          while (!closed) {
+          while (!closed && !end.isDone()) {
             task.run();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
           }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -15,9 +16,14 @@ import java.util.function.Supplier;
  * @param faults those that the campaign was asked for
  * @param elder never ended by a fault, so that growth would show in its process; none in a short
  *     campaign
+ * @param struck counts the faults
  */
 record Striker(
-    Cluster cluster, Schedule schedule, List<Fault> faults, Supplier<Optional<Machine>> elder) {
+    Cluster cluster,
+    Schedule schedule,
+    List<Fault> faults,
+    Supplier<Optional<Machine>> elder,
+    AtomicInteger struck) {
   /** Blocks until the fault is healed. */
   void strike(Fault fault, List<Machine> aimedAt, Random own, CompletableFuture<?> end)
       throws Exception {
@@ -28,6 +34,7 @@ record Striker(
     if (fault.isDiskError() && !cluster.site().serversBearDiskErrors()) {
       victims.removeAll(cluster.site().servers());
     }
+    struck.incrementAndGet();
     schedule.note(fault + " begins at " + victims);
     fault.strike(new Blow(cluster, victims, own, end, schedule::note));
     schedule.note(fault + " is healed at " + victims);

@@ -48,26 +48,9 @@ final class Trapper {
     Random own = new Random(ambush.seed());
     Random choices = new Random(own.nextLong());
     List<Machine> masters = cluster.masters().stream().map(Master::machine).toList();
-    List<Machine> order = leaderLast(masters, leader(), choices);
-    boolean deafens = choices.nextInt(3) != 0 && order.size() > 2;
-    CompletableFuture<Void> deaf =
-        deafens
-            ? striker.beside(
-                Fault.DEAFNESS,
-                order.subList(1, 2),
-                own.nextLong(),
-                schedule.after(DEAF_MILLIS, () -> {}))
-            : CompletableFuture.completedFuture(null);
-    // Before the disks are slow, which leaves few acknowledgements for reads to follow.
-    striker
-        .beside(
-            Fault.DELAY,
-            order.subList(0, 1),
-            own.nextLong(),
-            schedule.after(PRELUDE_MILLIS, () -> {}))
-        .join();
-    deaf.join();
-
+    if (choices.nextBoolean()) {
+      prelude(masters, own, choices);
+    }
     Machine leader = leader();
     List<Machine> keepers = leaderLast(cluster.keepers(), leader, choices);
     List<Machine> slow =
@@ -79,7 +62,7 @@ final class Trapper {
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Void> disks = striker.beside(Fault.SLOW_DISK, slow, own.nextLong(), over);
     try {
-      schedule.after(choices.nextInt(200, 500), () -> {}).join();
+      schedule.after(choices.nextInt(200, 500)).join();
       Moment moment = ambush.moment();
       Optional<Machine> scene =
           cluster.moments().await(moment, PATIENCE, () -> provoke.accept(moment));
@@ -98,7 +81,7 @@ final class Trapper {
       sprung.complete(null);
       over.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
       List<Machine> dying = ambush.sequel() == Ambush.Sequel.NONE ? List.of() : List.of(leader);
-      CompletableFuture<Void> due = schedule.after(SEQUEL_MILLIS, () -> {});
+      CompletableFuture<Void> due = schedule.after(SEQUEL_MILLIS);
       CompletableFuture<Void> sequel =
           due.thenCompose(it -> striker.beside(Fault.KILL, dying, 0, due));
       Machine deposed = moment == Moment.LEASE_WON ? scene.orElse(leader) : leader;
@@ -107,7 +90,7 @@ final class Trapper {
       int linger = choices.nextInt(300, 1_000);
       // The old leader comes back while its calls are still open, and the round is no longer than
       // it must be.
-      CompletableFuture<Void> end = schedule.after(ambush.millis(), () -> {}).copy();
+      CompletableFuture<Void> end = schedule.after(ambush.millis()).copy();
       succeeded.thenRun(() -> end.completeOnTimeout(null, linger, TimeUnit.MILLISECONDS));
       try {
         striker.strike(ambush.fault(), victims, own, end);
@@ -119,6 +102,21 @@ final class Trapper {
       over.complete(null);
     }
     disks.join();
+  }
+
+  private void prelude(List<Machine> masters, Random own, Random choices) {
+    List<Machine> order = leaderLast(masters, leader(), choices);
+    boolean deafens = choices.nextInt(3) != 0 && order.size() > 2;
+    CompletableFuture<Void> deaf =
+        deafens
+            ? striker.beside(
+                Fault.DEAFNESS, order.subList(1, 2), own.nextLong(), schedule.after(DEAF_MILLIS))
+            : CompletableFuture.completedFuture(null);
+    // Before the disks are slow, which leaves few acknowledgements for reads to follow.
+    striker
+        .beside(Fault.DELAY, order.subList(0, 1), own.nextLong(), schedule.after(PRELUDE_MILLIS))
+        .join();
+    deaf.join();
   }
 
   private Machine leader() {

@@ -25,6 +25,7 @@ public final class History {
   private final List<Violation> violations = new ArrayList<>();
 
   private long lastAcknowledged = -1;
+  private long lastAcknowledgement;
   private long lastInDoubt;
   private long highest;
 
@@ -51,6 +52,7 @@ public final class History {
     call.acknowledged().ifPresent(it -> placed(it.position(), call.write().number(), call));
     if (call.answer() instanceof Answer.Applied applied) {
       lastAcknowledged = Math.max(lastAcknowledged, call.began());
+      lastAcknowledgement = now();
       highest = Math.max(highest, applied.position());
     } else if (call.answer() instanceof Answer.Unknown) {
       lastInDoubt = now();
@@ -86,6 +88,11 @@ public final class History {
 
   public synchronized boolean hasAcknowledgedSince(long time) {
     return lastAcknowledged > time;
+  }
+
+  /** When the latest acknowledgement came, however long ago its write was sent. */
+  public synchronized long lastAcknowledgement() {
+    return lastAcknowledgement;
   }
 
   /** The position of the last write; empty while one of unknown outcome could come after it. */

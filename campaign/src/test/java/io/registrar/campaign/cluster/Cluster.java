@@ -1,7 +1,10 @@
 package io.registrar.campaign.cluster;
 
+import io.registrar.campaign.check.Delays;
+import io.registrar.campaign.check.DeposedLeaders;
 import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
+import io.registrar.campaign.check.Judges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -17,8 +20,7 @@ import java.util.stream.Stream;
 /** The masters and servers of one campaign. */
 public final class Cluster implements AutoCloseable {
   private final Engine engine;
-  private final History history;
-  private final ExpiryRules expiry;
+  private final Judges judges;
   private final Site site;
   private final List<Master> masters = new ArrayList<>();
   private final Moments moments = new Moments(this);
@@ -32,10 +34,14 @@ public final class Cluster implements AutoCloseable {
   public Cluster(Engine engine, Path home, History history, Consumer<String> events)
       throws IOException, SQLException {
     this.engine = engine;
-    this.history = history;
-    expiry = new ExpiryRules(engine.secondClock(), history::add);
+    judges =
+        new Judges(
+            history,
+            new ExpiryRules(engine.secondClock(), history::add),
+            new DeposedLeaders(engine.lease(), history::add),
+            new Delays());
     for (int id = 1; id <= engine.masters(); id++) {
-      masters.add(new Master(id, home, history, expiry, events, moments));
+      masters.add(new Master(id, home, judges, events, moments));
     }
     site = engine.site(home, masters);
     Runtime.getRuntime().addShutdownHook(atExit); // a paused process would not notice the end
@@ -45,14 +51,17 @@ public final class Cluster implements AutoCloseable {
     return engine;
   }
 
-  public ExpiryRules expiry() {
-    return expiry;
+  public Judges judges() {
+    return judges;
   }
 
   /** Tells the checker that clocks are about to be stepped. The result says that they are right. */
   public Runnable announceStep(List<Machine> machines, int seconds) {
+    History history = judges.history();
     List<LongConsumer> ends =
-        machines.stream().map(it -> expiry.step(it.toString(), seconds, history.now())).toList();
+        machines.stream()
+            .map(it -> judges.expiry().step(it.toString(), seconds, history.now()))
+            .toList();
     return () -> ends.forEach(end -> end.accept(history.now()));
   }
 

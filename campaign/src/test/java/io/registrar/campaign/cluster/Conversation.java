@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.registrar.campaign.check.Answer;
 import io.registrar.campaign.check.Call;
 import io.registrar.campaign.check.CurrentRead;
-import io.registrar.campaign.check.ExpiryRules;
 import io.registrar.campaign.check.History;
+import io.registrar.campaign.check.Judges;
 import io.registrar.campaign.check.Sighting;
 import io.registrar.campaign.check.State;
 import io.registrar.campaign.check.Usage;
@@ -23,6 +23,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,7 +39,8 @@ public final class Conversation {
 
   private final String master;
   private final History history;
-  private final ExpiryRules expiry;
+  private final Judges judges;
+  private final TermReports terms;
   private final LeaseReports leases;
   private final Consumer<String> events;
   private final Consumer<Moment> moments;
@@ -59,13 +61,13 @@ public final class Conversation {
   Conversation(
       String master,
       Process process,
-      History history,
-      ExpiryRules expiry,
+      Judges judges,
       Consumer<String> events,
       Consumer<Moment> moments) {
     this.master = master;
-    this.history = history;
-    this.expiry = expiry;
+    this.judges = judges;
+    history = judges.history();
+    terms = new TermReports(master, judges);
     leases = new LeaseReports(history);
     this.events = events;
     this.moments = moments;
@@ -149,6 +151,16 @@ public final class Conversation {
     return heard;
   }
 
+  /** Of its latest term. */
+  public CompletableFuture<TermEnd> termEnd() {
+    return terms.end();
+  }
+
+  /** Whether the process is known to have run at this time or later. */
+  public boolean hasRunSince(long time) {
+    return terms.lastPulse() >= time;
+  }
+
   public String adminPort() {
     return adminPort.orElseThrow();
   }
@@ -190,6 +202,7 @@ public final class Conversation {
       history.add(new Violation(master + " cannot be understood", e));
     }
     writer.interrupt();
+    terms.exited();
     synchronized (this) {
       ended = true;
       unanswered.values().forEach(history::add);
@@ -208,6 +221,9 @@ public final class Conversation {
         answer(run, words, new Answer.Applied(number(words, 3), number(words, 4)));
         moments.accept(Moment.ACKNOWLEDGED); // without the lock: listeners call other conversations
       }
+      case "pulse" -> terms.pulse(rest);
+      case "begins" -> terms.begins();
+      case "ends" -> terms.ends(rest);
       case "moment" -> moments.accept(Moment.valueOf(words[2]));
       case "repeated" ->
           answer(
@@ -231,8 +247,8 @@ public final class Conversation {
       }
       case "current" -> current(run, words, Optional.of(state(words, 4)));
       case "uncurrent" -> current(run, words, Optional.empty());
-      case "renewed" -> expiry.add(leases.renewal(run, words));
-      case "lapsed" -> expiry.add(leases.lapse(words));
+      case "renewed" -> judges.expiry().add(leases.renewal(run, words));
+      case "lapsed" -> judges.expiry().add(leases.lapse(words));
       case "unread" -> reading.set(false);
       case "usage" -> usage.add(new Usage(number(words, 2), number(words, 3), number(words, 4)));
       case "wrong" -> history.add(new Violation(run + ": " + rest));
@@ -245,6 +261,9 @@ public final class Conversation {
       heard = Optional.empty();
       adminPort = Optional.of(text);
     } else if (kind.equals("health")) {
+      if (!text.startsWith("LEADING")) {
+        terms.standsBy();
+      }
       if (text.strip().equals(health)) {
         return;
       }
@@ -261,6 +280,9 @@ public final class Conversation {
   private synchronized void answer(String run, String[] words, Answer answer) {
     Call call = unanswered.remove(number(words, 2));
     history.add(new Call(call.write(), run.intern(), call.began(), history.now(), answer));
+    if (answer instanceof Answer.Applied) {
+      judges.deposed().acknowledged(master, call.began(), history.now());
+    }
   }
 
   private synchronized void current(String run, String[] words, Optional<State> state) {

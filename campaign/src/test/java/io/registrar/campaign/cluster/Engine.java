@@ -6,6 +6,7 @@ import io.registrar.jdbc.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 
 /** The storages that the campaign runs on, each with its default settings. */
@@ -26,13 +27,18 @@ public enum Engine {
     this.bearableSyncMillis = bearableSyncMillis;
   }
 
-  int masters() {
+  public int masters() {
     return masters;
   }
 
   /** The servers are on the masters' own address, so their clocks do not count. */
   SecondClock secondClock() {
     return this == LOG ? SecondClock.ANOTHER_MASTER : SecondClock.MONOTONIC;
+  }
+
+  /** At least as long as a leader's lease. */
+  Duration lease() {
+    return Duration.ofSeconds(this == LOG ? 1 : 10);
   }
 
   /** The slowest sync under which a master must still lead. */

@@ -34,7 +34,10 @@ public final class Hardware {
     SYNCS_STALLED,
     SYNCS_FAIL,
     FULL,
-    CLOCK_SECONDS
+    CLOCK_SECONDS,
+    /** Of the connections that are made from now on. */
+    SEND_BUFFER_BYTES,
+    STDERR_STALLED
   }
 
   /** The fields of the library's {@code struct syncs}, in its order. */

@@ -1,6 +1,7 @@
 package io.registrar.campaign.cluster;
 
 import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.Uplink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +19,10 @@ public final class Machine {
   private final String name;
   private final ProcessBuilder program;
   private final Hardware hardware;
+  private final Path log;
+  private final Uplink uplink = new Uplink();
   private Consumer<Process> started = process -> {};
-  private Optional<Process> process = Optional.empty();
+  private volatile Optional<Process> process = Optional.empty();
   private Deadline nextStart = Deadline.after(Duration.ZERO);
   private int holds;
   private int pauses;
@@ -32,18 +35,20 @@ public final class Machine {
   Machine(String name, Path home, Path disk, List<String> command) throws IOException {
     this.name = name;
     hardware = new Hardware(home.resolve(name + "-hardware"), disk);
-    var log = ProcessBuilder.Redirect.appendTo(home.resolve(name + ".log").toFile());
+    log = home.resolve(name + ".log");
+    var out = ProcessBuilder.Redirect.appendTo(log.toFile());
     program =
-        new ProcessBuilder(command).redirectError(log).redirectOutput(log).directory(home.toFile());
+        new ProcessBuilder(command).redirectError(out).redirectOutput(out).directory(home.toFile());
     program.environment().putAll(hardware.environment());
   }
 
   /** The command that runs a main class in a small JVM. */
   static List<String> java(Class<?> main, String... arguments) {
-    return java(System.getProperty("java.class.path"), main, arguments);
+    return java(System.getProperty("java.class.path"), List.of(), main, arguments);
   }
 
-  static List<String> java(String classes, Class<?> main, String... arguments) {
+  static List<String> java(
+      String classes, List<String> moreOptions, Class<?> main, String... arguments) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String options =
         "-Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+ExitOnOutOfMemoryError --enable-native-access=ALL-UNNAMED"
@@ -51,6 +56,7 @@ public final class Machine {
     return Stream.of(
             List.of(java),
             List.of(options.split(" ")),
+            moreOptions,
             List.of("-cp", classes, main.getName()),
             List.of(arguments))
         .flatMap(List::stream)
@@ -65,6 +71,20 @@ public final class Machine {
 
   public Hardware hardware() {
     return hardware;
+  }
+
+  public Uplink uplink() {
+    return uplink;
+  }
+
+  /** The output of all its processes. */
+  public Path log() {
+    return log;
+  }
+
+  /** Empty before the first start. The process may have ended. */
+  public Optional<Long> pid() {
+    return process.map(Process::pid);
   }
 
   /** Starts the program if it has ended, unless it is held down. */

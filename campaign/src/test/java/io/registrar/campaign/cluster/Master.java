@@ -1,7 +1,6 @@
 package io.registrar.campaign.cluster;
 
-import io.registrar.campaign.check.ExpiryRules;
-import io.registrar.campaign.check.History;
+import io.registrar.campaign.check.Judges;
 import io.registrar.campaign.embedder.Embedder;
 import io.registrar.tck.fault.FileDamage;
 import java.io.File;
@@ -19,19 +18,16 @@ public final class Master {
   /** In the campaign's directory. Classes there hide those of the product from the masters. */
   public static final String MUTANT_CLASSES = "mutant";
 
+  /** What Spring Boot's buildpacks set. */
+  private static final List<String> OPTIONS = List.of("-XX:MaxDirectMemorySize=10M");
+
   private final int id;
   private final Path work;
   private final Path settings;
   private final Machine machine;
   private final List<Conversation> conversations = new CopyOnWriteArrayList<>();
 
-  Master(
-      int id,
-      Path home,
-      History history,
-      ExpiryRules expiry,
-      Consumer<String> events,
-      Moments moments)
+  Master(int id, Path home, Judges judges, Consumer<String> events, Moments moments)
       throws IOException {
     this.id = id;
     work = Files.createDirectory(home.resolve("master" + id + "-work"));
@@ -44,7 +40,12 @@ public final class Master {
             home,
             work,
             Machine.java(
-                classes, Embedder.class, work.toString(), settings.toString(), toString()));
+                classes,
+                OPTIONS,
+                Embedder.class,
+                work.toString(),
+                settings.toString(),
+                toString()));
     machine.talkTo(
         process ->
             conversations.add(
@@ -52,8 +53,7 @@ public final class Master {
                 new Conversation(
                     toString(),
                     process,
-                    history,
-                    expiry,
+                    judges,
                     events,
                     moment -> moments.announce(moment, machine))));
   }

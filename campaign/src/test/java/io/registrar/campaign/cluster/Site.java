@@ -2,6 +2,7 @@ package io.registrar.campaign.cluster;
 
 import io.registrar.tck.fault.Direction;
 import io.registrar.tck.fault.TcpProxy;
+import io.registrar.tck.fault.Uplink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -69,7 +70,12 @@ public abstract class Site implements AutoCloseable {
   void link(List<Master> masters, Machine to, int port) {
     try {
       for (Machine from : masters.stream().map(Master::machine).filter(it -> it != to).toList()) {
-        TcpProxy proxy = TcpProxy.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        TcpProxy proxy =
+            from.uplink()
+                .proxyTo(
+                    to == null ? new Uplink() : to.uplink(),
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        from.hardware().turn(Hardware.Knob.SEND_BUFFER_BYTES, Uplink.BUFFER_BYTES);
         from.hardware().detour(port, proxy.address().getPort());
         links.add(new Link(from, to, proxy));
       }

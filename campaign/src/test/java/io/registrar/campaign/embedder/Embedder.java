@@ -81,6 +81,7 @@ public final class Embedder implements LeaderListener {
 
   public static void main(String[] arguments) throws Exception {
     LOOKOUT.readLog();
+    Pulse.start(now -> System.out.println("process pulse " + now));
     Thread requests = new Thread(Embedder::serve, "requests");
     requests.setDaemon(true);
     requests.start();
@@ -90,6 +91,7 @@ public final class Embedder implements LeaderListener {
     while (true) {
       Embedder master = new Embedder(Path.of(arguments[0]), Files.readAllLines(file), arguments[2]);
       master.runUntilReconfigured(file);
+      master.say("health CLOSING"); // a disk that hangs may hold that up
       master.elector.close();
     }
   }
@@ -129,11 +131,13 @@ public final class Embedder implements LeaderListener {
 
   @Override
   public void startLeading(Registrar registrar) {
+    say("begins");
     say("health LEADING");
   }
 
   @Override
   public void stopLeading(LeaderEnd why) {
+    say("ends " + System.nanoTime() + " " + why.reason() + " " + why.explanation());
     movedItself |= why.hasMoved();
     String what = why.hasMoved() ? "left " + settings(lines).get("registry_name") : "stopped";
     say(what + " " + why.explanation());

@@ -1,0 +1,26 @@
+package io.registrar.campaign.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemoryWatchTest {
+  @Test
+  void aLineThatComesInTwoPartsIsFoundOnce(@TempDir Path home) throws IOException {
+    Path log = home.resolve("master1.log");
+    MemoryWatch watch = new MemoryWatch(log);
+    assertThat(watch.look()).isEmpty();
+
+    Files.writeString(log, "it leads\njava.lang.OutOfMe");
+    assertThat(watch.look()).isEmpty();
+
+    Files.writeString(log, "moryError: direct buffer memory\n", StandardOpenOption.APPEND);
+    assertThat(watch.look()).get().asString().contains("direct buffer memory");
+    assertThat(watch.look()).isEmpty();
+  }
+}
