@@ -11,8 +11,8 @@ enum Trial {
   STANDBY_FAULTS(Fault.SILENCE),
   /** All syncs crawl. */
   SLOW_DISKS(Fault.CRAWLING_DISK),
-  /** The leader's disk hangs for a while and then crawls, under floods of large writes. */
-  BULK_ON_A_SLOW_DISK(Fault.CRAWLING_DISK),
+  /** The leader's disk hangs for a while and stays slow, under floods of large writes. */
+  BULK_ON_A_SLOW_DISK(Fault.HUNG_DISK),
   /** All links are thin, under a flood of large writes and the snapshot that it causes. */
   BULK_ON_THIN_LINKS(Fault.THIN_LINKS),
   /** A standby misses a flood of large writes, and then catches up over thin links. */

@@ -115,7 +115,7 @@ final class Trials {
           new Course(
               floods(FAULTS_MILLIS),
               CompletableFuture.allOf(
-                  striker.beside(Fault.CRAWLING_DISK, List.of(leader), seed, end),
+                  striker.beside(Fault.SLOW_DISK, List.of(leader), seed, end),
                   striker.beside(
                       Fault.HUNG_DISK, List.of(leader), seed, schedule.after(BACKLOG_MILLIS))));
       case BULK_ON_THIN_LINKS -> {
