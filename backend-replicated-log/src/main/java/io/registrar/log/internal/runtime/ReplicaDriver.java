@@ -166,11 +166,14 @@ final class ReplicaDriver {
   /** Notifies the replica of what a job has synced, if one has ended. */
   void collectJob() throws IOException {
     writer.collect();
+    boolean progressed = writer.takeProgress();
     if (writer.synced() > reported) {
       reported = writer.synced();
       lag.synced(reported, System.nanoTime());
       step(new Input.Persisted(reported));
       deliverWaiting();
+    } else if (progressed && writer.isRunning()) {
+      step(new Input.Persisted(reported)); // the disk is slow, but does not hang
     }
   }
 

@@ -49,6 +49,7 @@ final class StoreWriter {
   private long synced;
   private Optional<Membership> saved = Optional.empty();
   private boolean truncated = true;
+  private int progress;
 
   /**
    * @param checkpoint called when the replica has emitted nothing but what was given to this writer
@@ -89,6 +90,13 @@ final class StoreWriter {
     boolean was = truncated;
     truncated = false;
     return was;
+  }
+
+  /** Whether the disk has completed syncs since the last call, even if the job goes on. */
+  boolean takeProgress() {
+    int before = progress;
+    progress = store.progress();
+    return progress != before;
   }
 
   /** The sequence number of the last record that needs a sync. */

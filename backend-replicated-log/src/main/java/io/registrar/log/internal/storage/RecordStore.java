@@ -13,10 +13,10 @@ import java.util.function.Supplier;
  * Stores a replica's {@link DurableRecord}s. On reopening, it returns a prefix of the appended
  * records that includes all synced ones, or reports damage.
  *
- * <p>Used by one thread at a time, except that any thread may call {@link #read} and {@link
- * #deleteObsoleteSegment}. After a failed write, sync or preallocation, all further writes fail:
- * the disk's contents are unknown, and a later successful sync would prove nothing (Rebello et al.,
- * "Can Applications Recover from fsync Failures?", USENIX ATC 2020).
+ * <p>Used by one thread at a time, except that any thread may call {@link #read}, {@link #progress}
+ * and {@link #deleteObsoleteSegment}. After a failed write, sync or preallocation, all further
+ * writes fail: the disk's contents are unknown, and a later successful sync would prove nothing
+ * (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC 2020).
  */
 public interface RecordStore extends AutoCloseable {
 
@@ -50,6 +50,12 @@ public interface RecordStore extends AutoCloseable {
    * @throws IOException if the store has failed permanently
    */
   void sync() throws IOException;
+
+  /**
+   * A number that changes whenever the disk has completed a few syncs, also within one call. A
+   * write that begins a new file needs so many that a slow disk would otherwise seem to hang.
+   */
+  int progress();
 
   /**
    * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.

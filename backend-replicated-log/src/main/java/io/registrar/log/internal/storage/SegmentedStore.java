@@ -139,6 +139,11 @@ public final class SegmentedStore implements RecordStore {
   }
 
   @Override
+  public int progress() {
+    return segments.progress();
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     return segments.read(from, through, maxBytes);
   }

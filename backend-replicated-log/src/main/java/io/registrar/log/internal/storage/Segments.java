@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class Segments implements AutoCloseable {
   private final SegmentSizes sizes;
   private final EntryIndex index;
   private final SegmentRange range;
+  private final AtomicInteger progress = new AtomicInteger();
   private @Nullable SegmentWriter current;
   private long nextSequence = 1;
   private long syncedThrough;
@@ -114,7 +116,7 @@ final class Segments implements AutoCloseable {
     try {
       write(writer, checkpoint);
       writer.publish(range);
-      syncedThrough = nextSequence - 1;
+      allSynced();
       return writer;
     } catch (IOException | RuntimeException e) {
       writer.close();
@@ -139,19 +141,30 @@ final class Segments implements AutoCloseable {
   /** Syncs the earlier records before writing the checkpoint, which depends on them. */
   private void roll(SegmentWriter full, List<DurableRecord> checkpoint) throws IOException {
     full.sync();
-    syncedThrough = nextSequence - 1;
+    allSynced();
     long following = nextSequence;
     current = begin(full.header().number() + 1, checkpoint);
     try (full) {
       full.end(following);
     }
+    allSynced();
   }
 
   void sync() throws IOException {
     if (current != null && syncedThrough < nextSequence - 1) {
       current.sync();
-      syncedThrough = nextSequence - 1;
+      allSynced();
     }
+  }
+
+  private void allSynced() {
+    syncedThrough = nextSequence - 1;
+    progress.incrementAndGet();
+  }
+
+  /** See {@link RecordStore#progress}. */
+  int progress() {
+    return progress.get();
   }
 
   /** Marks as obsolete the segments that a log starting at {@code begin} does not need. */

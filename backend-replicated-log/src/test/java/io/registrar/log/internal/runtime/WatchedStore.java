@@ -65,6 +65,11 @@ final class WatchedStore implements RecordStore {
   }
 
   @Override
+  public int progress() {
+    return store.progress();
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int most) throws IOException {
     watch.reading();
     return store.read(from, through, most);

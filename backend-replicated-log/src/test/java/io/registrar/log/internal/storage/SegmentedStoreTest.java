@@ -48,6 +48,18 @@ class SegmentedStoreTest {
   }
 
   @Test
+  void aWriteThatBeginsANewFileShowsItsProgressOnTheWay() throws IOException {
+    try (SegmentedStore store = open()) {
+      store.append(SampleRecords.founded(), SegmentedStoreTest::none);
+      int before = store.progress();
+
+      store.append(List.of(SampleRecords.accepted(1, 5_000)), SampleRecords::founded);
+
+      assertThat(store.progress() - before).isEqualTo(3);
+    }
+  }
+
+  @Test
   void handsBackWhatWasWrittenInOrder() throws IOException {
     List<DurableRecord> written = new ArrayList<>(SampleRecords.founded());
     try (SegmentedStore store = open()) {

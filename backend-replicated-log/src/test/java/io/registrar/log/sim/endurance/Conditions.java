@@ -48,8 +48,8 @@ record Conditions(
         on,
         random.perMille(700) ? 3 : 5,
         random.perMille(500),
-        on.contains(Hardship.SLOW_DISKS) ? random.between(100, 1_500) : 2,
-        on.contains(Hardship.DISTANCE) ? random.between(10, 125) : 1,
+        on.contains(Hardship.SLOW_DISKS) ? random.between(100, 2_000) : 2,
+        on.contains(Hardship.DISTANCE) ? random.between(10, 200) : 1,
         on.contains(Hardship.THIN_LINKS) ? random.between(1_000, 4_000) : GIGABIT,
         on.contains(Hardship.BULK)
             ? (int) random.between(1, (3 << 20) / SCALE) + SMALL_BYTES

@@ -1,6 +1,5 @@
 package io.registrar.log.sim.endurance;
 
-
 /** What may last throughout a run. Each seed switches each on or off for itself. */
 enum Hardship {
   /** The links of a minority go down and come back, again and again. */
@@ -15,11 +14,11 @@ enum Hardship {
   FORMER_LEADER,
   /** The minority recovers, and another suffers before it may have caught up. */
   TURNS,
-  /** Every sync on every disk takes up to one and a half election timeouts. */
+  /** Every sync on every disk takes up to two election timeouts. */
   SLOW_DISKS,
   /** Each machine sends as little as 8 Mbit/s. */
   THIN_LINKS,
-  /** A round trip takes up to a quarter of the election timeout. */
+  /** A round trip takes up to two fifths of the election timeout. */
   DISTANCE,
   /** Commits of up to 3 MiB, and snapshots in chunks of up to 1 MiB. */
   BULK

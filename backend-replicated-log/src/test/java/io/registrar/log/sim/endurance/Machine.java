@@ -1,6 +1,7 @@
 package io.registrar.log.sim.endurance;
 
 import io.registrar.log.internal.consensus.Replica;
+import io.registrar.log.internal.consensus.message.Envelope;
 import io.registrar.log.internal.consensus.message.EnvelopeCodec;
 import io.registrar.log.internal.consensus.model.DurableRecord;
 import io.registrar.log.internal.consensus.step.Damage;
@@ -21,6 +22,7 @@ import java.util.Optional;
 
 /** One member with its disk, its uplink and its master. The oracle watches all that it does. */
 final class Machine {
+  private static final boolean TRACES = Boolean.getBoolean("endurance.trace");
   private static final long TICK_MILLIS = Pace.DEFAULT.tick().toMillis();
 
   /** The bound on what is unsynced, with the entry or the reply to a fetch that crosses it. */
@@ -135,6 +137,7 @@ final class Machine {
     }
     output.send().forEach(this::send);
     for (Delivery delivery : output.deliver()) {
+      trace("its master", delivery);
       cluster.oracle.told(index, delivery, store);
       after(0, () -> master.told(delivery));
     }
@@ -143,11 +146,19 @@ final class Machine {
 
   private void send(Output.Outgoing outgoing) {
     try {
-      cluster.oracle.sent(index, EnvelopeCodec.decode(outgoing.frame()));
+      Envelope envelope = EnvelopeCodec.decode(outgoing.frame());
+      trace(outgoing.to(), envelope.message());
+      cluster.oracle.sent(index, envelope);
     } catch (MalformedException e) {
       throw new Violation("I19", "a replica sends what cannot be read", e);
     }
     uplink.send(outgoing.to().value() - 1, outgoing);
+  }
+
+  private void trace(Object to, Object what) {
+    if (TRACES) {
+      System.out.println(cluster.now() + " " + config.self() + " to " + to + ": " + what);
+    }
   }
 
   private void write(DurableRecord record) {

@@ -20,7 +20,8 @@ public sealed interface Input {
 
   /**
    * Every record of every output through this sequence number is synced. Never given for one that
-   * might be lost: after a failed sync a replica is not stepped again.
+   * might be lost: after a failed sync a replica is not stepped again. Given again with the same
+   * number, it says that the disk has not hung.
    */
   record Persisted(long sequence) implements Input {}
 
