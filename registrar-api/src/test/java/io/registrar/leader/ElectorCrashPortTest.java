@@ -95,6 +95,16 @@ class ElectorCrashPortTest {
   }
 
   @Test
+  void aMoveToAStorageThatCannotDeposeTakesTheRecordAway() throws Exception {
+    try (LeaderElector elector = on(this::identifying).start()) {
+      port(elector);
+      elector.move(new SharedMemory()::open, PLACE, Progress.NONE);
+      elector.awaitLead(LONG);
+      await().atMost(LONG).untilAsserted(() -> assertThat(record(elector)).isEmpty());
+    }
+  }
+
+  @Test
   void aPortInUseStopsTheStart() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + taken.getLocalPort();

@@ -108,6 +108,7 @@ public final class CrashDetection implements AutoCloseable {
     if (offeredIn.isPresent() && offeredIn.equals(election.get())) {
       own.publish(registrar);
     } else { // no error: the registry may be on its way to or from a storage that can do it
+      PortRecord.withdraw(registrar); // after a move it is this master's own, and would count
       LOG.warn(
           "crash detection has no effect on this storage, which cannot end another master's"
               + " leadership; it is for jdbc and zookeeper, so turn it off unless you move there");

@@ -117,6 +117,11 @@ final class CrashWatch implements Runnable {
       pause(POLL);
       return Plain.INCONCLUSIVE;
     }
+    if (!isElectedHere(target.get().master())) {
+      nextDial = Deadline.after(SEEK_AGAIN);
+      quiet = Deadline.after(WARN_AFTER);
+      return Plain.INCONCLUSIVE;
+    }
     Finding found = Plain.INCONCLUSIVE;
     String failure;
     try {
@@ -134,6 +139,23 @@ final class CrashWatch implements Runnable {
           failure);
     }
     return found;
+  }
+
+  /**
+   * The records cannot tell: a copy of them names the leader of its source until it has its own.
+   */
+  private boolean isElectedHere(String master) {
+    Optional<Election> open = election.get();
+    try {
+      return open.isPresent()
+          && open.get()
+              .leader(Suspicion.LOOK_WITHIN)
+              .filter(it -> it.id().equals(master))
+              .isPresent();
+    } catch (StorageException e) { // the campaign warns of it
+      LOG.debug("cannot determine whose port to watch", e);
+      return false;
+    }
   }
 
   private Finding hold() {

@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The record by which standbys find the leader's port. A leader without crash detection leaves it
- * as it is, so it counts only while the master that wrote it is the registry's last leader.
+ * as it is, so it counts only while the master that wrote it is the registry's last leader. Moves
+ * and restores copy it like any record, so the storage's election must name that master too.
  *
  * @param format a record of another format is ignored
  * @param master the id of the master that wrote it, which no other process has
@@ -54,5 +55,17 @@ record PortRecord(int format, String master, String address) {
           return true;
         };
     BackgroundWrite.start(registrar, "the address for crash detection", put);
+  }
+
+  /** Removes the record, if there is one, in the same way. */
+  static void withdraw(Registrar registrar) {
+    if (registrar.registry().records().bytes(TYPE.key(ID)).isPresent()) {
+      Operation<Boolean> remove =
+          edit -> {
+            edit.remove(TYPE, ID);
+            return true;
+          };
+      BackgroundWrite.start(registrar, "that crash detection is off", remove);
+    }
   }
 }

@@ -1,29 +1,40 @@
 package io.registrar.leader.internal.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.registrar.internal.Daemons;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
+import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby's thread, against a port that the test plays. */
 class CrashWatchTest implements Election {
   private static final int LONG_MILLIS = 30_000;
+  private static final Candidate ANN = new Candidate("ann", "");
 
   private final BlockingQueue<String> deposed = new LinkedBlockingQueue<>();
+  private final Semaphore asked = new Semaphore(0);
+  private volatile Optional<Candidate> elected = Optional.of(ANN);
   private volatile Optional<PortRecord> published = Optional.empty();
   private final CrashWatch watch = new CrashWatch(() -> published, () -> Optional.of(this));
   private ServerSocket port;
@@ -34,6 +45,9 @@ class CrashWatchTest implements Election {
     port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
     port.setSoTimeout(LONG_MILLIS);
     thread = Daemons.start("leader-crash-watch", watch);
+  }
+
+  private void publish() {
     published = Optional.of(new PortRecord(1, "ann", "127.0.0.1:" + port.getLocalPort()));
   }
 
@@ -47,6 +61,7 @@ class CrashWatchTest implements Election {
 
   @Test
   void deposesTheLeadershipThatItWasToldLast() throws Exception {
+    publish();
     greeted("first").close();
     port.accept().close();
     try (Socket held = greeted("second")) {
@@ -57,6 +72,7 @@ class CrashWatchTest implements Election {
 
   @Test
   void hangsUpWhenAnotherLeads() throws Exception {
+    publish();
     try (Socket held = greeted("first")) {
       port.close();
       published = Optional.empty();
@@ -65,6 +81,27 @@ class CrashWatchTest implements Election {
     }
     stop();
     assertThat(deposed).isEmpty();
+  }
+
+  /** A restore, an import or a move copies the record together with that of the last leader. */
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "bob")
+  void aCopiedRecordCountsOnlyOnceItsWriterIsElectedHere(@Nullable String leader) throws Exception {
+    elected = Optional.ofNullable(leader).map(id -> new Candidate(id, ""));
+    publish();
+    port.setSoTimeout(10);
+    Deadline deadline = Deadline.after(Duration.ofMillis(LONG_MILLIS));
+    while (asked.availablePermits() < 2 && !deadline.hasPassed()) {
+      assertThatThrownBy(port::accept).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    elected = Optional.of(ANN);
+    port.setSoTimeout(LONG_MILLIS);
+    try (Socket held = greeted("here")) {
+      port.close();
+    }
+    assertThat(deposed.poll(LONG_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo("here");
   }
 
   private Socket greeted(String identity) throws IOException {
@@ -85,6 +122,7 @@ class CrashWatchTest implements Election {
 
   @Override
   public Optional<Candidate> leader(Duration timeout) {
-    return Optional.empty();
+    asked.release();
+    return elected;
   }
 }
