@@ -131,15 +131,19 @@ final class Term {
     }
   }
 
+  /** From now on, the term ends with its registrar or its lease. Does not block. */
+  void watch() {
+    registrar.terminated().thenAccept(this::registrarEnded);
+    lease.ifPresent(
+        held -> {
+          held.onRegained(this::confirm);
+          held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
+        });
+  }
+
   /** Leads until the term has ended and its resources are released. */
   TermEnd serve() {
     try {
-      registrar.terminated().thenAccept(this::registrarEnded);
-      lease.ifPresent(
-          held -> {
-            held.onRegained(this::confirm);
-            held.lost().thenRun(() -> end(TermEnd.LEASE_LOST));
-          });
       if (isOver()) { // stood down during recovery, so the listener is never started
         return over.join();
       }
