@@ -4,20 +4,27 @@ import io.registrar.internal.Daemons;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
+import io.registrar.spi.support.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * An elected master's lease. If it expires on a busy machine, the master keeps leading while it
  * tries to regain it, for a grace period that grows with the measured pauses. This is safe because
- * a new leader fences the old one.
+ * a new leader fences the old one. The attempt has a thread of its own, so that a storage that
+ * hangs cannot prolong that period.
  */
 final class ElectionLease {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionLease.class);
   private static final Duration WATCH = Duration.ofHours(1);
+
+  /** A campaign's last call to the storage may end a little after its timeout. */
+  private static final Duration LATE_ANSWER = Duration.ofMillis(250);
 
   private final Campaign campaign;
   private final Duration maxGracePeriod;
@@ -62,38 +69,56 @@ final class ElectionLease {
     onRegained = task;
   }
 
+  /** Waits only for the clock and the lease: even a line of the log may wait for a hung disk. */
   private void keep() {
     try {
-      do {
-        onRegained.run();
-        Leadership now = held();
-        while (!now.awaitEnd(WATCH)) {
-          LOG.debug("the lease is still held");
-        }
-      } while (reacquire());
+      boolean holds = true;
+      while (holds) {
+        holds = !held().awaitEnd(WATCH) || reacquire();
+      }
     } catch (InterruptedException e) {
-      LOG.debug("stopped monitoring the lease", e);
+      Thread.currentThread().interrupt();
     } finally {
       lost.complete(null);
     }
   }
 
   /** Returns false if the lease is lost or was released. */
-  private boolean reacquire() {
+  private boolean reacquire() throws InterruptedException {
     Duration gracePeriod = pauseDetector.gracePeriod(maxGracePeriod, System.nanoTime());
     if (gracePeriod.isZero() || isReleased()) {
       return false;
     }
+    Deadline limit = Deadline.after(gracePeriod.plus(LATE_ANSWER)).atMost(maxGracePeriod);
+    CompletableFuture<Boolean> regained = new CompletableFuture<>();
+    CountDownLatch decided = new CountDownLatch(1);
+    regained.thenRun(decided::countDown);
+    Daemons.start("leader-regain", () -> regain(gracePeriod, regained));
     try {
-      Optional<Leadership> won = campaign.win(gracePeriod);
-      LOG.info(
-          "the lease expired on this busy machine, and was {} within {} ms",
-          won.isPresent() ? "regained" : "not regained",
-          gracePeriod.toMillis());
-      return won.isPresent() && keep(won.get());
+      decided.await(limit.leftNanos(), TimeUnit.NANOSECONDS);
+    } finally {
+      regained.complete(false);
+    }
+    return regained.join();
+  }
+
+  private void regain(Duration gracePeriod, CompletableFuture<Boolean> regained) {
+    try {
+      try {
+        campaign.win(gracePeriod).ifPresent(won -> keep(won, regained));
+      } finally {
+        regained.complete(false);
+      }
     } catch (StorageException e) {
       LOG.debug("cannot regain the lease", e);
-      return false;
+      return;
+    }
+    LOG.info(
+        "the lease expired on this busy machine, and was {} within {} ms",
+        regained.join() ? "regained" : "not regained",
+        gracePeriod.toMillis());
+    if (regained.join()) {
+      onRegained.run();
     }
   }
 
@@ -105,15 +130,16 @@ final class ElectionLease {
     return released;
   }
 
-  private boolean keep(Leadership won) {
+  /** Gives back what was won too late. */
+  private void keep(Leadership won, CompletableFuture<Boolean> regained) {
     synchronized (this) {
-      if (!released) {
+      if (!released && regained.complete(true)) {
         held = won;
-        return true;
+        return;
       }
     }
+    regained.complete(false);
     won.resign();
-    return false;
   }
 
   /** Releases the lease, so that another master can lead immediately. Idempotent. */

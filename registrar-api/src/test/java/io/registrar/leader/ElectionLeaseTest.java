@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.registrar.memory.SharedMemory;
 import io.registrar.spi.Candidate;
 import io.registrar.spi.Election;
+import io.registrar.spi.Leadership;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -15,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ElectionLeaseTest {
   private static final Duration MOST = Duration.ofSeconds(5);
+  private static final Duration LONG = Duration.ofSeconds(20);
   private static final Candidate SELF = new Candidate("m1", "");
 
   private final SharedMemory memory = new SharedMemory();
@@ -40,7 +46,7 @@ class ElectionLeaseTest {
 
   @Test
   void onABusyMachineItIsWonAgainBeforeAnybodyElseLeads() throws Exception {
-    CountDownLatch returned = new CountDownLatch(2); // once at the beginning
+    CountDownLatch returned = new CountDownLatch(1);
     ElectionLease lease = hold(after(90));
     lease.onRegained(returned::countDown);
     lease.watch();
@@ -61,6 +67,49 @@ class ElectionLeaseTest {
     lease.watch();
     lease.lost().get(30, TimeUnit.SECONDS);
     assertThat(election().leader(MOST)).contains(new Candidate("m2", ""));
+  }
+
+  @Test
+  void aCampaignThatHangsDoesNotProlongTheLeaseAndGivesBackWhatItWins() throws Exception {
+    Election election = election();
+    CompletableFuture<Leadership> late = new CompletableFuture<>();
+    ElectionLease lease =
+        new ElectionLease(
+            election.campaign(SELF, MOST).orElseThrow(),
+            within -> Optional.of(late.join()),
+            MOST,
+            after(10));
+    lease.watch();
+    memory.letLeaseRunOut();
+    assertThat(lease.lost()).succeedsWithin(LONG);
+
+    Leadership won = election.campaign(SELF, MOST).orElseThrow();
+    late.complete(won);
+    assertThat(won.awaitEnd(LONG)).isTrue();
+  }
+
+  @Test
+  void aConfirmationThatHangsDoesNotHideTheNextEnd() throws Exception {
+    Election election = election();
+    Queue<Leadership> wins = new ConcurrentLinkedQueue<>();
+    Leadership first = election.campaign(SELF, MOST).orElseThrow();
+    first.resign();
+    wins.add(election.campaign(SELF, MOST).orElseThrow());
+    ElectionLease lease =
+        new ElectionLease(first, within -> Optional.ofNullable(wins.poll()), MOST, after(400));
+    CompletableFuture<Void> confirming = new CompletableFuture<>();
+    CompletableFuture<Void> confirmed = new CompletableFuture<>();
+    lease.onRegained(
+        () -> {
+          confirming.complete(null);
+          confirmed.join();
+        });
+    lease.watch();
+    assertThat(confirming).succeedsWithin(LONG);
+
+    memory.letLeaseRunOut();
+    assertThat(lease.lost()).succeedsWithin(LONG);
+    confirmed.complete(null);
   }
 
   private ElectionLease hold(PauseDetector pauseDetector) throws Exception {
