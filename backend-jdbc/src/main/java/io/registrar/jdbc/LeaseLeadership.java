@@ -146,8 +146,8 @@ final class LeaseLeadership implements Leadership, JdbcStorage.Resource {
       if (connection.query(deadline, handle -> leases.renew(handle, term))) {
         extend(sent);
       } else {
+        end(); // first: the log may wait for a disk
         LOG.warn("Lease number {} at {} was lost.", term, database.address());
-        end();
       }
       return true;
     } catch (SQLException e) {
