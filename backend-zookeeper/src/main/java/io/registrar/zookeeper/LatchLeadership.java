@@ -6,7 +6,6 @@ import io.registrar.spi.support.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -22,7 +21,7 @@ final class LatchLeadership implements Leadership {
 
   private final LeaderLatch latch;
   private final Consumer<LatchLeadership> onEnd;
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final LeaseClock clock = new LeaseClock();
   private final AtomicBoolean started = new AtomicBoolean();
   private Optional<LeaderNode> node = Optional.empty(); // guarded by this
 
@@ -60,11 +59,20 @@ final class LatchLeadership implements Leadership {
   /** Waits until this candidate leads; false if the time ran out, or the wait was interrupted. */
   boolean awaitElection(Deadline deadline) {
     try {
-      return latch.await(Math.max(1, deadline.leftNanos()), TimeUnit.NANOSECONDS)
-          && ended.getCount() > 0;
+      return latch.await(Math.max(1, deadline.leftNanos()), TimeUnit.NANOSECONDS) && !hasEnded();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
+    }
+  }
+
+  /** Begins the lease, once this candidate is elected. */
+  void lead(EnsembleClient ensemble) {
+    try {
+      clock.start(ensemble, latch.getLastPathIsLeader(), this::resign);
+    } catch (Error e) { // without a thread, the node would stay although nobody leads
+      resign();
+      throw e;
     }
   }
 
@@ -78,16 +86,17 @@ final class LatchLeadership implements Leadership {
   }
 
   boolean hasEnded() {
-    return ended.getCount() == 0;
+    return clock.hasEnded();
   }
 
   @Override
   public boolean awaitEnd(Duration timeout) throws InterruptedException {
-    return ended.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return clock.awaitEnd(Deadline.after(timeout));
   }
 
   @Override
   public void resign() {
+    clock.end(); // first: Curator may block
     if (started.getAndSet(false)) {
       try {
         latch.close();
@@ -95,7 +104,6 @@ final class LatchLeadership implements Leadership {
         LOG.warn("could not release the lease; it expires with the ZooKeeper session", e);
       }
     }
-    ended.countDown();
     onEnd.accept(this);
   }
 }

@@ -112,6 +112,36 @@ class ElectionTest {
     assertThat(this.anns.election().leader(LONG)).contains(BOB);
   }
 
+  /** The client's threads log before they report a lost connection, and a log may hang. */
+  @Test
+  void aLeaseEndsByTheClockWhileTheClientReportsNothing() throws Exception {
+    Leadership won = anns.election().campaign(ANN, LONG).orElseThrow();
+    EnsembleClient ensemble = ((ZooKeeperStorage) anns).ensemble();
+    assertThat(won.awaitEnd(ensemble.sessionTimeout())).as("it is renewed").isFalse();
+    CompletableFuture<Void> hangs = new CompletableFuture<>();
+    CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+    ensemble
+        .handle()
+        .orElseThrow()
+        .sync(
+            "/",
+            (code, path, context) -> {
+              hangs.complete(null);
+              mayGoOn.join();
+            },
+            null);
+    try {
+      assertThat(hangs).succeedsWithin(LONG);
+      proxy.partition();
+
+      assertThat(bobs.election().campaign(BOB, LONG)).isPresent();
+      assertThat(won.awaitEnd(Duration.ZERO)).isTrue();
+    } finally {
+      mayGoOn.complete(null);
+      proxy.heal();
+    }
+  }
+
   @Test
   void aCandidacyWhoseReplyIsLostDoesNotBlockItsAuthor() throws Exception {
     String url = "zk://127.0.0.1:" + proxy.address().getPort() + "/election";
