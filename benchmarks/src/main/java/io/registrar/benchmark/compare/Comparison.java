@@ -38,6 +38,10 @@ public final class Comparison {
     if (againstEtcd() && options.slowSync) {
       throw new IllegalArgumentException("--slow_sync would delay Registrar's syncs, not etcd's");
     }
+    if (againstEtcd() && options.roundTripMillis > 0) {
+      throw new IllegalArgumentException(
+          "--round_trip_millis would delay Registrar's members, not etcd's");
+    }
   }
 
   public static List<String> rowNames() {

@@ -90,6 +90,14 @@ public final class BenchmarkOptions {
   @Option(names = "--slow_sync_micros", description = "What a slow sync takes longer; needs cc.")
   public int slowSyncMicros = 2000;
 
+  @Option(
+      names = "--round_trip_millis",
+      paramLabel = "MS",
+      description =
+          "What a round trip between the members of the log, and of SOFAJRaft, takes longer; with"
+              + " --against, on both sides. Clients, etcd and other storages are not delayed.")
+  public double roundTripMillis;
+
   @Option(names = "--starts", description = "Process starts of which the median is taken.")
   public int starts = 3;
 
@@ -132,6 +140,9 @@ public final class BenchmarkOptions {
     if (slowSyncMicros < 0 || pacedSeconds <= 0) {
       throw new IllegalArgumentException(
           "--slow_sync_micros must be at least 0, --paced_seconds positive");
+    }
+    if (!(roundTripMillis >= 0 && roundTripMillis <= 500)) {
+      throw new IllegalArgumentException("--round_trip_millis must be from 0 to 500");
     }
     if (!Files.isDirectory(directory)) {
       throw new IllegalArgumentException(directory + " is not a directory");

@@ -1,5 +1,6 @@
 package io.registrar.benchmark.scenario;
 
+import io.registrar.benchmark.harness.Distance;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Trial;
 import io.registrar.leader.LeaderElector;
@@ -46,10 +47,11 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   }
 
   /** The members of one log, one for each port. */
-  static List<StoreLocation> members(Trial trial, List<Integer> ports) {
+  static List<StoreLocation> members(Trial trial, List<Integer> ports) throws IOException {
+    List<Integer> known = Distance.knownPorts(trial, ports);
     StringJoiner all = new StringJoiner(",");
     for (int id = 1; id <= ports.size(); id++) {
-      all.add(id + "@" + Loopback.HOST + ":" + ports.get(id - 1));
+      all.add(id + "@" + Loopback.HOST + ":" + known.get(id - 1));
     }
     return IntStream.rangeClosed(1, ports.size())
         .mapToObj(
@@ -57,7 +59,13 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
                 new StoreLocation(
                     "replicated_log",
                     trial.directory().resolve("member-" + id),
-                    Map.of("log_replica_id", Integer.toString(id), "log_members", all.toString())))
+                    Map.of(
+                        "log_replica_id",
+                        Integer.toString(id),
+                        "log_members",
+                        all.toString(),
+                        "log_listen",
+                        Loopback.HOST + ":" + ports.get(id - 1))))
         .toList();
   }
 

@@ -25,7 +25,7 @@ record RunningSide(Side side, Path directory, Subprocess callers) {
   private static final double QUIET_SECONDS = 0.015;
 
   /** Returns when the system has its records and is at rest. */
-  static RunningSide start(Side side, Path directory, int records)
+  static RunningSide start(Side side, Path directory, int records, double roundTripMillis)
       throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" " + ANSWERS + ">&1 >&2", "sh"));
@@ -39,6 +39,7 @@ record RunningSide(Side side, Path directory, Subprocess callers) {
         side.scenario(),
         Files.createDirectories(directory).toString(),
         "--records=" + records,
+        "--round_trip_millis=" + roundTripMillis,
         "--warm_up_seconds=0");
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -35,7 +35,7 @@ public record Turns(
     Map<Integer, List<Block>> taken = new LinkedHashMap<>();
     for (int round = 0; round < rounds; round++) {
       Path directory = trial.directory().resolve("round-" + round);
-      List<RunningSide> running = start(sides, round, directory);
+      List<RunningSide> running = start(sides, round, directory, trial.options().roundTripMillis);
       warmUp(running, round);
       for (int count : callers) {
         taken.computeIfAbsent(count, it -> new ArrayList<>()).addAll(take(running, round, count));
@@ -52,12 +52,14 @@ public record Turns(
     }
   }
 
-  private List<RunningSide> start(List<Side> sides, int round, Path directory)
+  private List<RunningSide> start(
+      List<Side> sides, int round, Path directory, double roundTripMillis)
       throws IOException, InterruptedException {
     List<RunningSide> running = new ArrayList<>();
     for (int index : Block.order(sides.size(), round)) {
       Side side = sides.get(index);
-      running.add(RunningSide.start(side, directory.resolve("side-" + index), records));
+      running.add(
+          RunningSide.start(side, directory.resolve("side-" + index), records, roundTripMillis));
     }
     Collections.rotate(running, round); // back into the order of the sides
     return running;

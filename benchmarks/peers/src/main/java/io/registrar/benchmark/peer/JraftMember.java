@@ -47,8 +47,9 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
     byte[] entry = new byte[0];
   }
 
-  /** Takes no snapshots if the interval is 0. */
-  JraftMember(String self, String members, Path directory, int snapshotSeconds) throws IOException {
+  /** Listens at the port, whichever its id names. Takes no snapshots if the interval is 0. */
+  JraftMember(String self, int port, String members, Path directory, int snapshotSeconds)
+      throws IOException {
     PeerId id = PeerId.parsePeer(self);
     Path data = Files.createDirectories(directory.resolve("member-" + id.getPort()));
     NodeOptions options = new NodeOptions();
@@ -62,7 +63,7 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
       options.setSnapshotIntervalSecs(snapshotSeconds);
     }
     // The library's factory would listen on every address.
-    BoltRpcServer server = new BoltRpcServer(new RpcServer(Loopback.HOST, id.getPort(), true));
+    BoltRpcServer server = new BoltRpcServer(new RpcServer(Loopback.HOST, port, true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);
     server.registerProcessor(this);
     node = new RaftGroupService("benchmark", id, options, server).start();
@@ -71,7 +72,11 @@ final class JraftMember extends StateMachineAdapter implements RpcProcessor<Jraf
   /** A follower. */
   public static void main(String[] arguments) throws IOException {
     new JraftMember(
-        arguments[0], arguments[1], Path.of(arguments[2]), Integer.parseInt(arguments[3]));
+        arguments[0],
+        Integer.parseInt(arguments[1]),
+        arguments[2],
+        Path.of(arguments[3]),
+        Integer.parseInt(arguments[4]));
     Subprocess.exitWithParent();
   }
 

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.registrar.benchmark.harness.BenchmarkOptions;
+import io.registrar.benchmark.harness.Distance;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
@@ -31,17 +32,21 @@ final class JraftScenario {
     // Its RPC library would log into the user's home directory.
     System.setProperty("logging.path", directory);
     List<String> logging = List.of("-Dlogging.path=" + directory);
+    List<Integer> known = Distance.knownPorts(trial, ports);
     // A member with priority 0 never stands for election.
     List<String> members =
-        ports.stream()
-            .map(port -> Loopback.HOST + ":" + port + (port.equals(ports.get(0)) ? "::100" : "::0"))
+        known.stream()
+            .map(port -> Loopback.HOST + ":" + port + (port.equals(known.get(0)) ? "::100" : "::0"))
             .toList();
     String all = String.join(",", members);
-    for (String follower : members.subList(1, 3)) {
+    for (int i = 1; i < members.size(); i++) {
       Subprocess.java(
-          logging, JraftMember.class, List.of(follower, all, directory, "" + snapshotSeconds));
+          logging,
+          JraftMember.class,
+          List.of(members.get(i), "" + ports.get(i), all, directory, "" + snapshotSeconds));
     }
-    JraftMember leader = new JraftMember(members.get(0), all, trial.directory(), snapshotSeconds);
+    JraftMember leader =
+        new JraftMember(members.get(0), ports.get(0), all, trial.directory(), snapshotSeconds);
     leader.awaitLeading();
 
     SampleAgents agents = new SampleAgents(records);

@@ -40,8 +40,8 @@ public final class PeerScenarios {
     List<Side> sides = new ArrayList<>();
     sides.add(new Build(Trial.checkout()).side("log3", "log"));
     sides.add(side("jraft", "jraft"));
-    // etcd syncs without the C library, so a slow disk would not reach it.
-    if (System.getenv("LD_PRELOAD") == null) {
+    // etcd syncs without the C library, so a slow disk would not reach it. Nor does a distance.
+    if (System.getenv("LD_PRELOAD") == null && options.roundTripMillis == 0) {
       sides.add(side("etcd", "etcd"));
     }
     double warmUp = 2 * options.warmUpSeconds;
