@@ -120,6 +120,7 @@ final class ReplicaRoles implements MessageHandler {
 
   @Override
   public void onPrepare(Message.Prepare m, Envelope e) {
+    coordinator.onPrepare(m, e);
     acceptor.onPrepare(m, e);
   }
 

@@ -138,7 +138,8 @@ public final class Coordinator {
    */
   long prepareTimeout() {
     Timing timing = context.timing();
-    return Math.min(3L * timing.retry() << prepareTimeouts, timing.silence());
+    return Math.min(
+        Math.max(3L * timing.retry(), timing.lease()) << prepareTimeouts, timing.silence());
   }
 
   /** Abandons a campaign whose prepare phase timed out. */
@@ -215,6 +216,12 @@ public final class Coordinator {
     }
   }
 
+  public void onPrepare(Message.Prepare m, Envelope e) {
+    if (!e.from().equals(context.self)) {
+      phase.onRival(m.ballot());
+    }
+  }
+
   public void onRejected(Message.Rejected m, Envelope e) {
     boolean voter = context.log.exists() && context.log.membership().names(e.from());
     if (voter) {
@@ -227,7 +234,11 @@ public final class Coordinator {
 
   /** This replica's own acceptor promises a higher ballot only in a deliberate takeover. */
   private CoordinatorPhase outbid(Ballot rejected) {
-    if (!isGranted() || acceptor.promised().beats(rejected)) {
+    if (!isGranted()) {
+      releaseLeases(rejected); // or the few that it has won would turn the next candidate away
+      return backOff();
+    }
+    if (acceptor.promised().beats(rejected)) {
       return backOff();
     }
     return new PreparePhase(

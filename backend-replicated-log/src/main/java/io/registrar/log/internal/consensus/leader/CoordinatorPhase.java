@@ -19,6 +19,9 @@ abstract class CoordinatorPhase {
 
   void onAccepted(Message.Accepted m, Envelope e) {}
 
+  /** Another member prepares this ballot. */
+  void onRival(Ballot other) {}
+
   void onLeased(Message.Abstained m) {}
 
   /** An admitted member abstained because it is not voting yet. */

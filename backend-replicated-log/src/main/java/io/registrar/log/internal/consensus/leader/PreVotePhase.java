@@ -74,7 +74,7 @@ final class PreVotePhase extends CoordinatorPhase {
     if (!coordinator.isVoter()) {
       return new IdlePhase(coordinator, context.now());
     }
-    if (votes.complete()) {
+    if (votes.complete() && isFree()) {
       return new PreparePhase(
           coordinator,
           coordinator.newBallot(),

@@ -25,6 +25,8 @@ import java.util.TreeMap;
  *       ballot must be proposed.
  *   <li>A candidate sends heartbeats meanwhile. While a quorum grants them, it waits for slow
  *       disks, and ignores a minority that has granted the lease to another.
+ *   <li>Of two candidates that prepare at once, the one with the lower ballot gives up. If both
+ *       did, they could collide again and again where a round trip is longer than the backoff.
  * </ol>
  */
 final class PreparePhase extends CoordinatorPhase {
@@ -40,6 +42,7 @@ final class PreparePhase extends CoordinatorPhase {
   private final long began;
   private final long deadline;
   private boolean leased;
+  private Ballot rival = Ballot.NONE;
   private long retryAt;
 
   PreparePhase(
@@ -93,7 +96,7 @@ final class PreparePhase extends CoordinatorPhase {
       keepGrants();
     }
     boolean campaign = takeover == Message.Takeover.AFTER_LEASE && !isWorthWaitingFor();
-    if (campaign && leased) {
+    if (campaign && (rival.equals(Ballot.NONE) ? leased : rival.beats(ballot))) {
       coordinator.releaseLeases(ballot);
       return coordinator.backOff();
     }
@@ -140,6 +143,11 @@ final class PreparePhase extends CoordinatorPhase {
       votes.count(e);
       m.accepted().ifPresent(vote -> accepted.put(e.from(), vote));
     }
+  }
+
+  @Override
+  void onRival(Ballot other) {
+    rival = Ballot.max(rival, other);
   }
 
   @Override
