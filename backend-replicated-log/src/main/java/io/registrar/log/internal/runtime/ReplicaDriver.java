@@ -338,6 +338,7 @@ final class ReplicaDriver {
     } else {
       if (delivery instanceof Delivery.Stopped it) {
         stopped = Optional.of(it.reason());
+        latest = status();
       } else if (delivery instanceof Delivery.Noticed it) {
         notices.log(it);
       } else if (delivery instanceof Delivery.Elected) {

@@ -110,21 +110,24 @@ public final class Coordinator {
   }
 
   private boolean ignoresLeases(Claim claim) {
-    boolean unused = acceptor.lease().holder().isEmpty();
     return switch (claim) {
       case CAMPAIGN -> false;
       case READ -> context.log.exists() && context.log.membership().voters().size() == 1;
-      case LEFTOVER -> unused;
-      case SESSION -> unused || isLeftAloneByTheHolder();
+      case LEFTOVER -> acceptor.lease().holder().isEmpty();
+      case SESSION -> !lease.wasEverHeld() || isLeftAloneByTheHolder();
       case TAKEOVER -> true;
     };
   }
 
-  /** An election fences nobody, so a session must get through if the winner never acquires one. */
+  /**
+   * An election fences nobody, so a former leader's session must get through if the winner never
+   * acquires one.
+   */
   private boolean isLeftAloneByTheHolder() {
     long since = context.now() - context.timing().silence();
     return acceptor.lease().isHeldByAnotherSince(context.self, since, context.now())
-        && !learner.isBehind();
+        && !learner.isBehind()
+        && context.log.accepted().isEmpty();
   }
 
   /** The next heartbeat round number, unique within this process start. */

@@ -5,6 +5,7 @@ import io.registrar.log.internal.consensus.state.ReplicaContext;
 import io.registrar.log.internal.consensus.step.Delivery;
 import io.registrar.log.internal.consensus.step.HeldLease;
 import io.registrar.log.internal.consensus.step.RequestId;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ public final class LeaderLease {
   private final ReplicaContext context;
   private final ProposalQueue proposals;
   private long until;
+  private boolean everHeld;
   private Optional<RequestId> elected = Optional.empty();
 
   LeaderLease(ReplicaContext context, ProposalQueue proposals) {
@@ -31,6 +33,7 @@ public final class LeaderLease {
     until = Math.max(until, newUntil);
     if (elected.isEmpty() && context.now() < until) {
       elected = proposals.campaign();
+      everHeld = true;
       elected.ifPresent(
           request -> context.deliveries.addAtOnce(new Delivery.Elected(request, ballot)));
     }
@@ -41,9 +44,16 @@ public final class LeaderLease {
     return elected.map(campaign -> new HeldLease(campaign, until - context.now()));
   }
 
-  /** Ends the lease if it has expired. */
+  /** Whether this process has been elected at any time. */
+  boolean wasEverHeld() {
+    return everHeld;
+  }
+
+  /** Ends the lease if it has expired. That of a sole voter does not, since nobody else can win. */
   void makeProgress() {
-    if (elected.isPresent() && context.now() >= until) {
+    if (elected.isPresent()
+        && context.now() >= until
+        && !context.log.membership().members().equals(List.of(context.self))) {
       end();
     }
   }

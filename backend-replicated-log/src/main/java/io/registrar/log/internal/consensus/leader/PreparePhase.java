@@ -42,6 +42,7 @@ final class PreparePhase extends CoordinatorPhase {
   private final long began;
   private final long deadline;
   private boolean leased;
+  private boolean behind;
   private Ballot rival = Ballot.NONE;
   private long retryAt;
 
@@ -123,9 +124,13 @@ final class PreparePhase extends CoordinatorPhase {
     }
   }
 
-  /** The time is limited, so that a candidate which cannot catch up makes way for another. */
+  /**
+   * A voter that grants the lease will promise too, however slow its disk or link. But a candidate
+   * that is behind and does not catch up must make way for another.
+   */
   private boolean isWorthWaitingFor() {
-    return coordinator.isGranted() && context.now() - began < 2L * context.timing().silence();
+    boolean stuck = behind && context.now() - began >= 2L * context.timing().silence();
+    return coordinator.isGranted() && !stuck;
   }
 
   /** The highest-ballot vote in the quorum (invariant P2c of Paxos Made Simple). */
@@ -139,6 +144,7 @@ final class PreparePhase extends CoordinatorPhase {
   @Override
   void onPromise(Message.Promise m, Envelope e) {
     boolean mine = m.ballot().equals(ballot) && m.position().equals(position);
+    behind = behind || (mine && !position.isAfter(m.chosen()));
     if (mine && position.isAfter(m.chosen())) {
       votes.count(e);
       m.accepted().ifPresent(vote -> accepted.put(e.from(), vote));

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>It votes on a position only after learning all earlier ones, and only beyond the position
  *       at which this incarnation (disk identity) was admitted.
  *   <li>It never votes again on a learned position.
- *   <li>Every prepare and accept gets a reply, if only an abstention.
+ *   <li>Every prepare and accept gets a reply, if only an abstention. A repeated prepare may be
+ *       answered by the promise that is still under way.
  *   <li>A lease is granted ahead of the disk. No grant is stored: a restart waits one out instead.
  * </ol>
  */
@@ -38,7 +39,7 @@ public final class Acceptor {
   private final GrantedLease lease;
   private Ballot promised = Ballot.NONE;
   private @Nullable Position votesAfter;
-  private Ballot lastReported = Ballot.NONE;
+  private Message.@Nullable Promise lastPromise;
   private long promiseAgainAt;
 
   public Acceptor(ReplicaContext context) {
@@ -108,9 +109,9 @@ public final class Acceptor {
 
   /** A promise that reports a large entry is not repeated while it may still be on a thin link. */
   private void promise(Member to, Message.Promise promise) {
-    if (context.now() >= promiseAgainAt || !promise.ballot().equals(lastReported)) {
+    if (context.now() >= promiseAgainAt || !promise.equals(lastPromise)) {
       int bytes = promise.accepted().map(vote -> vote.entry().content().encodedSize()).orElse(0);
-      lastReported = promise.ballot();
+      lastPromise = bytes < BYTES_A_TICK ? null : promise;
       promiseAgainAt = context.now() + bytes / BYTES_A_TICK;
       context.send(to, promise);
     }
