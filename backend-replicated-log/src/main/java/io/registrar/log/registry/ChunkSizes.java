@@ -14,10 +14,11 @@ final class ChunkSizes implements LongSupplier {
   /** With one more value of the largest size, a chunk still fits into an entry. */
   static final int MAX_BYTES = 1 << 20;
 
-  private static final int FACTOR = 4;
+  private static final int FACTOR = 2;
 
   private final LongSupplier committed;
   private long before;
+  private long since;
 
   /**
    * @param committed a count of bytes that grows with each commit
@@ -27,11 +28,20 @@ final class ChunkSizes implements LongSupplier {
     this.before = committed.getAsLong();
   }
 
-  /** The size of the next chunk. Called when the one before is chosen. */
+  /**
+   * Whether the next chunk should let further commits pass: some were made just before the last
+   * chunk or since, and so few bytes that the snapshot outpaces them all the same.
+   */
+  boolean shouldYield() {
+    long recent = Math.max(since, committed.getAsLong() - before);
+    return recent > 0 && recent < MAX_BYTES / FACTOR;
+  }
+
+  /** The size of the next chunk. */
   @Override
   public long getAsLong() {
     long now = committed.getAsLong();
-    long since = now - before;
+    since = now - before;
     before = now;
     return Math.max(MIN_BYTES, Math.min(MAX_BYTES, FACTOR * since));
   }

@@ -96,19 +96,33 @@ final class LogCompactor implements AutoCloseable {
     }
     LogBase base = capture.get().base();
     long session = base.epoch();
-    Iterator<Bytes> chunks = capture.get().state().chunks(new ChunkSizes(stateMachine::tailBytes));
+    ChunkSizes sizes = new ChunkSizes(stateMachine::tailBytes);
+    Iterator<Bytes> chunks = capture.get().state().chunks(sizes);
     int written = 0;
     while (chunks.hasNext()) {
+      long began = System.nanoTime();
 
       if (!mayWrite(session) || !succeeds(log.appendChunk(base, written, chunks.next()))) {
         LOG.info("abandoned the snapshot at position {}", base.begin().value());
         return;
       }
       written++;
+      if (sizes.shouldYield()) {
+        letTwoCommitsPass(2 * (System.nanoTime() - began));
+      }
     }
     if (succeeds(log.truncate(base, written))) {
       LOG.info("truncated the log below position {}", base.begin().value());
     }
+  }
+
+  /**
+   * A write that just misses one batch goes into the next. If chunks and commits alternated, it
+   * would wait for a chunk before each of the two.
+   */
+  private void letTwoCommitsPass(long nanos) throws InterruptedException {
+    long second = stateMachine.version() + 2;
+    log.awaitStatus(status -> stateMachine.version() >= second, nanos);
   }
 
   private boolean succeeds(PendingCall call) throws InterruptedException, ReplicaEndedException {

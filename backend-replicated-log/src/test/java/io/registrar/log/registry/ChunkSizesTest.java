@@ -14,11 +14,26 @@ class ChunkSizesTest {
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
 
     committed.addAndGet(100_000);
-    assertThat(sizes.getAsLong()).isEqualTo(400_000);
+    assertThat(sizes.getAsLong()).isEqualTo(200_000);
     committed.addAndGet(3_000_000);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MAX_BYTES);
     committed.addAndGet(300);
     assertThat(sizes.getAsLong()).isEqualTo(ChunkSizes.MIN_BYTES);
+  }
+
+  @Test
+  void aChunkYieldsOnlyToSmallCommits() {
+    AtomicLong committed = new AtomicLong();
+    ChunkSizes sizes = new ChunkSizes(committed::get);
+    assertThat(sizes.shouldYield()).as("nobody commits").isFalse();
+
+    committed.addAndGet(100_000);
+    assertThat(sizes.shouldYield()).isTrue();
+    assertThat(sizes.getAsLong()).isEqualTo(200_000);
+    assertThat(sizes.shouldYield()).as("the next commit may be in flight").isTrue();
+
+    committed.addAndGet(3_000_000);
+    assertThat(sizes.shouldYield()).as("the log would outgrow its snapshot").isFalse();
   }
 
   @Test
