@@ -19,15 +19,10 @@ final class BatchFiller {
   private final PendingOperations pending;
   private final WatchedSession session;
   private final WriterWatch watch;
-  private final ReturningCallers returning;
 
   // Its operations are still the first pending ones, so a failure needs no care for it.
   private @Nullable PendingBatch ahead;
   private int lastSize;
-
-  // How many operations arrived in the first third of the last overlapped commit, and after that.
-  private int arrivedEarly;
-  private int arrivedLate;
 
   BatchFiller(
       CommittedState state, PendingOperations pending, WatchedSession session, WriterWatch watch) {
@@ -35,7 +30,6 @@ final class BatchFiller {
     this.pending = pending;
     this.session = session;
     this.watch = watch;
-    this.returning = new ReturningCallers(pending.queue(), System::nanoTime);
   }
 
   /**
@@ -47,7 +41,7 @@ final class BatchFiller {
         ahead == null
             ? pending.operations() == 0
             : pending.operations() == ahead.taken().size() && isQuick(ahead);
-    if (idle && lastSize > 1 && !returning.areExpected()) {
+    if (idle && lastSize > 1) {
       pending.queue().awaitAtLeast(lastSize, session.shortWait());
     }
     pending.dequeue(0);
@@ -70,13 +64,11 @@ final class BatchFiller {
     boolean room = true;
     while (room && (batch.taken().size() < LARGE || isQuick(batch))) {
       if (open && pending.operations() == 0 && isQuick(batch)) {
-        returning.await(batch.taken().size());
         pending.dequeue(batch.taken().size());
       }
       room = pending.moveFirst(batch, clock, watch);
     }
     pending.filled();
-    returning.forget();
     lastSize = batch.taken().size();
   }
 
@@ -86,27 +78,19 @@ final class BatchFiller {
    */
   void decideDuring(
       BackgroundCommit commit, PendingBatch inFlight, PendingBatch next, Clock clock) {
-    long firstThird = session.lastCommitNanos() / 3;
-    arrivedEarly = 0;
     boolean room = true;
     while (room && commit.isRunning()) {
       if (pending.operations() > 0) {
         room = pending.moveFirst(next, clock, watch);
       } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
-        if (System.nanoTime() - commit.startNanos() < firstThird) {
-          arrivedEarly = next.taken().size();
-        }
         commit.pause();
       }
     }
-    arrivedLate =
-        next.taken().size() + pending.operations() + pending.queue().size() - arrivedEarly;
   }
 
   /** Keeps what was decided during a commit. Call only if that commit has succeeded. */
   void goOnWith(PendingBatch next) {
     ahead = next.taken().isEmpty() ? null : next;
-    returning.expect(lastSize, session.lastCommitNanos(), arrivedEarly, arrivedLate);
   }
 
   private boolean isQuick(PendingBatch batch) {
