@@ -21,7 +21,7 @@ import org.apache.zookeeper.OpResult;
 /**
  * Elections by Curator's leader latch: each candidate has an ephemeral node, and the oldest leads.
  * The lease is the ZooKeeper session; it is given up as soon as the connection is lost, long before
- * the ensemble expires the session, and at the latest when its {@link LeaseClock} runs out.
+ * the ensemble expires the session, and at the latest when its {@link SessionLease} runs out.
  */
 final class LatchElection implements Election {
   private final CallGate calls;

@@ -21,7 +21,7 @@ final class LatchLeadership implements Leadership {
 
   private final LeaderLatch latch;
   private final Consumer<LatchLeadership> onEnd;
-  private final LeaseClock clock = new LeaseClock();
+  private final SessionLease clock = new SessionLease();
   private final AtomicBoolean started = new AtomicBoolean();
   private Optional<LeaderNode> node = Optional.empty(); // guarded by this
 

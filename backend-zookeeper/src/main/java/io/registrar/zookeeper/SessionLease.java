@@ -15,7 +15,7 @@ import org.apache.zookeeper.Op;
  * usually reports a lost connection sooner, but through three threads that log on the way, and a
  * log may wait for a hung disk. Thread-safe.
  */
-final class LeaseClock {
+final class SessionLease {
   /** The lease ends earlier here than the session on the servers, in case our clock runs slow. */
   private static final int OWN_PERCENT = 90;
 
