@@ -29,6 +29,9 @@ public final class WitnessFile {
   /** A master's reader and its registrar may each have an instance for the same file. */
   private static final Map<Path, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
 
+  /** A write that takes this long is slow, and must not take its master out of order. */
+  private static final Duration SLOW_WRITE = Duration.ofMillis(2_500);
+
   private final Path file;
   private final String backend;
   private final Lock writeLock;
@@ -37,7 +40,8 @@ public final class WitnessFile {
     file = witness.file();
     backend = witness.backend();
     writeLock =
-        WRITE_LOCKS.computeIfAbsent(file.toAbsolutePath().normalize(), any -> new ReentrantLock());
+        WRITE_LOCKS.computeIfAbsent(
+            file.toAbsolutePath().normalize(), any -> new ReentrantLock(true));
   }
 
   public Path file() {
@@ -183,7 +187,7 @@ public final class WitnessFile {
 
   /** Writers must not pile up behind a hung disk. */
   private void lockSoon() throws IOException {
-    if (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), writeLock::tryLock)) {
+    if (!Uninterruptibly.await(Deadline.after(SLOW_WRITE), writeLock::tryLock)) {
       throw new IOException("an earlier write has not ended");
     }
   }

@@ -96,7 +96,7 @@ final class SlowParts implements Runnable {
   }
 
   private String link(MemberId peer) {
-    return "the link from member " + self.value() + " to member " + peer.value() + " is slow: ";
+    return "the link between member " + self.value() + " and member " + peer.value() + " is slow: ";
   }
 
   private static String seconds(Duration time) {

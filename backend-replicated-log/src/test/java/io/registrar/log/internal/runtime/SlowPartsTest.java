@@ -49,8 +49,9 @@ class SlowPartsTest {
 
     assertThat(parts.describe())
         .hasSize(2)
-        .anySatisfy(it -> assertThat(it).contains("to member 2", "0.4 s", "--log_election_timeout"))
-        .anySatisfy(it -> assertThat(it).contains("to member 3", "2.5 s", "bandwidth"));
+        .anySatisfy(
+            it -> assertThat(it).contains("and member 2", "0.4 s", "--log_election_timeout"))
+        .anySatisfy(it -> assertThat(it).contains("and member 3", "2.5 s", "bandwidth"));
   }
 
   private static PeerState link(long roundTripMillis, long queueMillis) {
