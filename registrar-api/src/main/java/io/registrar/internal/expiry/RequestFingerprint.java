@@ -77,6 +77,7 @@ public final class RequestFingerprint {
           MonthDay.class);
 
   private static final RequestFields FIELDS = new RequestFields();
+  private static final CollectionFields OWN_FIELDS = new CollectionFields();
 
   private RequestFingerprint() {}
 
@@ -101,12 +102,14 @@ public final class RequestFingerprint {
     // Loops, because a stream would take ten frames of the stack for each level.
     List<byte[]> parts = new ArrayList<>();
     if (value instanceof Map<?, ?> map) {
+      OWN_FIELDS.requireNoContent(map);
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         parts.add(pair(hash(entry.getKey(), depth + 1), hash(entry.getValue(), depth + 1)));
       }
       return unordered('m', parts);
     }
     if (value instanceof List || value instanceof Deque || value instanceof Set) {
+      OWN_FIELDS.requireNoContent(value);
       for (Object element : (Collection<?>) value) {
         parts.add(hash(element, depth + 1));
       }
@@ -118,7 +121,7 @@ public final class RequestFingerprint {
       }
       return ordered('l', parts);
     }
-    for (RequestFields.Part field : FIELDS.get(value.getClass())) {
+    for (RequestFields.Part field : FIELDS.of(value)) {
       Object held = unwrap(field.in(value));
       if (held != null) {
         parts.add(pair(ofText('t', field.name()), hash(held, depth + 1)));
