@@ -2,7 +2,9 @@ package io.registrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.registrar.internal.ContextLoader;
 import io.registrar.operation.AdmitAgent;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentInfo;
@@ -49,6 +51,22 @@ class ApplyAndWaitTest {
     assertThat(registrar.registry().get(Agent.TYPE, "a1")).isPresent();
     assertThat(registrar.apply(edit -> whoAmI(edit, "a2"), Principal.MASTER).get().toString())
         .contains("registrar-writer");
+  }
+
+  @Test
+  void anOperationOnTheCallersThreadRunsUnderTheEmbeddersLoader() throws Exception {
+    recover();
+    Thread caller = Thread.currentThread();
+    ClassLoader embedders = caller.getContextClassLoader();
+    ClassLoader pools = new ClassLoader(null) {};
+    Operation<Boolean> underEmbedders =
+        edit -> Thread.currentThread() == caller && caller.getContextClassLoader() == embedders;
+
+    try (var loader = new ContextLoader(pools).enter()) {
+      // The writer thread may still be busy with the recovery's last step.
+      await().pollInSameThread().until(() -> registrar.applyAndWait(underEmbedders).result());
+      assertThat(caller.getContextClassLoader()).isSameAs(pools);
+    }
   }
 
   @Test

@@ -127,8 +127,10 @@ public final class LeadingRegistrar {
     }
     waiting.requirePossible();
     Submission.OfOperation<R> submission = submissionOf(operation, principal);
-    if (closing || !loop.tryCommitOnCallerThread(submission)) {
-      submit(submission);
+    try (var loader = embedders.enter()) { // as on the writer thread
+      if (closing || !loop.tryCommitOnCallerThread(submission)) {
+        submit(submission);
+      }
     }
     return await(submission.promise());
   }
