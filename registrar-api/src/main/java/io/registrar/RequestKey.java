@@ -6,6 +6,7 @@ import io.registrar.internal.Sha256;
 import io.registrar.internal.expiry.Receipt;
 import io.registrar.internal.expiry.RequestFingerprint;
 import io.registrar.record.Codec;
+import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
@@ -88,7 +89,9 @@ public final class RequestKey {
    *     values of {@code java.time}, {@code Date}, {@code UUID}, {@code URI}, {@code Locale} and
    *     {@code Currency}
    * @throws IllegalArgumentException if it holds another class of Java's own, another {@code
-   *     Iterable} such as a {@code JsonNode}, or a lambda, or is nested more than 1,000 deep
+   *     Iterable} such as a {@code JsonNode}, or a lambda, or is nested more than 1,000 deep; or if
+   *     some of its content would not count, as that of a captured variable or of a class whose
+   *     fields are all transient
    */
   public static String fingerprintOf(@Nullable Object request) {
     return RequestFingerprint.of(request);
@@ -127,6 +130,28 @@ public final class RequestKey {
   public <R> Operation<R> once(Class<R> resultType, Operation<R> operation) {
     @SuppressWarnings("unchecked") // made for this class
     RecordType<R> results = (RecordType<R>) RESULT_TYPES.get(resultType);
+    return storingAs(results, operation);
+  }
+
+  /**
+   * As {@link #once(Class, Operation)}, for a result that is stored as a record of this type would
+   * be, with the modules of its codec. Only the codec is used; no record of the type is written.
+   *
+   * @throws IllegalArgumentException unless the type's codec is a {@link JsonCodec}
+   */
+  public <R> Operation<R> once(RecordType<R> resultType, Operation<R> operation) {
+    if (!(resultType.codec() instanceof JsonCodec)) {
+      throw new IllegalArgumentException(
+          "a request's result is stored as JSON, but the type "
+              + resultType
+              + " has a codec of its own; return the record's id instead");
+    }
+    return storingAs(
+        RecordType.of(RESULT.kind(), resultType.codec(), any -> RESULT.id()).heldAsBytes(),
+        operation);
+  }
+
+  private <R> Operation<R> storingAs(RecordType<R> results, Operation<R> operation) {
     RecordType<Receipt> receipts = Receipt.TYPE; // loaded here, not on the writer's thread
     long seconds =
         kept.toSeconds() + (kept.getNano() > 0 && kept.toSeconds() < Long.MAX_VALUE ? 1 : 0);

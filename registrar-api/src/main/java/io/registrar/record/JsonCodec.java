@@ -59,6 +59,9 @@ public final class JsonCodec<V> implements Codec<V> {
    * no other codec. Unknown fields are still preserved, and a value that would not read back is
    * still refused, for which each put decodes what it has written.
    *
+   * <p>A {@code JavaTimeModule} or {@code Jdk8Module} has no effect, because the codec has its own,
+   * and nor has a second module of one name. A warning says so.
+   *
    * <p>A module can change what is stored, so test it against a backup as you would a changed type.
    * Keep the result in a constant, because it has a mapper of its own.
    */
@@ -93,14 +96,6 @@ public final class JsonCodec<V> implements Codec<V> {
     return allKnown ? known : general().keepUnknown(known, previous);
   }
 
-  /**
-   * Whether the value is known, without decoding, to survive {@link #encode} with no previous
-   * bytes.
-   */
-  boolean isKnownToRoundTrip(V value) {
-    return modules.isEmpty() && roundTripCheck.isKnownToRoundTrip(value);
-  }
-
   /** Whether equal values are written as the same bytes, if perhaps in another order. */
   boolean showsEqualityInBytes() {
     // The fast decoder also vouches for bytes that this codec would have written otherwise.
@@ -109,7 +104,7 @@ public final class JsonCodec<V> implements Codec<V> {
 
   /** See {@link RoundTripCheck#decodedCopy}. */
   @Nullable V decodedCopy(V value) {
-    return showsEqualityInBytes() ? type.cast(roundTripCheck.decodedCopy(value)) : null;
+    return modules.isEmpty() ? type.cast(roundTripCheck.decodedCopy(value)) : null;
   }
 
   /** See {@link JacksonCodec#requireRoundTrip}. */
@@ -128,7 +123,8 @@ public final class JsonCodec<V> implements Codec<V> {
     return fast != null;
   }
 
-  private byte @Nullable [] encodeFast(V value) {
+  /** The bytes, or null if the value is unusual. */
+  byte @Nullable [] encodeFast(V value) {
     return fast == null ? null : fast.encode(value);
   }
 

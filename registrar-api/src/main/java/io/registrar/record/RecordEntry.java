@@ -59,7 +59,8 @@ final class RecordEntry extends TreeEntry {
    */
   static <V> RecordEntry of(
       RecordKey key, RecordType<V> type, V value, @Nullable RecordEntry before) {
-    byte[] known = type.encode(value, null);
+    byte[] proven = type.encodeIfProven(value);
+    byte[] known = proven != null ? proven : type.encode(value, null);
     if (known.length > FEW_NAMES_BYTES
         && type.codec() instanceof JsonCodec<V> json
         && json.decodeFast(known) == null
@@ -76,8 +77,8 @@ final class RecordEntry extends TreeEntry {
         return new RecordEntry(key, kept, retained(type, decoded), Unknown.POSSIBLE);
       }
     }
-    V decoded = type.decodedCopy(value);
-    if (decoded == null && !type.isKnownToRoundTrip(value)) {
+    V decoded = proven == null ? type.decodedCopy(key, value) : null;
+    if (proven == null && decoded == null) {
       decoded = type.requireRoundTrip(key, value, known);
     }
     return new RecordEntry(key, known, retained(type, decoded), Unknown.NONE);

@@ -30,13 +30,16 @@ public final class RecordType<V> {
   private record Expiring<V>(
       Expiry<V> when, Duration grace, Optional<Function<V, Operation<?>>> operation) {}
 
+  /** A chain of causes can be a circle. */
+  private static final int MAX_CAUSES = 32;
+
   private final String kind;
   private final Codec<V> codec;
   private final Function<V, String> id;
   private final Retained retained;
   private final @Nullable Expiring<V> expiring;
 
-  // The first value always gets a full round trip; see isKnownToRoundTrip.
+  // The first value always gets a full round trip; see decodedCopy.
   private volatile boolean roundTripVerified;
 
   private RecordType(
@@ -196,6 +199,20 @@ public final class RecordType<V> {
     return codec.decode(isolated(bytes));
   }
 
+  /**
+   * Throws the error that has caused a failure to decode, since it says nothing about the bytes.
+   * Jackson wraps whatever a constructor throws. A failed assertion is a verdict on the value.
+   */
+  static void throwIfCausedByError(RuntimeException failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+      if (cause instanceof Error error && !(error instanceof AssertionError)) {
+        throw error;
+      }
+      cause = cause.getCause();
+    }
+  }
+
   byte[] encode(V value, byte @Nullable [] previous) {
     return isolated(codec.encode(value, previous == null ? null : isolated(previous)));
   }
@@ -238,18 +255,21 @@ public final class RecordType<V> {
     return new RecordKey(kind, id);
   }
 
-  /** Whether the value is known to survive a round trip, so that the check can be skipped. */
-  boolean isKnownToRoundTrip(V value) {
-    return roundTripVerified
-        && codec instanceof JsonCodec<V> json
-        && json.isKnownToRoundTrip(value);
+  /**
+   * The value's bytes, if they are proven to decode to it; otherwise null. Only the library's own
+   * constructor and id are known that well, and {@code FastJsonTest} checks them.
+   */
+  byte @Nullable [] encodeIfProven(V value) {
+    return retained == Retained.BYTES_READ_WHOLE && codec instanceof JsonCodec<V> json
+        ? json.encodeFast(value)
+        : null;
   }
 
-  /** What the value's bytes decode to, if it is known to survive and that needs no decoding. */
-  @Nullable V decodedCopy(V value) {
-    return roundTripVerified && retainsValues() && codec instanceof JsonCodec<V> json
-        ? json.decodedCopy(value)
-        : null;
+  /** What the value's bytes decode to, if that is known without decoding and has the same key. */
+  @Nullable V decodedCopy(RecordKey key, V value) {
+    V copy =
+        roundTripVerified && codec instanceof JsonCodec<V> json ? json.decodedCopy(value) : null;
+    return copy != null && isKeyOf(copy, key) ? copy : null;
   }
 
   /**
@@ -279,7 +299,7 @@ public final class RecordType<V> {
               + claimed
               + " instead of "
               + key
-              + "; store every component that its id is derived from");
+              + "; store every component that its id is derived from, and sort a set or a map before joining it");
     }
     roundTripVerified = true;
     return decoded;

@@ -92,6 +92,7 @@ public final class Records {
     try {
       return entry.value(type);
     } catch (RuntimeException e) {
+      RecordType.throwIfCausedByError(e);
       throw new IllegalArgumentException(
           "the record "
               + entry.key()

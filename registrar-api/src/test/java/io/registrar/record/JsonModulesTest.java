@@ -4,18 +4,29 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import com.fasterxml.jackson.datatype.jsr310.ser.LocalDateSerializer;
+import io.registrar.RequestKey;
 import io.registrar.spi.StoredRecord;
+import io.registrar.testing.TestRegistrar;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class JsonModulesTest {
   /** Jackson cannot construct it unaided, like a data class of Kotlin. */
@@ -87,5 +98,67 @@ class JsonModulesTest {
         .hasMessageContaining("'retries' would come back as 9 instead of 10");
     assertThatThrownBy(() -> records.with(type, new Job("a", null)))
         .hasMessageContainingAll("as 3 instead of null", "@JsonInclude(ALWAYS)");
+  }
+
+  private record Money(long cents) {}
+
+  private record Invoice(String id, Money total, String note) {}
+
+  @Test
+  void aDeserializerMayReadATreeButNothingMayFollowTheValue() {
+    JsonDeserializer<Money> tree =
+        new JsonDeserializer<>() {
+          @Override
+          public Money deserialize(JsonParser json, DeserializationContext context)
+              throws IOException {
+            JsonNode node = json.getCodec().readTree(json);
+            return new Money(node.get("cents").asLong());
+          }
+        };
+    JsonCodec<Invoice> codec =
+        JsonCodec.of(Invoice.class)
+            .withModules(new SimpleModule("money").addDeserializer(Money.class, tree));
+    Invoice invoice = new Invoice("a", new Money(999), "n");
+    byte[] bytes = codec.encode(invoice, null);
+
+    assertThat(codec.decode(bytes)).isEqualTo(invoice);
+    assertThatThrownBy(() -> codec.decode((new String(bytes, UTF_8) + " {}").getBytes(UTF_8)))
+        .hasMessageContaining("Trailing token");
+  }
+
+  private record Day(LocalDate date) {}
+
+  @Test
+  void aCustomisedTimeModuleHasNoEffectAndGetsAWarning() {
+    JavaTimeModule custom = new JavaTimeModule();
+    custom.addSerializer(new LocalDateSerializer(DateTimeFormatter.BASIC_ISO_DATE));
+    Logger logger =
+        (Logger) LoggerFactory.getLogger("io.registrar.record.internal.json.JsonMapping");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      JsonCodec<Day> codec = JsonCodec.of(Day.class).withModules(custom, new SimpleModule("other"));
+
+      assertThat(codec.encode(new Day(LocalDate.of(2026, 1, 2)), null))
+          .asString(UTF_8)
+          .contains("2026-01-02");
+    } finally {
+      logger.detachAppender(lines);
+    }
+    assertThat(lines.list)
+        .map(ILoggingEvent::getFormattedMessage)
+        .singleElement()
+        .asString()
+        .contains("jsr310", "has no effect", "SimpleModule");
+  }
+
+  @Test
+  void aTypeWithModulesCanBeTheResultOfAKeyedRequest() throws Exception {
+    RequestKey key = RequestKey.of("user", "key", "");
+    try (TestRegistrar registry = TestRegistrar.of(HOST)) {
+      assertThat(registry.perform(key.once(HOST, edit -> new Host("h", 1))).result().port).isOne();
+      assertThat(registry.perform(key.once(HOST, edit -> new Host("h", 2))).result().port).isOne();
+    }
   }
 }

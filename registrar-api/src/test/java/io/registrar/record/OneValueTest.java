@@ -1,107 +1,40 @@
 package io.registrar.record;
 
+import static io.registrar.record.GeneratedValues.describe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import java.lang.reflect.RecordComponent;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.Collection;
+import io.registrar.record.GeneratedTypes.Flat;
+import io.registrar.spi.RecordKey;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** For generated types and values, every way to read gives what the stored bytes decode to. */
+/**
+ * If a put is acknowledged, its bytes decode afresh to a value with the same id, and that is what
+ * every way to read gives. Each seed draws a type, its constructor's rule, its id and its codec,
+ * and puts many values.
+ */
 class OneValueTest {
-  private static final long SEED = Long.getLong("registrar.fuzz.seed", 1);
-  private static final int TYPES = Integer.getInteger("registrar.fuzz.values", 250);
-  private static final int PUTS = 8;
-
-  private enum Colour {
-    RED,
-    GREEN
-  }
-
-  private record Loose(Object any) {}
-
-  private record Flat(String text, long number, double real, Colour colour, Instant at) {}
-
-  private record Exact(BigDecimal amount, BigInteger count, Optional<Flat> flat) {}
-
-  private record Zoned(ZonedDateTime at) {}
-
-  private record Partly(String text, @JsonIgnore @Nullable String notStored) {}
-
-  private record Listed(List<Flat> list, Set<String> set, Map<String, Long> map) {}
-
-  private record Copied(List<Object> list, Set<String> set, Map<String, Object> map) {
-    Copied {
-      list = List.copyOf(list);
-      set = Set.copyOf(set);
-      map = Map.copyOf(map);
-    }
-  }
-
-  private record Times(
-      OffsetDateTime offset,
-      Duration span,
-      LocalDateTime local,
-      Float small,
-      Optional<String> note) {}
-
-  private record Frozen(List<Times> list, Set<String> set, Map<String, Exact> map) {
-    Frozen {
-      list = List.copyOf(list);
-      set = Set.copyOf(set);
-      map = Map.copyOf(map);
-    }
-  }
-
-  private record Nested(Optional<List<Exact>> some, Map<String, Copied> more, Partly partly) {}
-
-  private static final List<Class<?>> RECORDS =
-      List.of(
-          Loose.class,
-          Flat.class,
-          Exact.class,
-          Zoned.class,
-          Partly.class,
-          Listed.class,
-          Copied.class,
-          Times.class,
-          Frozen.class,
-          Nested.class);
-
-  private static final List<Class<?>> SCALARS =
-      List.of(
-          String.class,
-          Long.class,
-          Double.class,
-          BigDecimal.class,
-          BigInteger.class,
-          Instant.class,
-          ZonedDateTime.class,
-          Colour.class);
+  private static final long FIRST_SEED = Long.getLong("registrar.fuzz.seed", 1);
+  private static final int SEEDS = Integer.getInteger("registrar.fuzz.values", 600);
+  private static final int PUTS = 12;
 
   /** An embedder's codec that loses something. */
   private record Lowering<V>(Codec<V> json) implements Codec<V> {
@@ -116,134 +49,152 @@ class OneValueTest {
     }
   }
 
-  private final Random random = new Random(SEED);
-
-  @Test
-  void theLeaderReadsWhatAFreshDecodingGives() throws ReflectiveOperationException {
-    for (int i = 0; i < TYPES; i++) {
-      check(pick(RECORDS));
+  /** Reads a number as a tree, as many modules do, and knows none above 6. */
+  private static final class TreeReading extends JsonDeserializer<Long> {
+    @Override
+    public Long deserialize(JsonParser json, DeserializationContext context) throws IOException {
+      JsonNode number = json.getCodec().readTree(json);
+      return Math.min(6, number.asLong());
     }
   }
 
-  private <V> void check(Class<V> of) throws ReflectiveOperationException {
-    Codec<V> json = JsonCodec.of(of);
-    RecordType<V> usual =
-        RecordType.of("any", random.nextInt(4) == 0 ? new Lowering<>(json) : json, any -> "a");
-    RecordType<V> type = random.nextInt(4) == 0 ? usual.heldAsBytes() : usual;
+  private record Drawn<V>(Class<V> of, Codec<V> codec, Function<V, String> id, boolean asBytes) {
+    /** A type that has seen no value yet, as in another process. */
+    RecordType<V> fresh() {
+      RecordType<V> type = RecordType.of("any", codec, id);
+      return asBytes ? type.heldAsBytes() : type;
+    }
+  }
+
+  private final Map<Class<?>, Codec<?>> withModule = new HashMap<>();
+  private Random random;
+  private GeneratedValues values;
+  private int acknowledged;
+  private int refused;
+
+  @Test
+  void whatIsAcknowledgedReadsBackAsTheLeaderShowsIt() throws ReflectiveOperationException {
+    Map<String, String> firstOfEachKind = new TreeMap<>();
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      random = new Random(new SplittableRandom(seed).nextLong());
+      values = new GeneratedValues(random);
+      Class<?> type = values.pick(GeneratedTypes.RECORDS);
+      ConstructorRule.CURRENT.set(values.pick(List.of(ConstructorRule.values())));
+      try {
+        check(draw(type));
+      } catch (AssertionError | IllegalArgumentException e) {
+        String kind = type.getSimpleName() + ", " + ConstructorRule.CURRENT.get();
+        firstOfEachKind.putIfAbsent(kind, "seed " + seed + ": " + e.getMessage());
+      } finally {
+        ConstructorRule.CURRENT.remove();
+      }
+    }
+
+    assertThat(firstOfEachKind).isEmpty();
+    assertThat(refused).as("refusals").isPositive().isLessThan(acknowledged / 3);
+  }
+
+  private <V> Drawn<V> draw(Class<V> of) {
+    Codec<V> codec =
+        switch (random.nextInt(8)) {
+          case 0, 1 -> new Lowering<>(JsonCodec.of(of));
+          case 2 -> withModule(of);
+          default -> JsonCodec.of(of);
+        };
+    Function<V, String> id = random.nextInt(3) == 0 ? OneValueTest::joinedId : any -> "a";
+    return new Drawn<>(of, codec, id, random.nextInt(4) == 0);
+  }
+
+  /** Kept, because each has a mapper of its own. */
+  @SuppressWarnings("unchecked") // stored under its class
+  private <V> Codec<V> withModule(Class<V> of) {
+    SimpleModule module = new SimpleModule("trees").addDeserializer(Long.class, new TreeReading());
+    return (Codec<V>) withModule.computeIfAbsent(of, any -> JsonCodec.of(of).withModules(module));
+  }
+
+  /** Derived from all components, in the order in which their collections iterate. */
+  private static String joinedId(Object value) {
+    return Integer.toHexString(value.toString().hashCode());
+  }
+
+  private <V> void check(Drawn<V> drawn) throws ReflectiveOperationException {
+    RecordType<V> type = drawn.fresh();
     RecordIndex<V> index = RecordIndex.of(type, value -> Set.of(describe(value)));
     Records records = Records.EMPTY;
     for (int i = 0; i < PUTS; i++) {
-      V value = of.cast(value(TypeFactory.defaultInstance().constructType(of), 0));
-      Records next = Records.load(records.stored().toList(), List.of(type));
-      Records before = records;
-      records = records.with(type, value);
-      String put = "seed " + SEED + ": " + describe(value);
-      assertThat(records == before).as(put).isEqualTo(next.with(type, value) == next);
-      if (random.nextBoolean()) {
-        continue; // the next put meets a record that nobody has read
+      Optional<V> value = draw(drawn);
+      if (value.isEmpty()) {
+        continue;
       }
-      String fresh = describe(type.codec().decode(records.bytes(type.key("a")).orElseThrow()));
-      assertThat(describe(records.get(type, "a").orElseThrow())).as(put).isEqualTo(fresh);
-      assertThat(records.all(type).map(OneValueTest::describe)).as(put).containsExactly(fresh);
-      assertThat(records.lookUp(index, fresh)).as(put).hasSize(1);
-    }
-  }
-
-  private Object value(JavaType type, int depth) throws ReflectiveOperationException {
-    Class<?> raw = type.getRawClass();
-    if (raw == Object.class) {
-      return value(anyType(depth), depth + 1);
-    } else if (raw == Optional.class) {
-      return elements(type.containedType(0), depth).stream().findFirst();
-    } else if (raw == List.class) {
-      List<Object> list = elements(type.getContentType(), depth);
-      return pick(List.of(list, List.copyOf(list), list.stream().toList()));
-    } else if (raw == Set.class) {
-      List<Object> list = elements(type.getContentType(), depth);
-      return pick(List.of(new LinkedHashSet<>(list), Set.copyOf(list)));
-    } else if (raw == Map.class) {
-      Map<String, Object> map = new HashMap<>();
-      elements(type.getContentType(), depth).forEach(one -> map.put(text(), one));
-      return pick(List.of(map, Map.copyOf(map), new TreeMap<>(map).descendingMap()));
-    } else if (raw.isRecord()) {
-      List<@Nullable Object> parts = new ArrayList<>();
-      for (RecordComponent part : raw.getRecordComponents()) {
-        JavaType of = TypeFactory.defaultInstance().constructType(part.getGenericType());
-        boolean absent = raw == Times.class && random.nextInt(8) == 0;
-        parts.add(absent ? null : value(of, depth));
-      }
-      Class<?>[] types =
-          Stream.of(raw.getRecordComponents()).map(RecordComponent::getType).toArray(Class[]::new);
-      return raw.getDeclaredConstructor(types).newInstance(parts.toArray());
-    }
-    Instant at = Instant.ofEpochSecond(random.nextInt(), random.nextInt(2));
-    return switch (raw.getSimpleName().toLowerCase(Locale.ROOT)) {
-      case "string" -> text();
-      case "long" -> pick(List.of(6L, 7L, Long.MIN_VALUE));
-      case "double" -> pick(List.of(9.99, 1.0, -0.0, 1e10));
-      case "bigdecimal" -> BigDecimal.valueOf(random.nextInt(3) * 10L, random.nextInt(5) - 2);
-      case "biginteger" -> BigInteger.TWO.pow(random.nextInt(80));
-      case "instant" -> at;
-      case "offsetdatetime" -> at.atOffset(ZoneOffset.ofTotalSeconds(random.nextInt(3) * 1830));
-      case "localdatetime" -> LocalDateTime.ofInstant(at, ZoneOffset.UTC);
-      case "duration" -> Duration.ofMillis(random.nextInt(4000) - 2000);
-      case "float" -> pick(List.of(-0f, Float.NaN, Float.intBitsToFloat(random.nextInt())));
-      case "zoneddatetime" -> at.atZone(ZoneId.of(pick(List.of("Z", "UTC", "Europe/Berlin"))));
-      default -> pick(List.of(Colour.RED, Colour.GREEN));
-    };
-  }
-
-  /** A type of any structure, for a component that declares none. */
-  private JavaType anyType(int depth) {
-    TypeFactory types = TypeFactory.defaultInstance();
-    return switch (depth > 2 ? 0 : random.nextInt(5)) {
-      case 1 -> types.constructCollectionType(List.class, anyType(depth + 1));
-      case 2 -> types.constructCollectionType(Set.class, String.class);
-      case 3 -> types.constructMapType(Map.class, String.class, Object.class);
-      default -> types.constructType(pick(SCALARS));
-    };
-  }
-
-  private List<Object> elements(JavaType type, int depth) throws ReflectiveOperationException {
-    List<Object> elements = new ArrayList<>();
-    for (int left = random.nextInt(4); left > 0; left--) {
-      elements.add(value(type, depth + 1));
-    }
-    return elements;
-  }
-
-  private String text() {
-    return pick(List.of("a", "b", "Q", "Aa", "BB", "\u00e9"));
-  }
-
-  private <T> T pick(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
-  }
-
-  /** All that a reader can tell, with the classes and the order that equals overlooks. */
-  private static String describe(@Nullable Object value) {
-    if (value == null) {
-      return "null";
-    }
-    List<@Nullable Object> parts = new ArrayList<>();
-    if (value instanceof Optional<?> optional) {
-      parts.add(optional.orElse(null));
-    } else if (value instanceof Collection<?> some) {
-      parts.addAll(some);
-    } else if (value instanceof Map<?, ?> map) {
-      parts.addAll(map.keySet());
-      parts.addAll(map.values());
-    } else if (value instanceof Record) {
-      for (RecordComponent part : value.getClass().getRecordComponents()) {
-        try {
-          parts.add(part.getAccessor().invoke(value));
-        } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException("cannot read " + part, e);
+      Optional<Records> after = put(records, type, value.get());
+      String put = describe(value.get());
+      RecordType<V> elsewhere = drawn.fresh();
+      Records loaded = Records.load(records.stored().toList(), List.of(elsewhere));
+      Optional<Records> afterFailover = put(loaded, elsewhere, value.get());
+      if (after.isPresent()) {
+        RecordKey key = type.keyOf(value.get());
+        byte[] bytes = after.get().bytes(key).orElseThrow();
+        Records fresh = Records.load(after.get().stored().toList(), List.of(drawn.fresh()));
+        String expected = describe(type.codec().decode(bytes));
+        assertThat(fresh.count("any")).isEqualTo(after.get().count("any"));
+        // Otherwise the next put meets a record that nobody has read.
+        if (random.nextBoolean()) {
+          assertThat(describe(after.get().get(type, key.id()).orElseThrow()))
+              .as(put)
+              .isEqualTo(expected);
+          assertThat(after.get().all(type).map(GeneratedValues::describe))
+              .as(put)
+              .contains(expected);
+          assertThat(after.get().lookUp(index, expected)).as(put).isNotEmpty();
         }
       }
-    } else {
-      return value.getClass().getSimpleName() + " " + value;
+      assertThat(afterFailover.isPresent())
+          .as("as a process's first put: %s", put)
+          .isEqualTo(after.isPresent());
+      if (after.isPresent() && hasOneSpelling(type, value.get())) {
+        assertThat(afterFailover.get() == loaded)
+            .as("unchanged: %s", put)
+            .isEqualTo(after.get() == records);
+      }
+      records = after.orElse(records);
     }
-    return value.getClass().getSimpleName() + parts.stream().map(OneValueTest::describe).toList();
+  }
+
+  /**
+   * A next leader keeps the stored form of what it reads as the same: a {@code Double} that is
+   * declared as {@code Object}, and a field that an embedder's codec writes but does not read.
+   */
+  private static <V> boolean hasOneSpelling(RecordType<V> type, V value) {
+    String text = value.toString();
+    boolean looseDouble = describe(value).contains("Double") && !(value instanceof Flat);
+    return !looseDouble && !(type.codec() instanceof Lowering && text.contains("note="));
+  }
+
+  /** Empty if the type's own constructor rejects what was drawn. */
+  private <V> Optional<V> draw(Drawn<V> drawn) throws ReflectiveOperationException {
+    try {
+      return Optional.of(
+          drawn
+              .of()
+              .cast(values.value(TypeFactory.defaultInstance().constructType(drawn.of()), 0)));
+    } catch (InvocationTargetException rejected) {
+      return Optional.empty();
+    }
+  }
+
+  /** Empty if the put is refused. */
+  private <V> Optional<Records> put(Records records, RecordType<V> type, V value) {
+    try {
+      Records after = records.with(type, value);
+      acknowledged++;
+      return Optional.of(after);
+    } catch (IllegalArgumentException refusal) {
+      refused++;
+      // This type has nothing that could be lost, whatever its text.
+      assertThat(value instanceof Flat && type.codec() instanceof JsonCodec)
+          .as(refusal.getMessage())
+          .isFalse();
+      return Optional.empty();
+    }
   }
 }

@@ -107,8 +107,12 @@ class RoundTripCheckTest {
                 Map.of()));
     for (Plain value : values) {
       assertThat(afterRestart(type, value)).isEqualTo(value);
-      assertThat(type.isKnownToRoundTrip(value)).as("nothing has to be tried any more").isTrue();
+      assertThat(needsNoDecoding(type, value)).isTrue();
     }
+  }
+
+  private static <V> boolean needsNoDecoding(RecordType<V> type, V value) {
+    return type.decodedCopy(type.keyOf(value), value) != null;
   }
 
   private enum Size {
@@ -151,7 +155,7 @@ class RoundTripCheckTest {
             List.of(time),
             Optional.of(List.of()));
     assertThat(afterRestart(type, value)).isEqualTo(value);
-    assertThat(type.isKnownToRoundTrip(value)).isTrue();
+    assertThat(needsNoDecoding(type, value)).as("a part is declared as Object").isFalse();
   }
 
   @Test
@@ -161,8 +165,8 @@ class RoundTripCheckTest {
     AuditEntry entry = new AuditEntry(1, Instant.EPOCH, "p", "done", "agent", List.of("a"), "");
     assertThat(afterRestart(Agent.TYPE, agent)).isEqualTo(agent);
     assertThat(afterRestart(AuditEntry.TYPE, entry)).isEqualTo(entry);
-    assertThat(Agent.TYPE.isKnownToRoundTrip(agent.unreachable(Instant.MAX))).isTrue();
-    assertThat(AuditEntry.TYPE.isKnownToRoundTrip(entry)).isTrue();
+    assertThat(Agent.TYPE.encodeIfProven(agent.unreachable(Instant.EPOCH))).isNotNull();
+    assertThat(needsNoDecoding(AuditEntry.TYPE, entry)).isTrue();
   }
 
   private record Loose(
@@ -284,7 +288,7 @@ class RoundTripCheckTest {
   void aConstructorThatChangesOnlySomeValuesIsNoticedAtThese() {
     RecordType<Quoted> type = RecordType.json("quoted", Quoted.class, Quoted::id);
     afterRestart(type, new Quoted("a", "'b"));
-    assertThat(type.isKnownToRoundTrip(new Quoted("a", "c"))).isTrue();
+    assertThat(needsNoDecoding(type, new Quoted("a", "c"))).isTrue();
     assertRefused(type, new Quoted("a", "''d"), "'text'", "d instead of 'd");
   }
 

@@ -168,7 +168,7 @@ final class Differences {
   /** Missing for what has no JSON, such as a lock. */
   private JsonNode json(@Nullable Object value) {
     try {
-      return mapping.mapper().readTree(mapping.mapper().writeValueAsBytes(value));
+      return mapping.mapper().readTree(JsonMapping.write(mapping.mapper().writer(), value));
     } catch (IOException e) {
       return MissingNode.getInstance();
     }

@@ -1,8 +1,10 @@
 package io.registrar.record.internal.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.Module;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +56,7 @@ public final class JacksonCodec<V> {
 
   public V decode(byte[] bytes) {
     try {
-      V value = reader.readValue(bytes);
+      V value = read(bytes);
       if (value == null) {
         throw new IllegalArgumentException("null is not a record");
       }
@@ -63,9 +66,23 @@ public final class JacksonCodec<V> {
     }
   }
 
+  /**
+   * Jackson's own check for trailing tokens would also fail a deserializer that reads a subtree.
+   */
+  private @Nullable V read(byte[] bytes) throws IOException {
+    try (JsonParser parser = reader.createParser(bytes)) {
+      V value = reader.readValue(parser);
+      JsonToken trailing = parser.nextToken();
+      if (trailing != null) {
+        throw new JsonParseException(parser, "Trailing token (" + trailing + ") after the value");
+      }
+      return value;
+    }
+  }
+
   public byte[] encode(V value, byte @Nullable [] previous) {
     try {
-      byte[] known = writer.writeValueAsBytes(value);
+      byte[] known = JsonMapping.write(writer, value);
       return previous == null ? known : keepUnknown(known, previous);
     } catch (IOException e) {
       throw new IllegalArgumentException(explain(e), e);
@@ -79,7 +96,7 @@ public final class JacksonCodec<V> {
    */
   public byte[] keepUnknown(byte[] known, byte[] previous) {
     try {
-      byte[] knownBefore = listing.writeValueAsBytes(reader.readValue(previous));
+      byte[] knownBefore = JsonMapping.write(listing, read(previous));
       if (Arrays.equals(knownBefore, previous)) {
         return known;
       }
@@ -87,7 +104,8 @@ public final class JacksonCodec<V> {
       JsonNode before = mapper.readTree(previous);
       JsonNode read = mapper.readTree(knownBefore);
       FieldAliases.resolve(before, read);
-      return mapper.writeValueAsBytes(UnknownFields.keep(mapper.readTree(known), before, read));
+      return JsonMapping.write(
+          mapper.writer(), UnknownFields.keep(mapper.readTree(known), before, read));
     } catch (IOException e) {
       throw new IllegalArgumentException(explain(e), e);
     }
@@ -102,14 +120,14 @@ public final class JacksonCodec<V> {
   public V requireRoundTrip(V value, byte[] bytes) {
     V back;
     try {
-      back = reader.readValue(bytes);
+      back = read(bytes);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(roundTripCheck.explain(e, mapping), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
     roundTripCheck.requireSame(value, back, mapping);
-    return back;
+    return Objects.requireNonNull(back); // null would be a loss
   }
 
   /** Refuses what trips the guard against colliding names, which earlier releases read with. */

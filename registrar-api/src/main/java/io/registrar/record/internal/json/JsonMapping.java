@@ -1,14 +1,19 @@
 package io.registrar.record.internal.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
@@ -17,8 +22,14 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.OffsetDateTime;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Jackson as it is set up for records. One setting here can change every stored record.
@@ -33,15 +44,55 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
           .maxNameLength(Integer.MAX_VALUE)
           .build();
 
+  /** Jackson 2.18.0 and 2.18.1 take U+F800 to U+FFFF for half of a pair when they write bytes. */
+  private static final boolean GARBLES_BYTES = garblesBytes();
+
   /** For all types that bring no modules. */
   static final JsonMapping USUAL = with(List.of());
 
   static JsonMapping with(List<Module> modules) {
+    warnOfRepeated(modules);
     ObjectMapper mapper = strict(modules);
     return new JsonMapping(
         mapper,
         mapper.copy().registerModule(FieldAliases.listing(mapper)),
         new MeantFields(mapper.getSerializationConfig()));
+  }
+
+  /** The value's JSON in UTF-8, whichever version of Jackson is in use. */
+  static byte[] write(ObjectWriter writer, @Nullable Object value) throws JsonProcessingException {
+    return GARBLES_BYTES
+        ? writer.writeValueAsString(value).getBytes(UTF_8)
+        : writer.writeValueAsBytes(value);
+  }
+
+  private static boolean garblesBytes() {
+    String text = "\uff0c,";
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    JsonFactory factory =
+        JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
+    try (JsonGenerator json = factory.createGenerator(bytes)) {
+      json.writeString(text);
+    } catch (IOException e) {
+      return true; // it has refused sound text
+    }
+    return !bytes.toString(UTF_8).contains(text);
+  }
+
+  /**
+   * Jackson ignores them, and must go on doing so, or earlier releases could not read the result.
+   */
+  private static void warnOfRepeated(List<Module> modules) {
+    Set<Object> seen = new HashSet<>();
+    List.of(new JavaTimeModule(), new Jdk8Module()).forEach(own -> seen.add(own.getTypeId()));
+    for (Module module : modules) {
+      if (module.getTypeId() != null && !seen.add(module.getTypeId())) {
+        LoggerFactory.getLogger(JsonMapping.class)
+            .warn(
+                "the module {} has no effect, because the codec has one of that name already; leave it out, or move what you have added to it into a SimpleModule with another name, which may change what is stored",
+                module.getModuleName());
+      }
+    }
   }
 
   boolean hasModules() {
@@ -66,7 +117,6 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
                 JsonInclude.Value.construct(
                     JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)

@@ -17,16 +17,10 @@ public final class RoundTripCheck {
   // Computed on first use, because it inspects every class that a value may contain.
   private volatile @Nullable Inspected inspected;
 
-  private record Inspected(Optional<RoundTripShape> shape, @Nullable DecodedCopy copy) {}
+  private record Inspected(@Nullable DecodedCopy copy) {}
 
   public RoundTripCheck(Class<?> type) {
     this.type = type;
-  }
-
-  /** False if a full round trip is needed; see {@link RoundTripShape}. */
-  public boolean isKnownToRoundTrip(Object value) {
-    Optional<RoundTripShape> shape = inspected().shape;
-    return shape.isPresent() && shape.get().roundTrips(value);
   }
 
   /** Whether the JSON of equal values differs at most in the order of their sets. */
@@ -48,10 +42,7 @@ public final class RoundTripCheck {
   private Inspected inspected() {
     Inspected known = inspected;
     if (known == null) {
-      RoundTripShapes shapes = new RoundTripShapes();
-      Optional<RoundTripShape> shape = shapes.of(type);
-      boolean strict = shape.isPresent() && !shapes.metLooseEquality();
-      known = new Inspected(shape, strict ? DecodedCopy.forType(type) : null);
+      known = new Inspected(DecodedCopies.of(type).orElse(null));
       inspected = known;
     }
     return known;
@@ -102,7 +93,7 @@ public final class RoundTripCheck {
       remedy =
           name
               + " is a Kotlin class; give its codec jackson-module-kotlin with"
-              + " JsonCodec.withModules, as the section 'Kotlin' of docs/records.md shows";
+              + " JsonCodec.withModules, as the section 'Kotlin' of docs/records.md shows, and give RequestKey.once the RecordType in place of the class";
     } else {
       remedy =
           JacksonCodec.explain(e)

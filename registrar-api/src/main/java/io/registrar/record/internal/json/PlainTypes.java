@@ -1,0 +1,160 @@
+package io.registrar.record.internal.json;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Recognises the records and enums whose JSON mapping is known: each component or constant is
+ * stored under a name of its own, and a record is read back through its canonical constructor.
+ * Anything that Jackson could take for another instruction makes a class not plain.
+ */
+final class PlainTypes {
+  /** The inclusion rules that omit only absent values. */
+  private static final Set<JsonInclude.Include> LOSSLESS_INCLUDES =
+      Set.of(
+          JsonInclude.Include.ALWAYS, JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_ABSENT);
+
+  private PlainTypes() {}
+
+  static boolean isPlainEnum(Class<?> type) {
+    return type.isEnum()
+        && hasPlainFields(
+            type, Stream.of(type.getDeclaredFields()).filter(Field::isEnumConstant).toList())
+        && Stream.of(type.getDeclaredConstructors()).allMatch(PlainTypes::isUnmarked)
+        && hasPlainMethods(type, Set.of());
+  }
+
+  /** Says nothing of the types of its components. */
+  static boolean isPlainRecord(Class<?> type, Constructor<?> canonical)
+      throws NoSuchFieldException {
+    RecordComponent[] components = type.getRecordComponents();
+    Field[] fields = new Field[components.length];
+    Set<Method> accessors = new HashSet<>();
+    for (int i = 0; i < components.length; i++) {
+      fields[i] = type.getDeclaredField(components[i].getName());
+      accessors.add(components[i].getAccessor());
+      // Otherwise the component could be written under one name and read under another.
+      Set<Annotation> marks = marks(fields[i]);
+      if (!marks.equals(marks(components[i].getAccessor()))
+          || !marks.equals(marks(canonical.getParameters()[i]))) {
+        return false;
+      }
+    }
+    return marks(canonical).isEmpty()
+        && Stream.of(type.getDeclaredConstructors())
+            .allMatch(it -> it.equals(canonical) || isUnmarked(it))
+        && hasPlainFields(type, List.of(fields))
+        && hasPlainMethods(type, accessors);
+  }
+
+  /** Whether only these fields are marked, harmlessly, and no two of them answer to one name. */
+  private static boolean hasPlainFields(Class<?> type, List<Field> stored) {
+    Set<String> taken = new HashSet<>();
+    for (Field field : type.getDeclaredFields()) {
+      boolean plain =
+          stored.contains(field)
+              ? marks(field).stream().allMatch(PlainTypes::isHarmless)
+                  && namesOf(field).stream().allMatch(taken::add)
+              : marks(field).isEmpty();
+      if (!plain) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Set<String> namesOf(Field field) {
+    Set<String> names = new HashSet<>(Set.of(field.getName()));
+    for (Annotation mark : marks(field)) {
+      if (mark instanceof JsonProperty property && !property.value().isEmpty()) {
+        names.add(property.value());
+      } else if (mark instanceof JsonAlias alias) {
+        names.addAll(List.of(alias.value()));
+      }
+    }
+    return names;
+  }
+
+  /** Whether the class and its interfaces have no property or factory but these accessors. */
+  private static boolean hasPlainMethods(Class<?> type, Set<Method> accessors) {
+    for (Method method : type.getDeclaredMethods()) {
+      if (isBeanMethod(method)
+          || isOwnEquals(method)
+          || !(accessors.contains(method) || isUnmarked(method))) {
+        return false;
+      }
+    }
+    for (Class<?> inherited : type.getInterfaces()) {
+      if (!inherited.getName().startsWith("java.") && !hasPlainMethods(inherited, Set.of())) {
+        return false;
+      }
+    }
+    return marks(type).stream().allMatch(PlainTypes::isHarmless);
+  }
+
+  private static boolean isBeanMethod(Method method) {
+    String prefix = method.getParameterCount() == 0 ? "get" : "set";
+    return method.getParameterCount() < 2
+        && method.getName().startsWith(prefix)
+        && !Modifier.isStatic(method.getModifiers());
+  }
+
+  /** The one that the compiler supplies is final. Another may overlook what is lost. */
+  private static boolean isOwnEquals(Method method) {
+    return method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers());
+  }
+
+  /** A mark on a parameter can make Jackson call this in place of the canonical constructor. */
+  private static boolean isUnmarked(Executable executable) {
+    return marks(executable).isEmpty()
+        && Stream.of(executable.getParameters()).allMatch(it -> marks(it).isEmpty());
+  }
+
+  /** The annotations that Jackson reads: its own, bundles of them, and those of JavaBeans. */
+  private static Set<Annotation> marks(AnnotatedElement element) {
+    return Stream.of(element.getAnnotations())
+        .filter(
+            mark -> {
+              Class<?> type = mark.annotationType();
+              return type.getName().startsWith("com.fasterxml.jackson")
+                  || type.getName().startsWith("java.beans.")
+                  || type.isAnnotationPresent(JacksonAnnotationsInside.class);
+            })
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isHarmless(Annotation annotation) {
+    if (annotation instanceof JsonProperty property) {
+      return property.access() == JsonProperty.Access.AUTO && !property.required();
+    }
+    if (annotation instanceof JsonInclude include) {
+      // Any other rule for the content drops the nulls of a map.
+      return LOSSLESS_INCLUDES.contains(include.value())
+          && include.content() == JsonInclude.Include.ALWAYS;
+    }
+    if (annotation instanceof JsonIgnoreProperties ignored) {
+      return ignored.value().length == 0;
+    }
+    return annotation instanceof JsonAlias
+        || annotation instanceof JsonPropertyOrder
+        || annotation instanceof JsonEnumDefaultValue;
+  }
+}
