@@ -25,6 +25,7 @@ import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -124,17 +125,18 @@ final class CommitApplier {
   }
 
   /**
-   * Waits until each of these records has been removed or made readable, since no read of the
-   * registry can succeed before. Returns early if the feed cannot tell, or the copy is closed.
+   * Waits until each of these records has been removed or made readable. Returns early if the feed
+   * cannot tell, or the copy is closed.
    *
+   * @param limit when to return all the same, since the cause may lie outside the bytes
    * @param left is told, after each commit, which remain
    */
-  void awaitRepair(Unreadable found, Consumer<Unreadable> left)
+  void awaitRepair(Unreadable found, Deadline limit, Consumer<Unreadable> left)
       throws StorageException, UnfitRegistryException {
     Set<RecordKey> keys = new TreeSet<>(found.keys());
     try (ChangeFeed feed = feedAfter(found.version())) {
       open = feed;
-      while (!thread.isStopped() && !keys.isEmpty()) {
+      while (!thread.isStopped() && !keys.isEmpty() && !limit.hasPassed()) {
         ChangeEvent event = next(feed).orElse(null);
         if (event instanceof ChangeEvent.StartFromSnapshot) {
           return;

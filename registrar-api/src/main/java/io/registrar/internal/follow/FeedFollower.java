@@ -14,8 +14,11 @@ import io.registrar.spi.ClosedException;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spi.support.Deadline;
 import io.registrar.watch.internal.LatestRegistry;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -31,6 +34,11 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
 
   /** Spares a storage whose feed breaks again and again. */
   private static final Duration REREAD_PERIOD = Duration.ofSeconds(5);
+
+  /** An unreadable record is tried again after so long, and then at doubling intervals. */
+  private static final Duration FIRST_REPAIR_WAIT = Duration.ofSeconds(10);
+
+  private static final Duration LONGEST_REPAIR_WAIT = Duration.ofMinutes(5);
 
   private static final Duration PROBE = Duration.ofSeconds(1);
 
@@ -54,6 +62,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private long brokenAt = -1;
   private long readAt = System.nanoTime() - REREAD_PERIOD.toNanos();
+  private Duration repairWait = FIRST_REPAIR_WAIT;
   private boolean sparing;
   private boolean feedWorked;
 
@@ -183,7 +192,8 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       }
       report(found);
       abandon(Stage.AWAITING_REPAIR, found.explanation(), true);
-      follower.awaitRepair(found, this::report);
+      follower.awaitRepair(found, Deadline.after(repairWait), this::report);
+      repairWait = Collections.min(List.of(repairWait.multipliedBy(2), LONGEST_REPAIR_WAIT));
       enter(Stage.GIVEN_UP, found.explanation());
     }
   }
@@ -207,6 +217,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
       feedWorked = false;
       from = Optional.of(reader.readAll(reader.backgroundTimeout(), ahead::begin));
       brokenAt = -1;
+      repairWait = FIRST_REPAIR_WAIT;
       thread.report(new StandingEvent.RecordsRead(readAt));
     }
     enter(Stage.FOLLOWING, work.whyNone);
