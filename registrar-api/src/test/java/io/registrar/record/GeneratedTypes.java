@@ -111,6 +111,8 @@ final class GeneratedTypes {
 
   record BeansTransient(String text, @Transient @Nullable String note) {}
 
+  record Binary(String text, byte[] bytes) {}
+
   record Renamed(@JsonProperty("t") String text, @JsonAlias("former") @Nullable String note) {}
 
   record NullsLeftOut(
@@ -137,6 +139,7 @@ final class GeneratedTypes {
           Factory.class,
           BeansTransient.class,
           Renamed.class,
+          Binary.class,
           NullsLeftOut.class);
 
   private GeneratedTypes() {}

@@ -1,5 +1,7 @@
 package io.registrar.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.registrar.record.GeneratedTypes.Colour;
@@ -14,6 +16,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,6 +83,7 @@ final class GeneratedValues {
     Instant at = Instant.ofEpochSecond(random.nextInt(), random.nextInt(2));
     return switch (raw.getSimpleName().toLowerCase(Locale.ROOT)) {
       case "string" -> text();
+      case "byte[]" -> text().getBytes(UTF_8);
       case "long" -> pick(List.of(6L, 7L, Long.MIN_VALUE));
       case "double" -> pick(List.of(9.99, 1.0, -0.0, 1e10));
       case "bigdecimal" -> BigDecimal.valueOf(random.nextInt(3) * 10L, random.nextInt(5) - 2);
@@ -147,6 +151,8 @@ final class GeneratedValues {
     } else if (value instanceof Map<?, ?> map) {
       parts.addAll(map.keySet());
       parts.addAll(map.values());
+    } else if (value instanceof byte[] bytes) {
+      return Arrays.toString(bytes);
     } else if (value instanceof Record) {
       for (RecordComponent part : value.getClass().getRecordComponents()) {
         try {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.registrar.record.GeneratedTypes.Binary;
 import io.registrar.record.GeneratedTypes.Flat;
 import io.registrar.spi.RecordKey;
 import java.io.IOException;
@@ -114,7 +115,9 @@ class OneValueTest {
 
   /** Derived from all components, in the order in which their collections iterate. */
   private static String joinedId(Object value) {
-    return Integer.toHexString(value.toString().hashCode());
+    // The text of an array is its identity, which differs in each process.
+    String text = value instanceof Binary ? describe(value) : value.toString();
+    return Integer.toHexString(text.hashCode());
   }
 
   private <V> void check(Drawn<V> drawn) throws ReflectiveOperationException {
@@ -162,12 +165,15 @@ class OneValueTest {
 
   /**
    * A next leader keeps the stored form of what it reads as the same: a {@code Double} that is
-   * declared as {@code Object}, and a field that an embedder's codec writes but does not read.
+   * declared as {@code Object}, and a field that an embedder's codec writes but does not read, or
+   * spells otherwise.
    */
   private static <V> boolean hasOneSpelling(RecordType<V> type, V value) {
     String text = value.toString();
     boolean looseDouble = describe(value).contains("Double") && !(value instanceof Flat);
-    return !looseDouble && !(type.codec() instanceof Lowering && text.contains("note="));
+    return !looseDouble
+        && !(type.codec() instanceof Lowering
+            && (text.contains("note=") || value instanceof Binary));
   }
 
   /** Empty if the type's own constructor rejects what was drawn. */

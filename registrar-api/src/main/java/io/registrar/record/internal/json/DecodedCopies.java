@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * and {@linkplain PlainTypes plain} records. In any doubt there is none, and the bytes are decoded.
  */
 final class DecodedCopies {
-  /** Each of their values decodes to an equal one of the same class. */
+  /** Each of their values decodes to one of the same class and content. */
   private static final Set<Class<?>> SCALARS =
       Set.of(
           String.class,
@@ -50,7 +50,8 @@ final class DecodedCopies {
           LocalDateTime.class,
           LocalTime.class,
           OffsetDateTime.class,
-          UUID.class);
+          UUID.class,
+          byte[].class);
 
   private static final Set<Class<?>> KEYS =
       Set.of(String.class, Integer.class, Long.class, UUID.class);
@@ -88,7 +89,8 @@ final class DecodedCopies {
     } else if (raw == List.class) {
       return ofCollection(forType(arguments[0]), ArrayList::new);
     } else if (raw == Set.class) {
-      return ofCollection(forType(arguments[0]), HashSet::new);
+      // As small as Jackson's at first, because a set's capacity decides its order.
+      return ofCollection(forType(arguments[0]), size -> new HashSet<>());
     }
     require(raw == Optional.class);
     return ofOptional(forType(arguments[0]));
@@ -107,13 +109,16 @@ final class DecodedCopies {
 
   private static DecodedCopy ofScalar(Class<?> type) throws UnusualJsonException {
     Class<?> boxed = MethodType.methodType(type).wrap().returnType();
-    require(SCALARS.contains(boxed) || PlainTypes.isPlainEnum(type));
+    // An unchecked cast can put anything into a collection, so each copy checks the class.
+    if (SCALARS.contains(boxed)) {
+      return value -> {
+        require(value == null || (value.getClass() == boxed && isShortEnough(value)));
+        return value;
+      };
+    }
+    require(PlainTypes.isPlainEnum(type));
     return value -> {
-      if (value != null) {
-        // An unchecked cast can put anything into a collection.
-        Class<?> actual = value instanceof Enum<?> one ? one.getDeclaringClass() : value.getClass();
-        require(actual == boxed && isShortEnough(value));
-      }
+      require(value == null || type.isInstance(value));
       return value;
     };
   }
@@ -135,13 +140,13 @@ final class DecodedCopies {
   }
 
   private static DecodedCopy ofCollection(
-      DecodedCopy element, Supplier<Collection<@Nullable Object>> empty) {
+      DecodedCopy element, IntFunction<Collection<@Nullable Object>> empty) {
     return value -> {
       if (value == null) {
         return null;
       }
       require(value instanceof Collection);
-      Collection<@Nullable Object> copy = empty.get();
+      Collection<@Nullable Object> copy = empty.apply(((Collection<?>) value).size());
       for (Object one : (Collection<?>) value) {
         copy.add(element.of(one));
       }

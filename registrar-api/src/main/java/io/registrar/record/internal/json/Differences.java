@@ -82,7 +82,7 @@ final class Differences {
     if (put == null && back != null && mapping.hasModules() && !back.equals(Optional.empty())) {
       return new Lost(path, null, back); // a module may supply a default, as Kotlin's does
     }
-    if (put == null || put.equals(back) || put.equals(Optional.empty())) {
+    if (put == null || Objects.deepEquals(put, back) || put.equals(Optional.empty())) {
       return null;
     }
     if (back == null) {
