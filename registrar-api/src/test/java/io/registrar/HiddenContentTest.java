@@ -39,7 +39,7 @@ class HiddenContentTest {
   }
 
   static final class Owned extends AbstractMap<String, String> {
-    final String owner = "ann";
+    final long owner = 7;
     final Map<String, String> entries = Map.of("a", "b");
 
     @Override
@@ -101,6 +101,8 @@ class HiddenContentTest {
     assertThat(List.of(ImmutableList.of("a"), TreePVector.singleton("a")))
         .map(RequestKey::fingerprintOf)
         .containsOnly(fingerprintOf(List.of("a")));
+    assertThat(fingerprintOf(ArrayListMultimap.create(ImmutableMultimap.of("k", "a")).asMap()))
+        .isEqualTo(fingerprintOf(Map.of("k", List.of("a"))));
     assertThat(fingerprintOf(ImmutableSet.of("a"))).isEqualTo(fingerprintOf(Set.of("a")));
   }
 

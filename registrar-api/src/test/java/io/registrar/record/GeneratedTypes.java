@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.beans.ConstructorProperties;
 import java.beans.Transient;
 import java.math.BigDecimal;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,6 +114,41 @@ final class GeneratedTypes {
 
   record BeansTransient(String text, @Transient @Nullable String note) {}
 
+  enum Bodied {
+    PLAIN,
+    OTHERWISE {
+      @JsonValue
+      @Override
+      public String toString() {
+        return "otherwise";
+      }
+    }
+  }
+
+  record WithBody(Bodied bodied) {}
+
+  record TwiceOptional(Optional<Optional<String>> twice) {}
+
+  record Iterating(List<String> list) implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return list.iterator();
+    }
+  }
+
+  /** A list that Jackson writes as one text, where a plain list is declared. */
+  @SuppressWarnings("serial")
+  static final class Joined extends ArrayList<Object> {
+    Joined(List<Object> elements) {
+      super(elements);
+    }
+
+    @JsonValue
+    String text() {
+      return toString();
+    }
+  }
+
   record Binary(String text, byte[] bytes) {}
 
   record Renamed(@JsonProperty("t") String text, @JsonAlias("former") @Nullable String note) {}
@@ -140,6 +178,9 @@ final class GeneratedTypes {
           BeansTransient.class,
           Renamed.class,
           Binary.class,
+          WithBody.class,
+          TwiceOptional.class,
+          Iterating.class,
           NullsLeftOut.class);
 
   private GeneratedTypes() {}

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.registrar.record.GeneratedTypes.Colour;
+import io.registrar.record.GeneratedTypes.Joined;
 import io.registrar.record.GeneratedTypes.Times;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -58,6 +59,9 @@ final class GeneratedValues {
       return elements(type.containedType(0), depth).stream().findFirst();
     } else if (raw == List.class) {
       List<Object> list = elements(type.getContentType(), depth);
+      if (random.nextInt(40) == 0) {
+        return new Joined(list);
+      }
       return pick(List.of(list, List.copyOf(list), list.stream().toList()));
     } else if (raw == Set.class) {
       List<Object> list = elements(type.getContentType(), depth);
@@ -94,7 +98,7 @@ final class GeneratedValues {
       case "duration" -> Duration.ofMillis(random.nextInt(4000) - 2000);
       case "float" -> pick(List.of(-0f, Float.NaN, Float.intBitsToFloat(random.nextInt())));
       case "zoneddatetime" -> at.atZone(ZoneId.of(pick(List.of("Z", "UTC", "Europe/Berlin"))));
-      default -> pick(List.of(Colour.RED, Colour.GREEN));
+      default -> pick(List.of(raw.getEnumConstants()));
     };
   }
 

@@ -278,6 +278,15 @@ class RoundTripCheckTest {
     assertThat(afterRestart(type, new Cached("a", "b"))).isEqualTo(new Cached("a", null));
   }
 
+  private record Needed(String id, @JsonProperty(defaultValue = "x") @Nullable String text) {}
+
+  @Test
+  void aPropertyThatDoesMoreThanRenameIsDecoded() {
+    RecordType<Needed> type = RecordType.json("needed", Needed.class, Needed::id);
+    afterRestart(type, new Needed("a", "b"));
+    assertThat(needsNoDecoding(type, new Needed("a", null))).isFalse();
+  }
+
   private record Quoted(String id, String text) {
     Quoted {
       text = text.startsWith("'") ? text.substring(1) : text;

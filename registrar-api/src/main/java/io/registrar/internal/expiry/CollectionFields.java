@@ -8,31 +8,37 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds content in the own fields of a map or collection, of which only the elements count in a
- * {@link RequestFingerprint}.
- *
- * <p>A subclass of a complete class of Java's, such as {@code HashMap}, needs no field for its
- * elements, so each of its fields is content. In any other class the fields hold the elements, and
- * only a text that is not among them can be told to be more.
+ * {@link RequestFingerprint}. A field is content if the elements are known to be elsewhere: in a
+ * complete superclass of Java's, such as {@code HashMap}, or in another field. In any other class,
+ * nothing tells content from the structure that holds the elements.
  */
 final class CollectionFields extends ClassValue<CollectionFields.Own> {
-  record Own(List<Part> fields, boolean holdElements) {}
+  /** The further fields of their wrappers and views, such as a multimap's key, are no content. */
+  private static final List<String> LIBRARIES =
+      List.of(
+          "com.google.common.", "kotlin.", "scala.", "org.apache.commons.", "org.springframework.");
+
+  record Own(List<Part> fields, boolean inheritsElements) {}
 
   @Override
   protected Own computeValue(Class<?> type) {
     List<Part> fields = new ArrayList<>();
     Class<?> owner = type;
     for (; !RequestFields.isJavas(owner); owner = Objects.requireNonNull(owner.getSuperclass())) {
-      for (Field field : owner.getDeclaredFields()) {
-        if (RequestFields.counts(field) && field.trySetAccessible()) {
-          fields.add(Part.of(field));
+      if (LIBRARIES.stream().noneMatch(owner.getName()::startsWith)) {
+        for (Field field : owner.getDeclaredFields()) {
+          if (RequestFields.isLasting(field) && field.trySetAccessible()) {
+            fields.add(Part.of(field));
+          }
         }
       }
     }
-    return new Own(
-        List.copyOf(fields), owner == Object.class || Modifier.isAbstract(owner.getModifiers()));
+    boolean complete = owner != Object.class && !Modifier.isAbstract(owner.getModifiers());
+    return new Own(List.copyOf(fields), complete);
   }
 
   /**
@@ -40,10 +46,13 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
    */
   void requireNoContent(Object container) {
     Own own = get(container.getClass());
-    for (Part field : own.fields()) {
-      Object held = field.in(container);
-      if (held != null
-          && (!own.holdElements() || (held instanceof String && !contains(container, held)))) {
+    List<Part> others =
+        own.fields().stream().filter(it -> !holdsTheElements(it.in(container), container)).toList();
+    if (!own.inheritsElements() && others.size() == own.fields().size()) {
+      return;
+    }
+    for (Part field : others) {
+      if (RequestFields.counts(field.field()) && field.in(container) != null) {
         throw RequestFields.unfit(
             container.getClass(),
             "only its elements would count, and not its field '"
@@ -53,10 +62,7 @@ final class CollectionFields extends ClassValue<CollectionFields.Own> {
     }
   }
 
-  /** By iterating, since a lookup may reject the class or reorder the entries. */
-  private static boolean contains(Object container, Object text) {
-    return container instanceof Map<?, ?> map
-        ? contains(map.keySet(), text) || contains(map.values(), text)
-        : ((Collection<?>) container).stream().anyMatch(text::equals);
+  private static boolean holdsTheElements(@Nullable Object held, Object container) {
+    return (held instanceof Map || held instanceof Collection) && held.equals(container);
   }
 }

@@ -56,7 +56,7 @@ final class RequestFields extends ClassValue<RequestFields.Layout> {
             owner.getClass(),
             "its field '"
                 + field.name()
-                + "' holds a captured variable or a delegate; use a record or a data class");
+                + "' holds a captured variable or a delegate; keep that content in a plain field");
       }
     }
     return layout.parts();
@@ -85,7 +85,9 @@ final class RequestFields extends ClassValue<RequestFields.Layout> {
             throw unfit(type, "its fields cannot be read; open " + owner.getPackageName());
           }
           (counts(field) ? parts : concealed).add(Part.of(field));
-        } else if (!Modifier.isStatic(field.getModifiers())) {
+        } else if (Modifier.isTransient(field.getModifiers())
+            && !Modifier.isStatic(field.getModifiers())
+            && !field.isSynthetic()) {
           ignored.add(field.getName());
         }
       }
@@ -113,7 +115,7 @@ final class RequestFields extends ClassValue<RequestFields.Layout> {
         && !field.getType().getName().equals("kotlin.Lazy");
   }
 
-  private static boolean isLasting(Field field) {
+  static boolean isLasting(Field field) {
     return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers());
   }
 

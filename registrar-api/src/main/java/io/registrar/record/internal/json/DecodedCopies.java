@@ -92,7 +92,11 @@ final class DecodedCopies {
       // As small as Jackson's at first, because a set's capacity decides its order.
       return ofCollection(forType(arguments[0]), size -> new HashSet<>());
     }
-    require(raw == Optional.class);
+    // An empty one around another would come back as one around an empty one.
+    require(
+        raw == Optional.class
+            && !(arguments[0] instanceof ParameterizedType inner
+                && inner.getRawType() == Optional.class));
     return ofOptional(forType(arguments[0]));
   }
 
@@ -145,7 +149,7 @@ final class DecodedCopies {
       if (value == null) {
         return null;
       }
-      require(value instanceof Collection);
+      require(value instanceof Collection && PlainTypes.isPlainContainer(value.getClass()));
       Collection<@Nullable Object> copy = empty.apply(((Collection<?>) value).size());
       for (Object one : (Collection<?>) value) {
         copy.add(element.of(one));
@@ -160,6 +164,7 @@ final class DecodedCopies {
         return null;
       }
       require(value instanceof Map && !(value instanceof SortedMap)); // written in its own order
+      require(PlainTypes.isPlainContainer(value.getClass()));
       Map<Object, @Nullable Object> sorted = new TreeMap<>();
       for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
         require(entry.getKey() != null);

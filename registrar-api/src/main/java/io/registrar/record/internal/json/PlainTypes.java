@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
@@ -17,6 +18,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,14 +34,38 @@ final class PlainTypes {
       Set.of(
           JsonInclude.Include.ALWAYS, JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_ABSENT);
 
+  /** Jackson writes a class by others of Java's interfaces, such as {@code Iterable}. */
+  private static final Set<Class<?>> NEUTRAL = Set.of(Serializable.class, Comparable.class);
+
+  private static final ClassValue<Boolean> UNMARKED =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return !isJacksons(type)
+              && marks(type).isEmpty()
+              && Stream.of(type.getDeclaredFields()).allMatch(it -> marks(it).isEmpty())
+              && Stream.of(type.getDeclaredMethods()).allMatch(PlainTypes::isUnmarked)
+              && Stream.concat(
+                      Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                  .allMatch(PlainTypes::isPlainContainer);
+        }
+      };
+
   private PlainTypes() {}
+
+  /** Jackson writes a collection or a map by the class that it has, whatever is declared. */
+  static boolean isPlainContainer(Class<?> type) {
+    return type.getClassLoader() == null || UNMARKED.get(type);
+  }
 
   static boolean isPlainEnum(Class<?> type) {
     return type.isEnum()
         && hasPlainFields(
             type, Stream.of(type.getDeclaredFields()).filter(Field::isEnumConstant).toList())
         && Stream.of(type.getDeclaredConstructors()).allMatch(PlainTypes::isUnmarked)
-        && hasPlainMethods(type, Set.of());
+        && hasPlainMethods(type, Set.of())
+        && Stream.of(type.getEnumConstants())
+            .allMatch(it -> it.getClass() == type || hasPlainMethods(it.getClass(), Set.of()));
   }
 
   /** Says nothing of the types of its components. */
@@ -84,7 +110,8 @@ final class PlainTypes {
   private static Set<String> namesOf(Field field) {
     Set<String> names = new HashSet<>(Set.of(field.getName()));
     for (Annotation mark : marks(field)) {
-      if (mark instanceof JsonProperty property && !property.value().isEmpty()) {
+      if (mark instanceof JsonProperty property
+          && (field.isEnumConstant() || !property.value().isEmpty())) {
         names.add(property.value());
       } else if (mark instanceof JsonAlias alias) {
         names.addAll(List.of(alias.value()));
@@ -103,7 +130,8 @@ final class PlainTypes {
       }
     }
     for (Class<?> inherited : type.getInterfaces()) {
-      if (!inherited.getName().startsWith("java.") && !hasPlainMethods(inherited, Set.of())) {
+      boolean foreign = inherited.getName().startsWith("java.") || isJacksons(inherited);
+      if (foreign ? !NEUTRAL.contains(inherited) : !hasPlainMethods(inherited, Set.of())) {
         return false;
       }
     }
@@ -134,16 +162,35 @@ final class PlainTypes {
         .filter(
             mark -> {
               Class<?> type = mark.annotationType();
-              return type.getName().startsWith("com.fasterxml.jackson")
+              return isJacksons(type)
                   || type.getName().startsWith("java.beans.")
                   || type.isAnnotationPresent(JacksonAnnotationsInside.class);
             })
         .collect(Collectors.toSet());
   }
 
+  private static boolean isJacksons(Class<?> type) {
+    return type.getName().startsWith("com.fasterxml.jackson");
+  }
+
+  /** By reflection, because later versions of Jackson add attributes. */
+  private static boolean setsOnlyItsValue(Annotation annotation) {
+    try {
+      for (Method attribute : annotation.annotationType().getDeclaredMethods()) {
+        if (!attribute.getName().equals("value")
+            && !Objects.deepEquals(attribute.invoke(annotation), attribute.getDefaultValue())) {
+          return false;
+        }
+      }
+      return true;
+    } catch (ReflectiveOperationException e) {
+      return false; // in doubt, the bytes are decoded
+    }
+  }
+
   private static boolean isHarmless(Annotation annotation) {
     if (annotation instanceof JsonProperty property) {
-      return property.access() == JsonProperty.Access.AUTO && !property.required();
+      return setsOnlyItsValue(property);
     }
     if (annotation instanceof JsonInclude include) {
       // Any other rule for the content drops the nulls of a map.
