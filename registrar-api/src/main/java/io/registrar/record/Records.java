@@ -265,7 +265,15 @@ public final class Records {
     if (before != null && !bytesFirst && decodeOnce(before, type).equals(value)) {
       return this;
     }
-    RecordEntry after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
+    RecordEntry after;
+    try {
+      after = RecordEntry.of(before == null ? key : before.key(), type, value, before);
+    } catch (IllegalArgumentException refusal) {
+      if (before != null && bytesFirst && decodeOnce(before, type).equals(value)) {
+        return this; // as when the values are compared first
+      }
+      throw refusal;
+    }
     if (after.isSame(before)) {
       return this;
     }
