@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * [For embedders] Stores a Java {@code record} as JSON that a person can read. Absent fields are
@@ -67,6 +68,12 @@ public final class JsonCodec<V> implements Codec<V> {
    */
   public JsonCodec<V> withModules(Module... more) {
     List<Module> all = Stream.concat(modules.stream(), List.of(more).stream()).toList();
+    for (Module module : JacksonCodec.ignored(all)) {
+      LoggerFactory.getLogger(JsonCodec.class)
+          .warn(
+              "the module {} has no effect, because the codec has one of that name already; leave it out, or move what you have added to it into a SimpleModule with another name, which may change what is stored",
+              module.getModuleName());
+    }
     return all.isEmpty() ? this : new JsonCodec<>(type, all);
   }
 

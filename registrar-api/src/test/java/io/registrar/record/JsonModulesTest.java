@@ -132,8 +132,7 @@ class JsonModulesTest {
   void aCustomisedTimeModuleHasNoEffectAndGetsAWarning() {
     JavaTimeModule custom = new JavaTimeModule();
     custom.addSerializer(new LocalDateSerializer(DateTimeFormatter.BASIC_ISO_DATE));
-    Logger logger =
-        (Logger) LoggerFactory.getLogger("io.registrar.record.internal.json.JsonMapping");
+    Logger logger = (Logger) LoggerFactory.getLogger(JsonCodec.class);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);

@@ -54,6 +54,11 @@ public final class JacksonCodec<V> {
     roundTripCheck = new RoundTripCheck(type);
   }
 
+  /** Those of the modules that have no effect, because a codec has one of their name already. */
+  public static List<Module> ignored(List<Module> modules) {
+    return JsonMapping.repeated(modules);
+  }
+
   public V decode(byte[] bytes) {
     try {
       V value = read(bytes);

@@ -29,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Jackson as it is set up for records. One setting here can change every stored record.
@@ -51,7 +50,6 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
   static final JsonMapping USUAL = with(List.of());
 
   static JsonMapping with(List<Module> modules) {
-    warnOfRepeated(modules);
     ObjectMapper mapper = strict(modules);
     return new JsonMapping(
         mapper,
@@ -80,19 +78,12 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
   }
 
   /**
-   * Jackson ignores them, and must go on doing so, or earlier releases could not read the result.
+   * Jackson ignores these, and must go on doing so, or earlier releases could not read the result.
    */
-  private static void warnOfRepeated(List<Module> modules) {
+  static List<Module> repeated(List<Module> modules) {
     Set<Object> seen = new HashSet<>();
     List.of(new JavaTimeModule(), new Jdk8Module()).forEach(own -> seen.add(own.getTypeId()));
-    for (Module module : modules) {
-      if (module.getTypeId() != null && !seen.add(module.getTypeId())) {
-        LoggerFactory.getLogger(JsonMapping.class)
-            .warn(
-                "the module {} has no effect, because the codec has one of that name already; leave it out, or move what you have added to it into a SimpleModule with another name, which may change what is stored",
-                module.getModuleName());
-      }
-    }
+    return modules.stream().filter(m -> m.getTypeId() != null && !seen.add(m.getTypeId())).toList();
   }
 
   boolean hasModules() {
