@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.internal.time.TwoClocks;
+import io.registrar.internal.time.Millis;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ public interface Ages {
     return new Ages() {
       @Override
       public Instant oldBefore(Duration kept) {
-        return TwoClocks.shift(trusted.instant(), kept.negated());
+        return Millis.shift(trusted.instant(), kept.negated());
       }
 
       @Override

@@ -3,7 +3,6 @@ package io.registrar.internal.expiry;
 import io.registrar.internal.expiry.Overdue.Why;
 import io.registrar.internal.time.Millis;
 import io.registrar.internal.time.TermClock;
-import io.registrar.internal.time.TwoClocks;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.time.Duration;
@@ -216,8 +215,8 @@ final class ExpiryQueue<V> {
     byRetention.forEach(
         (kept, line) -> {
           Instant cutoff = clock.ages().oldBefore(kept);
-          Instant past = TwoClocks.shift(now, kept.negated());
-          Instant late = TwoClocks.shift(past, USUAL_DELAY.negated());
+          Instant past = Millis.shift(now, kept.negated());
+          Instant late = Millis.shift(past, USUAL_DELAY.negated());
           for (Entry entry : before(past, line)) {
             boolean due = entry.stamp.isBefore(cutoff) && !isHeld(entry, led, ahead.isPresent());
             if (entry.failures > 0 || entry.stamp.isBefore(late)) {

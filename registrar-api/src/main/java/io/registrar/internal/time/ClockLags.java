@@ -8,6 +8,7 @@ import io.registrar.record.Records;
 import io.registrar.spi.StoredRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,16 +109,14 @@ public final class ClockLags {
     bySeconds.values().removeIf(it -> seconds(now, it.lag().until()) >= TOLERATED_SECONDS);
   }
 
-  /** Moves a cutoff back by the greatest lag whose records may be younger than {@code kept}. */
-  synchronized Instant allowFor(Instant cutoff, Duration kept) {
-    long greatest = 0;
+  synchronized List<TimeEvidence.Lag> evidence() {
+    List<TimeEvidence.Lag> all = new ArrayList<>();
     for (Known known : bySeconds.values()) {
-      Duration watched = Duration.ofNanos(nanoTime.getAsLong() - known.since());
-      if (known.lag().until().isAfter(cutoff) && watched.compareTo(kept) < 0) {
-        greatest = Math.max(greatest, known.lag().seconds());
-      }
+      Duration knownFor = Duration.ofNanos(nanoTime.getAsLong() - known.since());
+      Lag lag = known.lag();
+      all.add(new TimeEvidence.Lag(Duration.ofSeconds(lag.seconds()), lag.until(), knownFor));
     }
-    return TwoClocks.shift(cutoff, Duration.ofSeconds(-greatest));
+    return all;
   }
 
   /** Submits what has changed, without blocking. After a failure the next call tries again. */

@@ -10,24 +10,25 @@ import java.util.function.BiPredicate;
  * earlier ones. A stamp that is lower than all of the last hour was issued more than an hour ago,
  * whatever any wall clock has done meanwhile. The time between terms counts as none.
  *
- * <p>Reads no clock: {@code at} is in milliseconds since this term began. Not thread-safe.
+ * <p>Immutable. Its methods take {@code at} in milliseconds since this term began.
+ *
+ * @param stretches from the oldest to the one that is open, whose length is not known yet
+ * @param earlier how many milliseconds earlier terms have measured
+ * @param openedAt when the open stretch began
  */
-final class MeasuredTime {
+record MeasuredTime(List<Kept> stretches, long earlier, long openedAt) {
   /** Few enough for a small record. Merging two stretches can only delay an expiry. */
   private static final int MOST_STRETCHES = 64;
 
   private static final long NEGLIGIBLE_MILLIS = 100;
 
-  /** From the oldest to the one that is open, whose length is not known yet. */
-  private final List<Kept> stretches = new ArrayList<>();
-
-  private final long earlier;
-  private long openedAt;
-
   /**
-   * @param highestFrom the {@code from} that the best of those that were merged into it implies
+   * A stretch, which may be several merged ones.
+   *
+   * @param highestFrom what {@code from} would be if it had to hold only for the part with the
+   *     highest stamps. The difference from the real one is the most that merging has lost
    */
-  private record Kept(Stretch stretch, long highestFrom) {
+  record Kept(Stretch stretch, long highestFrom) {
     Kept(Stretch stretch) {
       this(stretch, stretch.from());
     }
@@ -36,23 +37,33 @@ final class MeasuredTime {
       return new Kept(
           stretch.and(next.stretch), Math.max(highestFrom, next.highestFrom - stretch.millis()));
     }
+
+    /** By how much an expiry may come later if this stretch and the next become one. */
+    long lossWith(Kept next) {
+      Kept both = and(next);
+      return stretch.trust() == next.stretch.trust()
+          ? Math.min(both.stretch.millis(), both.highestFrom - both.stretch.from())
+          : both.stretch.millis();
+    }
   }
 
   /**
    * @param now the time of day at which this term begins
    */
-  MeasuredTime(List<Stretch> earlier, long now) {
-    this.earlier = earlier.stream().mapToLong(Stretch::millis).sum();
-    earlier.forEach(one -> stretches.add(new Kept(one)));
-    stretches.add(new Kept(new Stretch(0, now, Trust.SURE)));
+  static MeasuredTime after(List<Stretch> earlier, long now) {
+    List<Kept> all = new ArrayList<>(earlier.stream().map(Kept::new).toList());
+    all.add(new Kept(new Stretch(0, now, Trust.SURE)));
+    return new MeasuredTime(all, earlier.stream().mapToLong(Stretch::millis).sum(), 0);
   }
 
-  void stamped(long at, long stamp, Trust trust) {
-    Stretch open = open().stretch;
+  MeasuredTime stamped(long at, long stamp, Trust trust) {
+    Stretch open = open();
     long from = stamp - (at - openedAt);
-    if (from < open.from() || trust.compareTo(open.trust()) > 0) {
-      setOpen(new Kept(new Stretch(0, Math.min(from, open.from()), open.trust().or(trust))));
+    if (from >= open.from() && trust.compareTo(open.trust()) <= 0) {
+      return this;
     }
+    Stretch lowered = new Stretch(0, Math.min(from, open.from()), open.trust().or(trust));
+    return new MeasuredTime(withLast(lowered), earlier, openedAt);
   }
 
   /**
@@ -61,17 +72,17 @@ final class MeasuredTime {
    * @param trust the least that the new one gets, even if it issues no stamp
    * @param shortest the shortest retention; a loss counts by its share of that, or of its age
    */
-  void tick(long at, long now, Trust trust, long shortest) {
-    setOpen(new Kept(closed(at)));
-    int closed = stretches.size();
-    if (closed > 1 && lossAt(closed - 2) <= NEGLIGIBLE_MILLIS) {
-      mergeAt(closed - 2);
+  MeasuredTime ticked(long at, long now, Trust trust, long shortest) {
+    List<Kept> all = withLast(get(stretches.size() - 1, at));
+    int last = all.size() - 1;
+    if (last > 0 && all.get(last - 1).lossWith(all.get(last)) <= NEGLIGIBLE_MILLIS) {
+      mergeWithNext(all, last - 1);
     }
-    while (stretches.size() >= MOST_STRETCHES) {
-      mergeAt(cheapest(shortest));
+    while (all.size() >= MOST_STRETCHES) {
+      mergeWithNext(all, cheapestToMerge(all, shortest));
     }
-    stretches.add(new Kept(new Stretch(0, now, trust)));
-    openedAt = at;
+    all.add(new Kept(new Stretch(0, now, trust)));
+    return new MeasuredTime(all, earlier, at);
   }
 
   /**
@@ -97,16 +108,24 @@ final class MeasuredTime {
     return earlier + at;
   }
 
-  /** Makes those stretches sure whose stamps cannot have been below this time, were it then now. */
-  void vouch(long at, long leastNow) {
+  /**
+   * Trusts each stretch whose stamps are shown not to have been behind. A stretch that began {@code
+   * age} ago was right if its first stamp, plus that age, is the time now. Unmeasured time makes it
+   * look behind, and so leaves it in doubt.
+   *
+   * @param leastNow the highest stamp that would count as behind if it were issued now
+   */
+  MeasuredTime vouchedFor(long at, long leastNow) {
+    List<Kept> all = new ArrayList<>(stretches);
     long age = 0;
-    for (int i = stretches.size() - 1; i >= 0; i--) {
-      Kept one = stretches.get(i);
+    for (int i = all.size() - 1; i >= 0; i--) {
+      Kept one = all.get(i);
       age += get(i, at).millis();
       if (one.stretch.from() + age > leastNow) {
-        stretches.set(i, new Kept(one.stretch.with(Trust.SURE), one.highestFrom));
+        all.set(i, new Kept(one.stretch.with(Trust.SURE), one.highestFrom));
       }
     }
+    return new MeasuredTime(all, earlier, openedAt);
   }
 
   /** What to store. This term's unchecked stretches are marked if they imply less than that now. */
@@ -122,48 +141,40 @@ final class MeasuredTime {
     return all;
   }
 
-  private int cheapest(long shortest) {
+  private static int cheapestToMerge(List<Kept> all, long shortest) {
     int cheapest = 0;
     double least = Double.MAX_VALUE;
     long age = 0;
-    for (int i = stretches.size() - 2; i >= 0; i--) {
-      double share = (double) lossAt(i) / Math.max(age, shortest);
+    for (int i = all.size() - 2; i >= 0; i--) {
+      double share = (double) all.get(i).lossWith(all.get(i + 1)) / Math.max(age, shortest);
       if (share <= least) {
         least = share;
         cheapest = i;
       }
-      age += stretches.get(i + 1).stretch.millis();
+      age += all.get(i + 1).stretch.millis();
     }
     return cheapest;
   }
 
-  /** By how much an expiry may come later if this stretch and the next become one. */
-  private long lossAt(int first) {
-    Kept one = stretches.get(first);
-    Kept next = stretches.get(first + 1);
-    Kept both = one.and(next);
-    return one.stretch.trust() == next.stretch.trust()
-        ? Math.min(both.stretch.millis(), both.highestFrom - both.stretch.from())
-        : both.stretch.millis();
+  private static void mergeWithNext(List<Kept> all, int first) {
+    all.set(first, all.get(first).and(all.remove(first + 1)));
   }
 
-  private void mergeAt(int first) {
-    stretches.set(first, stretches.get(first).and(stretches.remove(first + 1)));
-  }
-
+  /** The open stretch gets the length that it has reached. */
   private Stretch get(int index, long at) {
-    return index == stretches.size() - 1 ? closed(at) : stretches.get(index).stretch;
+    Stretch one = stretches.get(index).stretch;
+    return index == stretches.size() - 1
+        ? new Stretch(at - openedAt, one.from(), one.trust())
+        : one;
   }
 
-  private Stretch closed(long at) {
-    return new Stretch(at - openedAt, open().stretch.from(), open().stretch.trust());
+  private Stretch open() {
+    return stretches.get(stretches.size() - 1).stretch;
   }
 
-  private Kept open() {
-    return stretches.get(stretches.size() - 1);
-  }
-
-  private void setOpen(Kept open) {
-    stretches.set(stretches.size() - 1, open);
+  private List<Kept> withLast(Stretch last) {
+    List<Kept> all = new ArrayList<>(stretches);
+    all.set(all.size() - 1, new Kept(last));
+    return all;
   }
 }

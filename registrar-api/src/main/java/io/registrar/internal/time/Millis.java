@@ -1,5 +1,6 @@
 package io.registrar.internal.time;
 
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -25,6 +26,15 @@ public final class Millis {
       return time < 0 ? Instant.MIN : Instant.MAX;
     }
     return Instant.ofEpochMilli(time);
+  }
+
+  /** Stops at the ends of time, so that no clock or retention period makes an operation fail. */
+  public static Instant shift(Instant time, Duration by) {
+    try {
+      return time.plus(by);
+    } catch (DateTimeException | ArithmeticException e) {
+      return by.isNegative() ? Instant.MIN : Instant.MAX;
+    }
   }
 
   private static long cut(long seconds) {

@@ -3,7 +3,6 @@ package io.registrar.internal.time;
 import io.registrar.Ages;
 import io.registrar.internal.time.Stretch.Trust;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,21 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stamps by the later of the local clock and a reference clock, and decides expiry by the earlier.
- * Either may be stepped at any time, so readings are extrapolated with the local monotonic clock.
- * Without a reference, the second clock is the {@link MeasuredTime} of this term and earlier ones.
+ * Gathers one term's {@link TimeEvidence}, and stamps by the later of the local clock and a
+ * reference clock. Either may be stepped at any time, so readings are extrapolated with the local
+ * monotonic clock.
  */
 public final class TwoClocks implements Ages {
   private static final Logger LOG = LoggerFactory.getLogger(TwoClocks.class);
 
   /** A smaller skew may just be the round trip to the reference clock. */
   private static final Duration MIN_LOGGED_SKEW = Duration.ofMinutes(1);
-
-  /** A smaller lag leaves stamps as they are, so that they match this machine's log. */
-  private static final Duration MIN_CORRECTED = Duration.ofSeconds(2);
-
-  /** That lag, and the age of a reading when it arrives. It is added to each retention. */
-  private static final Duration UNCORRECTED = MIN_CORRECTED.plusSeconds(1);
 
   private static final Instant EARLIEST = Instant.parse("0000-01-01T00:00:00Z");
   private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999999Z");
@@ -43,7 +36,7 @@ public final class TwoClocks implements Ages {
   private volatile @Nullable Reading operatorReading;
   private Duration loggedSkew = Duration.ZERO; // guarded by this
   private @Nullable Reading slowestStamp; // guarded by this
-  private final MeasuredTime measured; // guarded by this
+  private MeasuredTime measured; // guarded by this
   private long highestStamp; // guarded by this
 
   public TwoClocks(Clock local, LongSupplier nanoTime) {
@@ -63,7 +56,7 @@ public final class TwoClocks implements Ages {
     this.nanoTime = nanoTime;
     this.begin = new Reading(local.instant(), nanoTime.getAsLong());
     highestStamp = Millis.of(begin.time());
-    measured = new MeasuredTime(earlier, highestStamp);
+    measured = MeasuredTime.after(earlier, highestStamp);
     earlier.forEach(one -> highestStamp = Math.max(highestStamp, one.from() + one.millis()));
   }
 
@@ -78,7 +71,7 @@ public final class TwoClocks implements Ages {
   public void read(Instant time) {
     storageReading = reference(time);
     synchronized (this) {
-      measured.vouch(led(), leastStamp());
+      measured = measured.vouchedFor(led(), leastStamp());
     }
     saveLags();
     if (operatorReading == null) {
@@ -105,14 +98,14 @@ public final class TwoClocks implements Ages {
     Duration behind =
         ahead()
             .map(Duration::negated)
-            .filter(it -> it.compareTo(MIN_CORRECTED) >= 0)
+            .filter(it -> it.compareTo(TimeEvidence.MIN_CORRECTED) >= 0)
             .orElse(Duration.ZERO);
-    Instant stamp = shift(local.instant(), behind);
+    Instant stamp = Millis.shift(local.instant(), behind);
     if (slowestStamp == null || stamp.isBefore(extrapolate(slowestStamp))) {
       slowestStamp = new Reading(stamp, nanoTime.getAsLong());
     }
     lags.stamped(stamp, noteLag());
-    return shift(time, behind);
+    return Millis.shift(time, behind);
   }
 
   /** Compares this term's stamps with the later of the two clocks, and returns that one's time. */
@@ -137,42 +130,26 @@ public final class TwoClocks implements Ages {
   }
 
   @Override
-  public synchronized Instant oldBefore(Duration kept) {
-    Instant now = local.instant();
-    Optional<Instant> other = other();
-    long at = led();
-    long millis = Millis.of(kept);
-    Instant proven =
-        measured.total(at) < millis
-            ? Instant.MIN
-            : Millis.toInstant(measured.lowestStamp(at, millis, (stretch, own) -> true));
-    if (other.isEmpty()) {
-      return earlier(shift(now, kept.negated()), proven);
-    }
-    noteLag();
-    // Both clocks can only speak for stamps that were not behind. An operator vouches for those of
-    // earlier terms, and for all others apart from a lag that is too small to be noted.
+  public Instant oldBefore(Duration kept) {
+    return evidence().cutoff(kept).before();
+  }
+
+  synchronized TimeEvidence evidence() {
     boolean confirmed = operatorReading != null;
-    long doubted =
-        measured.lowestStamp(
-            at,
-            millis,
-            (stretch, own) ->
-                stretch.trust() == Trust.BEHIND
-                    || (stretch.trust() == Trust.UNCHECKED && (own || !confirmed)));
-    Instant byBoth = shift(earlier(other.get(), now), kept.negated());
-    Instant allowed =
-        lags.allowFor(confirmed ? byBoth : shift(byBoth, UNCORRECTED.negated()), kept);
-    Instant ifDoubted = confirmed ? shift(allowed, ClockLags.UNNOTED.negated()) : Instant.MIN;
-    Instant safe = earlier(allowed, later(Millis.toInstant(doubted), ifDoubted));
-    return earlier(byBoth, later(proven, safe));
+    Optional<TimeEvidence.Reference> reference =
+        other().map(time -> new TimeEvidence.Reference(time, confirmed));
+    Instant wall = local.instant();
+    if (reference.isPresent()) {
+      noteLag();
+    }
+    return new TimeEvidence(wall, led(), reference, measured, lags.evidence());
   }
 
   /** Notes a stamp that is about to be committed, and returns how far it can be trusted. */
   synchronized Trust stamped(Instant stamp) {
     long millis = Millis.of(stamp);
     Trust trust = trustOf(millis);
-    measured.stamped(led(), millis, trust);
+    measured = measured.stamped(led(), millis, trust);
     highestStamp = Math.max(highestStamp, millis);
     return trust;
   }
@@ -187,13 +164,14 @@ public final class TwoClocks implements Ages {
   /** A stamp of this moment that is no higher is behind by more than is allowed for. */
   private long leastStamp() {
     // A reading that was long under way makes a right clock look behind, and could hide a step.
-    return Millis.of(later(latest(), extrapolate(begin))) - MIN_CORRECTED.toMillis();
+    return Millis.of(later(latest(), extrapolate(begin))) - TimeEvidence.MIN_CORRECTED.toMillis();
   }
 
   synchronized void tick(long shortestRetention) {
     boolean sure = storageReading != null || slowestStamp == null;
-    measured.tick(
-        led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
+    measured =
+        measured.ticked(
+            led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
   }
 
   /** Whether a later term could need this one's measured time for records that are kept so long. */
@@ -223,10 +201,6 @@ public final class TwoClocks implements Ages {
     return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - begin.at());
   }
 
-  private static Instant earlier(Instant one, Instant other) {
-    return one.isBefore(other) ? one : other;
-  }
-
   private static Instant later(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
   }
@@ -243,16 +217,7 @@ public final class TwoClocks implements Ages {
   }
 
   private Instant extrapolate(Reading reading) {
-    return shift(reading.time(), reading.since(nanoTime.getAsLong()));
-  }
-
-  /** Stops at the ends of time, so that no clock or retention period makes an operation fail. */
-  public static Instant shift(Instant time, Duration by) {
-    try {
-      return time.plus(by);
-    } catch (DateTimeException | ArithmeticException e) {
-      return by.isNegative() ? Instant.MIN : Instant.MAX;
-    }
+    return Millis.shift(reading.time(), reading.since(nanoTime.getAsLong()));
   }
 
   /** Logs only when the skew changes, not at every reading. */

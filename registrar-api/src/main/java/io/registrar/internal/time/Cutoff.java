@@ -1,0 +1,35 @@
+package io.registrar.internal.time;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Records that are stamped before a time have been kept for their whole retention.
+ *
+ * @param limitedBy the bound that keeps the time from being later
+ */
+public record Cutoff(Instant before, Bound limitedBy) {
+  /** The reasons why a record may be too young. {@link TimeEvidence} has the argument for each. */
+  public enum Bound {
+    WALL_CLOCK,
+    REFERENCE_CLOCK,
+    MEASURED_TIME,
+    UNCORRECTED_LAG,
+    KNOWN_LAG,
+    DOUBTED_STAMPS
+  }
+
+  /** For two bounds that must both hold. */
+  Cutoff and(Cutoff other) {
+    return other.before.isBefore(before) ? other : this;
+  }
+
+  /** For two proofs of which one is enough. */
+  Cutoff or(Cutoff other) {
+    return other.before.isAfter(before) ? other : this;
+  }
+
+  Cutoff earlierBy(Duration margin, Bound why) {
+    return and(new Cutoff(Millis.shift(before, margin.negated()), why));
+  }
+}

@@ -1,0 +1,153 @@
+package io.registrar.internal.time;
+
+import io.registrar.internal.time.Cutoff.Bound;
+import io.registrar.internal.time.Stretch.Trust;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that a leader knows of time at one moment, and the decision that follows from it: which
+ * stamps are older than a retention. It reads no clock and changes nothing.
+ *
+ * <p>A record is old if its true age has reached the retention. The leader sees only its stamp and
+ * some clocks, and so can go wrong in two ways:
+ *
+ * <ol>
+ *   <li>The clock that judges is ahead. Two clocks must therefore agree, and the argument assumes
+ *       only that one of them is right, without knowing which.
+ *   <li>The clock that stamped was behind, so that the record looked old from the start. Two right
+ *       clocks cannot see that. The leader therefore goes by what is known of the stamps.
+ * </ol>
+ *
+ * <p>Each method below is one bound, with its argument. {@code docs/expiry-rules.md} has the rules
+ * that follow from them, and {@code ExpirySimulationTest} checks those against the true time.
+ *
+ * @param wall the time by this machine's wall clock
+ * @param led for how many milliseconds this term has lasted, by the monotonic clock
+ * @param reference the time by another machine's clock, if that was read in this term
+ * @param measured the stamps that leaders have issued
+ * @param lags by how much stamps have turned out to be behind
+ */
+record TimeEvidence(
+    Instant wall, long led, Optional<Reference> reference, MeasuredTime measured, List<Lag> lags) {
+  /** A smaller lag leaves stamps as they are, so that they match this machine's log. */
+  static final Duration MIN_CORRECTED = Duration.ofSeconds(2);
+
+  /** That lag, and the age of a reading when it arrives. */
+  private static final Duration UNCORRECTED = MIN_CORRECTED.plusSeconds(1);
+
+  /**
+   * @param confirmed whether an operator gave it
+   */
+  record Reference(Instant time, boolean confirmed) {}
+
+  /**
+   * Some stamps were behind by up to this length.
+   *
+   * @param until none of those stamps was issued later
+   * @param knownFor for how long this term has known that, by the monotonic clock
+   */
+  record Lag(Duration length, Instant until, Duration knownFor) {}
+
+  /**
+   * The decision. Both clocks must call a stamp old, which answers the first danger. Without a
+   * reference, the measured time is the second clock, and it answers the second danger too. With a
+   * reference, either the measured time or the allowances for slow clocks must answer that.
+   */
+  Cutoff cutoff(Duration kept) {
+    if (reference.isEmpty()) {
+      return byWallClock(kept).and(byMeasuredTime(kept));
+    }
+    Cutoff byBothClocks = byWallClock(kept).and(byReferenceClock(kept));
+    Cutoff withLags = allowingForKnownLags(allowingForUncorrectedLag(byBothClocks), kept);
+    Cutoff withAllowances = withLags.and(sparingDoubtedStamps(withLags, kept));
+    return byBothClocks.and(withAllowances.or(byMeasuredTime(kept)));
+  }
+
+  /** If the wall clock is right, an earlier stamp is old, unless that stamp was behind. */
+  private Cutoff byWallClock(Duration kept) {
+    return new Cutoff(Millis.shift(wall, kept.negated()), Bound.WALL_CLOCK);
+  }
+
+  /** The same holds for the reference clock, if that is the one that is right. */
+  private Cutoff byReferenceClock(Duration kept) {
+    Instant time = reference.orElseThrow().time();
+    return new Cutoff(Millis.shift(time, kept.negated()), Bound.REFERENCE_CLOCK);
+  }
+
+  /**
+   * Leaders note the lowest stamp that they issue in each stretch of their terms. A stamp that is
+   * lower than all those of the last {@code kept} of leading was therefore issued before that time.
+   * This needs only a right monotonic clock, whatever the wall clocks have done. Time that no
+   * leader has measured counts as none, which can only delay. Until leaders have measured a whole
+   * retention, nothing is known of the stamps before, and so nothing is old.
+   */
+  private Cutoff byMeasuredTime(Duration kept) {
+    long millis = Millis.of(kept);
+    Instant lowest =
+        measured.total(led) < millis
+            ? Instant.MIN
+            : Millis.toInstant(measured.lowestStamp(led, millis, (stretch, ofThisTerm) -> true));
+    return new Cutoff(lowest, Bound.MEASURED_TIME);
+  }
+
+  /**
+   * A leader that has a reference stamps by the later of its two clocks, and so never behind the
+   * right one. But it leaves a lag below {@link #MIN_CORRECTED} uncorrected, and a reading may be a
+   * second old. A stamp that is trusted can therefore be behind by {@link #UNCORRECTED}, and by no
+   * more. An operator who confirms the time wants an exact cutoff, and vouches for those seconds.
+   */
+  private Cutoff allowingForUncorrectedLag(Cutoff cutoff) {
+    return isConfirmed() ? cutoff : cutoff.earlierBy(UNCORRECTED, Bound.UNCORRECTED_LAG);
+  }
+
+  /**
+   * A stamp that was behind by a known lag is old once it is older than the cutoff by that lag. Its
+   * record cannot be told from the others, so all wait. A lag stops counting once all its records
+   * are old anyway: the last of them was written before the cutoff, or this term has known of the
+   * lag for a whole retention. Agents and decisions have only this protection, because leaders keep
+   * no measured time for their sake.
+   */
+  private Cutoff allowingForKnownLags(Cutoff cutoff, Duration kept) {
+    Duration greatest = Duration.ZERO;
+    for (Lag lag : lags) {
+      boolean counts = lag.until().isAfter(cutoff.before()) && lag.knownFor().compareTo(kept) < 0;
+      if (counts && lag.length().compareTo(greatest) > 0) {
+        greatest = lag.length();
+      }
+    }
+    return cutoff.earlierBy(greatest, Bound.KNOWN_LAG);
+  }
+
+  /**
+   * Some stamps may be behind by any amount: no reference had been read when they were issued, or
+   * one has shown that they were behind. The measured time marks their stretches. A stamp that is
+   * lower than all that such stretches issued in the last {@code kept} of leading is either trusted
+   * or old, so only higher ones must wait.
+   *
+   * <p>An operator who confirms the time vouches for the unchecked stamps of earlier terms. The
+   * other doubted stamps are then taken to be behind by a known lag, or by one that was too small
+   * to be noted. For this term's stamps that is certain, because it has compared them with the
+   * operator's time.
+   */
+  private Cutoff sparingDoubtedStamps(Cutoff withLags, Duration kept) {
+    boolean confirmed = isConfirmed();
+    long lowest =
+        measured.lowestStamp(
+            led,
+            Millis.of(kept),
+            (stretch, ofThisTerm) ->
+                stretch.trust() == Trust.BEHIND
+                    || (stretch.trust() == Trust.UNCHECKED && (ofThisTerm || !confirmed)));
+    Cutoff belowAll = new Cutoff(Millis.toInstant(lowest), Bound.DOUBTED_STAMPS);
+    return confirmed
+        ? belowAll.or(withLags.earlierBy(ClockLags.UNNOTED, Bound.DOUBTED_STAMPS))
+        : belowAll;
+  }
+
+  private boolean isConfirmed() {
+    return reference.orElseThrow().confirmed();
+  }
+}
