@@ -12,8 +12,9 @@ import java.util.Optional;
  * everything at once.
  *
  * <p>{@link Registrar#ages} requires two clocks to agree: the local one, and a reference time from
- * the storage or an operator. Without a reference, it uses the monotonic time for which this
- * registrar has led. Thread-safe; no method blocks.
+ * the storage or an operator. Without a reference, it uses the monotonic time for which masters
+ * have led: in this term, and in earlier ones if some record could expire then. Thread-safe; no
+ * method blocks.
  */
 public interface Ages {
   /**

@@ -42,6 +42,22 @@ public final class RegistryEdit {
     return draft.corrected(local);
   }
 
+  /**
+   * A new positive number for a grant, such as a lease. It is greater than every token that this
+   * registry has acknowledged before: also within one commit, and after a failover, a move, a
+   * restore or an accepted loss. A resource outside the registry can therefore refuse a former
+   * owner, by remembering the highest token that it has seen.
+   *
+   * <p>Give it out only through the operation's result or a record, because the token of a run that
+   * is not committed is used again. The operation commits even if it changes no record. Two
+   * registries that were restored from one backup give the same tokens.
+   *
+   * @throws Refusal with {@link Refusal.Cause#LIMIT} after 32,768 tokens in one operation
+   */
+  public long fencingToken() throws Refusal {
+    return draft.fencingToken();
+  }
+
   /** The record of this type and id. */
   public <V> Optional<V> get(RecordType<V> type, String id) throws Refusal {
     try {

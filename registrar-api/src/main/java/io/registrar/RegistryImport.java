@@ -123,7 +123,7 @@ public final class RegistryImport {
     Floor floor =
         new Floor(
             Math.max(summary.epoch() + AHEAD, lost.epoch()),
-            Math.max(summary.version() + AHEAD, lost.version()));
+            Math.max(summary.version() + summary.header().tokenOffset() + AHEAD, lost.version()));
     try (StorageSession session = target.acquire(OWNER, floor, timeout)) {
       RegistryHeader startHeader;
       try (Snapshot atFence = session.snapshot()) {

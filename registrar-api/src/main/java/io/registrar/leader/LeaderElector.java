@@ -17,6 +17,8 @@ import io.registrar.spi.StorageProvider;
 import io.registrar.spi.UnavailableException;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry;
+import io.registrar.watch.internal.Receiver;
+import io.registrar.watch.internal.WatchPosition;
 import io.registrar.watch.internal.WatchedRecords;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,12 +199,28 @@ public class LeaderElector implements AutoCloseable {
    * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), listener);
+    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), Receiver.of(listener));
+  }
+
+  /**
+   * As {@link #watch}, for a client that has seen an earlier state, at this master or at another.
+   * The first event has only what has changed since, if this master knows that. Otherwise it is a
+   * {@linkplain Watch.Event#reset reset}. A master that is behind the position first waits up to
+   * five seconds to reach it.
+   *
+   * @param position that of the client's last event, here or on the admin port's {@code /watch};
+   *     empty for a new client
+   * @throws IllegalArgumentException if it is no position
+   */
+  public <V> Watch watchAfter(
+      RecordType<V> type, String position, Consumer<Watch.Event<V>> listener) {
+    var receiver = new ResumingReceiver<>(this, WatchPosition.parse(position), listener);
+    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), receiver);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return state.copy().watch(loop::whyStale, WatchedRecords.ALL, listener);
+    return state.copy().watch(loop::whyStale, WatchedRecords.ALL, Receiver.of(listener));
   }
 
   /**

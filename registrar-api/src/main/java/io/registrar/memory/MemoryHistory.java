@@ -37,17 +37,20 @@ final class MemoryHistory {
   /**
    * @param storageClosed whether the feed's storage is closed; code that makes it true must call
    *     {@link #wake}
+   * @param link the way by which the feed's master reaches the registry
    */
-  ChangeFeed after(long version, BooleanSupplier storageClosed) {
-    return new Feed(version, storageClosed);
+  ChangeFeed after(long version, BooleanSupplier storageClosed, SharedMemory link) {
+    return new Feed(version, storageClosed, link);
   }
 
   private final class Feed implements ChangeFeed {
     private final BooleanSupplier storageClosed;
+    private final SharedMemory link;
     private long position;
     private boolean closed;
 
-    Feed(long version, BooleanSupplier storageClosed) {
+    Feed(long version, BooleanSupplier storageClosed, SharedMemory link) {
+      this.link = link;
       this.position = version;
       this.storageClosed = storageClosed;
     }
@@ -60,6 +63,7 @@ final class MemoryHistory {
           if (closed || storageClosed.getAsBoolean()) {
             throw new ClosedException("the feed after version " + position + " was closed");
           }
+          link.requireReachable();
           if (position < evicted || position > latest) {
             return new ChangeEvent.StartFromSnapshot(evicted);
           }

@@ -2,6 +2,7 @@ package io.registrar.memory;
 
 import io.registrar.spi.Storage;
 import io.registrar.spi.UnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * [For embedders] An in-memory registry and election shared by several masters in one process. Use
@@ -16,10 +17,34 @@ import io.registrar.spi.UnavailableException;
  * }</pre>
  */
 public final class SharedMemory {
-  private final InMemoryStorage records = new InMemoryStorage();
-  private final MemoryElection election = new MemoryElection();
-  private final MemoryHistory history = new MemoryHistory();
+  private final InMemoryStorage records;
+  private final MemoryElection election;
+  private final MemoryHistory history;
+  private final @Nullable SharedMemory whole;
   private volatile boolean unreachable;
+
+  /** An empty registry. */
+  public SharedMemory() {
+    records = new InMemoryStorage();
+    election = new MemoryElection();
+    history = new MemoryHistory();
+    whole = null;
+  }
+
+  private SharedMemory(SharedMemory whole) {
+    records = whole.records;
+    election = whole.election;
+    history = whole.history;
+    this.whole = whole;
+  }
+
+  /**
+   * Another way to the same registry and election, which can be cut off by itself. Open one master
+   * through it to disconnect that master alone.
+   */
+  public SharedMemory link() {
+    return new SharedMemory(this);
+  }
 
   /** Opens one master's handle to the registry. The records survive closing it. */
   public Storage open() throws UnavailableException {
@@ -40,7 +65,10 @@ public final class SharedMemory {
     election.expire();
   }
 
-  /** Makes the registry unreachable for all masters. The leader keeps its lease. */
+  /**
+   * Makes the registry unreachable for all masters that were opened here or through a {@link #link}
+   * of this. The leader keeps its lease, until {@link #letLeaseRunOut} or {@link #depose}.
+   */
   public void cutOff() {
     unreachable = true;
   }
@@ -53,6 +81,9 @@ public final class SharedMemory {
   void requireReachable() throws UnavailableException {
     if (unreachable) {
       throw new UnavailableException("the shared memory is cut off");
+    }
+    if (whole != null) {
+      whole.requireReachable();
     }
   }
 }

@@ -88,7 +88,7 @@ final class SharedStorage implements Storage, Election {
   @Override
   public ChangeFeed changes(long afterVersion) throws StorageException {
     requireUsable();
-    return history.after(afterVersion, () -> closed);
+    return history.after(afterVersion, () -> closed, memory);
   }
 
   @Override

@@ -108,9 +108,13 @@ public final class RecordType<V> {
   }
 
   /**
-   * This expiring type, with no record removed until a leader has led for so long. After an outage,
-   * whoever renews the records then has time to reach the new leader. If every term is shorter,
-   * nothing is removed.
+   * This expiring type, with no record removed until the leader has been able to take writes for so
+   * long. Whoever renews the records then has time to come back after an outage.
+   *
+   * <p>The grace begins at each takeover, and anew after each stall: a paused process, a blocked
+   * operation, or writes that fail. A stall counts if it lasts longer than a quarter of the grace
+   * or of the retention, whichever is shorter, and longer than a second. If takeovers or such
+   * stalls come more often than the grace lasts, nothing is removed.
    *
    * @throws IllegalArgumentException if it is negative
    * @throws IllegalStateException unless {@link #expiring} came first

@@ -9,15 +9,26 @@ import java.time.ZoneOffset;
 /** [For embedders] A UTC clock that moves only when advanced explicitly. Thread-safe. */
 public final class SettableClock extends Clock {
   private volatile Instant now;
+  private volatile Runnable dueWork = () -> {};
 
   /** A clock that shows this time. */
   public SettableClock(Instant begin) {
     now = begin;
   }
 
-  /** Advances the clock. */
-  public synchronized void advance(Duration length) {
-    now = now.plus(length);
+  /**
+   * Advances the clock. If it is a {@link TestRegistrar}'s, the records that are then due have
+   * expired when this returns, and their operations have run.
+   */
+  public void advance(Duration length) {
+    synchronized (this) {
+      now = now.plus(length);
+    }
+    dueWork.run();
+  }
+
+  void afterEachAdvance(Runnable work) {
+    dueWork = work;
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.registrar.RegistrarException;
 import io.registrar.RegistrarOptions;
 import io.registrar.RegistryImport;
 import io.registrar.RegistryOrigin;
+import io.registrar.internal.commit.TopPackage;
 import io.registrar.memory.InMemoryStorage;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
@@ -87,7 +88,7 @@ public final class TestRegistrar implements AutoCloseable {
     return registrar.registry();
   }
 
-  /** The clock that timestamps decisions. It moves only when advanced. */
+  /** The clock that stamps records. It moves only when advanced, which expires what is due. */
   public SettableClock clock() {
     return clock;
   }
@@ -135,8 +136,11 @@ public final class TestRegistrar implements AutoCloseable {
     masters++;
     MasterInfo master = new MasterInfo("master-" + masters, "", "", "");
     try {
-      return Registrar.recover(
-          storage, RegistrarOptions.leading(master).types(types).trustedClock(clock).build());
+      Registrar next =
+          Registrar.recover(
+              storage, RegistrarOptions.leading(master).types(types).trustedClock(clock).build());
+      clock.afterEachAdvance(TopPackage.access().behind(next).onManualClock());
+      return next;
     } catch (RegistrarException e) {
       throw new AssertionError("what was stored cannot be recovered: " + e.getMessage(), e);
     }

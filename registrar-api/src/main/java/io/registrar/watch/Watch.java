@@ -59,6 +59,19 @@ public interface Watch extends AutoCloseable {
   }
 
   /**
+   * An update of {@code LeaderElector.watchAfter}, with what a client needs in order to resume.
+   * While only other types change, one without changes comes every five seconds, so that the
+   * client's position stays recent.
+   *
+   * @param update the changes. In a watch's first event, each has an empty {@code before}, and some
+   *     may repeat what the client has
+   * @param position where to resume once the client has applied the whole update
+   * @param reset whether the update has all records, and replaces those that the client has
+   * @param <V> the type of the values
+   */
+  record Event<V>(Update<V> update, String position, boolean reset) {}
+
+  /**
    * One record that was added, changed or removed.
    *
    * @param key the record's kind and id

@@ -104,7 +104,6 @@ public final class AdminPort implements AutoCloseable {
    */
   public void attach(LeaderElector elector, URI advertised) {
     closers.push(meters.watch(elector));
-    WatchFeed.prepare(elector);
     leader.attach(elector, advertised);
   }
 

@@ -4,6 +4,7 @@ import io.registrar.Ages;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.edit.Tokens;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Recovered;
 import io.registrar.record.Registry;
@@ -21,6 +22,7 @@ final class CommittedState {
   private final Limits limits;
   private final BatchSize preferredSize;
   private final Header unknownHeaderFields;
+  private final long tokenOffset;
   private volatile RegistryHeader header;
   private Registry registry;
   private AuditRing ring;
@@ -30,6 +32,7 @@ final class CommittedState {
     preferredSize = storage.usualBatch();
     unknownHeaderFields = recovered.unknownFields();
     header = recovered.header();
+    tokenOffset = header.tokenOffset();
     registry = recovered.registry();
     ring = AuditRing.of(registry.records(), options.auditLimits(), options.decisionsKept(), ages);
   }
@@ -50,7 +53,8 @@ final class CommittedState {
 
   /** An empty batch on top of this state. */
   PendingBatch newBatch() {
-    return new PendingBatch(registry.records(), ring, limits, preferredSize);
+    Tokens tokens = new Tokens(registry.version() + tokenOffset, 0);
+    return new PendingBatch(registry.records(), ring, tokens, limits, preferredSize);
   }
 
   /** What the storage has to write for a batch. */

@@ -5,6 +5,7 @@ import io.registrar.RegistrarObserver.Failure;
 import io.registrar.Termination;
 import io.registrar.internal.commit.WatchedSession.Abandoned;
 import io.registrar.internal.edit.MoveCommit;
+import io.registrar.internal.expiry.Stalls;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.record.Registry;
 import io.registrar.spi.Batch;
@@ -50,6 +51,7 @@ final class Committer {
   private final OutcomeNotifier notifier;
   private final Owner owner;
   private final WriterWatch watch;
+  private final Stalls stalls;
 
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
@@ -73,7 +75,8 @@ final class Committer {
       PendingOperations pending,
       OutcomeNotifier notifier,
       Owner owner,
-      WriterWatch watch) {
+      WriterWatch watch,
+      Stalls stalls) {
     this.state = state;
     this.session = session;
     this.pending = pending;
@@ -81,6 +84,7 @@ final class Committer {
     this.notifier = notifier;
     this.owner = owner;
     this.watch = watch;
+    this.stalls = stalls;
   }
 
   boolean hasEnded() {
@@ -94,11 +98,13 @@ final class Committer {
 
   /** Commits one batch, or confirms leadership if no operation is pending. */
   void round(Clock clock) throws Abandoned {
+    stalls.roundBegunOrEnded();
     if (pending.operations() == 0) {
       confirm();
     } else {
       commit(clock, true);
     }
+    stalls.roundBegunOrEnded();
   }
 
   /** As {@link #round}, for one operation whose caller is this thread. */
@@ -106,7 +112,9 @@ final class Committer {
     pending.add(List.of(operation));
     notifier.notifyInline(); // the future is unpublished, so it has no callbacks
     try {
+      stalls.roundBegunOrEnded();
       commit(clock, false);
+      stalls.roundBegunOrEnded();
     } finally {
       notifier.notifyAsync();
     }
@@ -172,6 +180,7 @@ final class Committer {
   }
 
   private void committed(PendingBatch batch, Batch changes, WatchedSession.Durable commit) {
+    stalls.committed();
     owner.published(state.advance(batch, commit.version()), changes);
     MoveCommit move = batch.moveCommit();
     Termination moved = move == null ? null : activateTarget(move, commit.version());
@@ -222,6 +231,7 @@ final class Committer {
 
   private void failed(List<? extends Submission> inFlight, StorageException e) {
     if (e instanceof UnavailableException) {
+      stalls.failed();
       String why = "the registry's storage could not be reached, and nothing was changed: ";
       notifier.failed(
           inFlight, TopPackage.access().unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);

@@ -28,9 +28,7 @@ final class ExpiryRules {
     Optional<Function<V, DraftOperation<?>>> operation =
         type.operationOnExpiry().map(given -> value -> onDraft(given.apply(value)));
     return type.expiry()
-        .map(
-            it ->
-                new ExpiryRule<>(type, it.stamp(), any -> it.retention(), type.grace(), operation));
+        .map(it -> new ExpiryRule<>(type, it.stamp(), any -> it.retention(), operation));
   }
 
   private static <R> DraftOperation<R> onDraft(Operation<R> operation) {

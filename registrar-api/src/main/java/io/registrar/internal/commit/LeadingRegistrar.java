@@ -15,6 +15,7 @@ import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.expiry.Expirer;
 import io.registrar.internal.expiry.ExpiryRule;
 import io.registrar.internal.expiry.Overdue;
+import io.registrar.internal.expiry.Stalls;
 import io.registrar.internal.outcome.Waiting;
 import io.registrar.internal.recovery.FormatUpgrader;
 import io.registrar.internal.recovery.Recovered;
@@ -33,6 +34,7 @@ import io.registrar.spi.Capability;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.Storage;
 import io.registrar.watch.Watch;
+import io.registrar.watch.internal.Receiver;
 import io.registrar.watch.internal.WatchLoop;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
@@ -64,6 +66,7 @@ public final class LeadingRegistrar {
   private final CommitLoop loop;
   private final WitnessUpdater witness;
   private final TermClock clock;
+  private final Stalls stalls;
   private final Expirer expirer;
   private final RegistrarStatus status;
 
@@ -93,19 +96,26 @@ public final class LeadingRegistrar {
                 records,
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
+    stalls = new Stalls(setup.types(), clock, System::nanoTime);
     state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
     session = new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
     var watch = new WriterWatch(options, setup.reports());
     var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), watch);
-    var committer = new Committer(state, session, pending, notifier, status, watch);
+    var committer = new Committer(state, session, pending, notifier, status, watch, stalls);
     loop =
         new CommitLoop(committer, session, pending, watch, options.clock(), waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);
-    expirer = new Expirer(rules, storage.usualBatch(), clock, new ExpiryWriter());
-    expirer.runUntil(status.terminated);
+    if (stalls.matter()) {
+      status.timer.scheduleWithFixedDelay(
+          stalls::measure, 0, Stalls.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    expirer =
+        new Expirer(
+            rules, storage.usualBatch(), clock, stalls, System::nanoTime, new ExpiryWriter());
+    expirer.start();
     if (clock.ages() instanceof TwoClocks clocks) {
       ClockReader reader = ClockReader.start(storage, options.storeTimeout(), clocks);
       status.terminated.thenRun(reader::end);
@@ -176,6 +186,24 @@ public final class LeadingRegistrar {
     public int capacity() {
       return options.queueCapacity();
     }
+
+    @Override
+    public CompletableFuture<?> end() {
+      return status.terminated;
+    }
+  }
+
+  /**
+   * For a registrar whose clock only a test moves. The result does what that has made due. It
+   * blocks, unless an operation or an observer calls it.
+   */
+  public Runnable onManualClock() {
+    stalls.ignoreWaits();
+    return () -> {
+      if (!waiting.writerLock().isHeldByCurrentThread()) {
+        expirer.catchUpNow();
+      }
+    };
   }
 
   /** The records that are past their retention, and why they are still there. Does not block. */
@@ -205,7 +233,8 @@ public final class LeadingRegistrar {
 
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
     try (var loader = embedders.orCallers().enter()) {
-      return WatchLoop.start(status.latest, () -> {}, () -> "", WatchedRecords.of(type), listener);
+      return WatchLoop.start(
+          status.latest, () -> {}, () -> "", WatchedRecords.of(type), Receiver.of(listener));
     }
   }
 
@@ -333,6 +362,7 @@ public final class LeadingRegistrar {
     if (reason != null) {
       refuse(submission, reason);
     } else if (!queue.offer(submission)) {
+      stalls.failed();
       setup.observer().failed(Failure.BUSY, submission.operations());
       submission
           .promise()

@@ -5,6 +5,7 @@ import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.edit.SoleOperation;
+import io.registrar.internal.edit.Tokens;
 import io.registrar.record.Agent;
 import io.registrar.record.Records;
 import io.registrar.spi.Batch;
@@ -41,6 +42,7 @@ final class PendingBatch {
   private final Limits limits;
   private final BatchSize usual;
   private AuditRing ring;
+  private Tokens tokens;
   private final List<Submission.OfOperation<?>> taken = new ArrayList<>();
   private final Map<RecordKey, Optional<byte[]>> values = new LinkedHashMap<>();
   private Records records;
@@ -53,7 +55,8 @@ final class PendingBatch {
   private boolean ahead;
   private boolean closed;
 
-  PendingBatch(Records base, AuditRing ring, Limits limits, BatchSize usual) {
+  PendingBatch(Records base, AuditRing ring, Tokens tokens, Limits limits, BatchSize usual) {
+    this.tokens = tokens;
     this.limits = limits;
     this.usual = usual;
     this.ring = ring;
@@ -62,7 +65,7 @@ final class PendingBatch {
 
   /** An empty batch on top of this one, which is valid only if this one is committed. */
   PendingBatch following() {
-    PendingBatch next = new PendingBatch(records, ring, limits, usual);
+    PendingBatch next = new PendingBatch(records, ring, tokens.following(), limits, usual);
     next.ahead = true;
     return next;
   }
@@ -79,7 +82,7 @@ final class PendingBatch {
    * #taken} changes only outside the watched call, because the timer may be reading it by then.
    */
   Fit offer(Submission.OfOperation<?> submission, Clock clock, WriterWatch watch) {
-    if (closed || (submission.isSole() && (ahead || !taken.isEmpty()))) {
+    if (closed || !tokens.hasRoom() || (submission.isSole() && (ahead || !taken.isEmpty()))) {
       return Fit.FULL;
     }
     closed = submission.isSole();
@@ -103,7 +106,7 @@ final class PendingBatch {
   }
 
   private Fit decide(Submission.OfOperation<?> submission, Instant now) {
-    Draft edit = new Draft(records, submission.principal(), now, ring.ages());
+    Draft edit = new Draft(records, submission.principal(), now, ring.ages(), tokens);
     Submission.Decision decision = submission.decide(edit);
     if (decision != Submission.Decision.WRITE) {
       unchanged += decision == Submission.Decision.UNCHANGED ? 1 : 0;
@@ -161,6 +164,7 @@ final class PendingBatch {
       return Fit.TAKEN;
     }
     ring = audited.ring();
+    tokens = edit.tokens();
     records = audited.records();
     values.putAll(valuesNow);
     level = Math.max(level, edit.level());

@@ -32,6 +32,8 @@ public final class Draft {
   private final Set<RecordKey> changed = new LinkedHashSet<>();
   private final List<AuditNote> notes = new ArrayList<>();
   private final List<AuditNote> decided = new ArrayList<>();
+  private final Tokens firstTokens;
+  private Tokens tokens;
   private Records records;
 
   /** By the key of each record that this operation has taken back; null spares others the map. */
@@ -46,6 +48,12 @@ public final class Draft {
   public record AuditNote(String action, String kind, List<String> subjects, String detail) {}
 
   public Draft(Records records, Principal principal, Instant local, Ages ages) {
+    this(records, principal, local, ages, Tokens.NONE);
+  }
+
+  public Draft(Records records, Principal principal, Instant local, Ages ages, Tokens tokens) {
+    this.firstTokens = tokens;
+    this.tokens = tokens;
     this.records = records;
     this.principal = principal;
     this.ages = ages;
@@ -66,6 +74,23 @@ public final class Draft {
     }
     Instant corrected = ages.corrected(local);
     return corrected.isAfter(now) ? now : corrected;
+  }
+
+  /** Only a commit shows that this master still leads, and takes the registry past the token. */
+  public long fencingToken() throws Refusal {
+    requireRunning();
+    tokens = tokens.andOneMore(firstTokens);
+    forceCommit();
+    return tokens.last();
+  }
+
+  public Tokens tokens() {
+    return tokens;
+  }
+
+  /** Has the operation committed even if it changes no record. */
+  public void forceCommit() {
+    changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
   }
 
   public <V> void put(RecordType<V> type, V value) throws Refusal {
@@ -216,7 +241,7 @@ public final class Draft {
   /** Makes this operation's commit the final one in the current storage. */
   public void commitMove(MoveCommit where) {
     moveCommit = where;
-    changed.add(RegistryHeader.NO_RECORD); // a batch must not be empty
+    forceCommit();
   }
 
   public @Nullable MoveCommit moveCommit() {

@@ -23,8 +23,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,9 @@ public final class Expirer {
   /** How many such removals a backlog alone can put into one trip. */
   private static final int MOST_REMOVALS = 32;
 
+  /** Operations on expiry may make each other's records due without end. */
+  private static final int MOST_ROUNDS_AT_ONCE = 100;
+
   private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
 
@@ -63,34 +68,67 @@ public final class Expirer {
 
     /** How many operations callers may queue. */
     int capacity();
+
+    /** Completes when the registrar has ended. */
+    CompletableFuture<?> end();
   }
 
   private final TermClock clock;
+  private final Stalls stalls;
+  private final LongSupplier nanoTime;
   private final Writer writer;
+  private final ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
   private volatile List<Overdue> overdue = List.of();
 
   // Confined to the thread of the rounds.
   private final Map<String, ExpiryQueue<?>> queues = new LinkedHashMap<>();
   private final Map<String, Deadline> quietUntil = new HashMap<>();
   private int most;
-  private long countAgainAt = System.nanoTime();
+  private long countAgainAt;
+  private long removed;
 
-  private record Sent(Removal<?> removal, CompletableFuture<Outcome<List<Stamped>>> outcome) {}
+  private record Sent(Removal<?> removal, CompletableFuture<Outcome<Integer>> outcome) {}
 
-  public Expirer(List<ExpiryRule<?>> rules, BatchSize usual, TermClock clock, Writer writer) {
+  public Expirer(
+      List<ExpiryRule<?>> rules,
+      BatchSize usual,
+      TermClock clock,
+      Stalls stalls,
+      LongSupplier nanoTime,
+      Writer writer) {
     this.clock = clock;
+    this.stalls = stalls;
+    this.nanoTime = nanoTime;
     this.writer = writer;
+    countAgainAt = nanoTime.getAsLong();
     long fitting = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
     most = (int) Math.max(1, Math.min(MOST_AT_ONCE, fitting));
-    rules.forEach(rule -> queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock)));
+    rules.forEach(rule -> queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock, stalls)));
   }
 
   /** Runs until the registrar has ended. */
-  public void runUntil(CompletableFuture<?> end) {
-    ScheduledExecutorService thread = Daemons.scheduler("registrar-expiry");
+  public void start() {
     thread.scheduleWithFixedDelay(
         OutOfMemory.retrying(this::round), FIRST_ROUND_MILLIS, 1_000, TimeUnit.MILLISECONDS);
-    end.thenRun(thread::shutdown);
+    writer.end().thenRun(thread::shutdown);
+  }
+
+  /** Removes all that is due now, and what that makes due. Blocks; does nothing after the end. */
+  public void catchUpNow() {
+    try {
+      CompletableFuture.runAsync(this::roundsUntilQuiet, thread).join();
+    } catch (RejectedExecutionException e) {
+      LOG.debug("nothing expires after the registrar's end", e);
+    }
+  }
+
+  private void roundsUntilQuiet() {
+    long before = -1;
+    for (int i = 0; i < MOST_ROUNDS_AT_ONCE && removed != before; i++) {
+      before = removed;
+      countAgainAt = nanoTime.getAsLong();
+      round();
+    }
   }
 
   /** As it was last counted. Does not block. */
@@ -103,6 +141,7 @@ public final class Expirer {
     look();
     Map<String, Integer> arrived = Map.of();
     try {
+      probeIfFailing();
       for (int removals = 1;
           trip(removals, arrived);
           removals = Math.min(4 * removals, MOST_REMOVALS)) {
@@ -119,12 +158,26 @@ public final class Expirer {
     count();
   }
 
+  /** Only a commit shows that writes work again, and after a failure nobody else may try one. */
+  private void probeIfFailing() {
+    if (stalls.isFailing()
+        && queues.entrySet().stream()
+            .anyMatch(it -> stalls.hasGrace(it.getKey()) && !it.getValue().isEmpty())) {
+      DraftOperation<Boolean> probe =
+          edit -> {
+            edit.forceCommit();
+            return true;
+          };
+      writer.submit(probe).join();
+    }
+  }
+
   /** Catches up with the records, and returns how many of each kind have arrived. */
   private Map<String, Integer> look() {
     Records records = writer.records();
     if (records.count(Receipt.KIND) > 0) {
       queues.computeIfAbsent(
-          Receipt.KIND, kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock));
+          Receipt.KIND, kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock, stalls));
     }
     Map<String, Integer> arrived = new HashMap<>();
     queues.forEach((kind, queue) -> arrived.put(kind, queue.catchUp(records)));
@@ -161,7 +214,8 @@ public final class Expirer {
     int size = singly ? 1 : most;
     List<Stamped> due = queue.due(room);
     for (int from = 0; from < due.size(); from += size) {
-      var removal = new Removal<>(queue, due.subList(from, Math.min(due.size(), from + size)));
+      var removal =
+          new Removal<>(queue, due.subList(from, Math.min(due.size(), from + size)), writer.end());
       sent.add(new Sent(removal, writer.submit(removal)));
     }
     return due.size() == room;
@@ -171,10 +225,10 @@ public final class Expirer {
   private boolean settle(Sent sent) {
     Removal<?> removal = sent.removal;
     try {
-      List<Stamped> changed = sent.outcome.join().result();
-      removal.due().forEach(removal.queue()::drop);
-      changed.forEach(one -> removal.queue().lookAgain(one, writer.records()));
-      return changed.size() < removal.due().size();
+      int gone = sent.outcome.join().result();
+      removal.due().forEach(removal.queue()::settle);
+      removed += gone;
+      return gone > 0;
     } catch (Refusal refusal) {
       // A storage may refuse a batch within its stated limits.
       if (refusal.cause() == Refusal.Cause.LIMIT && removal.due().size() > 1) {
@@ -210,11 +264,11 @@ public final class Expirer {
   }
 
   private void count() {
-    long begun = System.nanoTime();
+    long begun = nanoTime.getAsLong();
     if (begun - countAgainAt >= 0) {
       overdue = queues.values().stream().flatMap(queue -> queue.overdue().stream()).toList();
       countAgainAt =
-          begun + Math.min(PARTS_PER_COUNT * (System.nanoTime() - begun), STALEST_COUNT_NANOS);
+          begun + Math.min(PARTS_PER_COUNT * (nanoTime.getAsLong() - begun), STALEST_COUNT_NANOS);
     }
   }
 }

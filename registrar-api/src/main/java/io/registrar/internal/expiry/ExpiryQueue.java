@@ -1,6 +1,7 @@
 package io.registrar.internal.expiry;
 
 import io.registrar.internal.expiry.Overdue.Why;
+import io.registrar.internal.time.Cutoff;
 import io.registrar.internal.time.Millis;
 import io.registrar.internal.time.TermClock;
 import io.registrar.record.Records;
@@ -9,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The records of one type, in the order in which they expire. It reads them all once, and later
- * only those that have changed. Used by one thread, except for {@link #stampIn}.
+ * only those that have changed. Used by one thread, except for {@link #stampIn} and {@link
+ * #isInGrace}.
  *
  * @param <V> the type of the values
  */
@@ -45,13 +46,14 @@ final class ExpiryQueue<V> {
   /** A million records take seconds to read, and removal must not wait for that. */
   private static final int FIRST_LOOK_AT_ONCE = 20_000;
 
-  private static final Duration CLOCKS_AGREE = Duration.ofSeconds(2);
   private static final long LONGEST_RETRY_MILLIS = 60_000;
 
   final ExpiryRule<V> rule;
   private final TermClock clock;
+  private final Stalls stalls;
   private final Map<Duration, NavigableSet<Entry>> byRetention = new TreeMap<>();
   private final Set<String> unreadable = new HashSet<>();
+  private final Set<String> settled = new HashSet<>();
   private final AtomicBoolean warned = new AtomicBoolean();
   private long unreadableSince;
   private Records seen = Records.EMPTY;
@@ -73,8 +75,9 @@ final class ExpiryQueue<V> {
   /** A record as it was when it was looked at. */
   record Stamped(String id, Instant stamp, Duration retention) {}
 
-  ExpiryQueue(ExpiryRule<V> rule, TermClock clock) {
+  ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls) {
     this.rule = rule;
+    this.stalls = stalls;
     this.clock = clock;
   }
 
@@ -95,8 +98,11 @@ final class ExpiryQueue<V> {
       while (changed.hasNext()) {
         String id = changed.next().id();
         stampIn(seen, id).ifPresent(this::drop);
+        settled.remove(id);
         arrived += add(now, id) ? 1 : 0;
       }
+      settled.forEach(id -> add(now, id));
+      settled.clear();
       seen = now;
     }
     byRetention.values().removeIf(Set::isEmpty);
@@ -133,7 +139,7 @@ final class ExpiryQueue<V> {
     lineOf(one).add(entry);
   }
 
-  void drop(Stamped one) {
+  private void drop(Stamped one) {
     lineOf(one).remove(new Entry(one.id, one.stamp));
   }
 
@@ -149,7 +155,7 @@ final class ExpiryQueue<V> {
     byRetention.forEach(
         (kept, line) ->
             lines.add(
-                before(clock.ages().oldBefore(kept), line).stream()
+                before(clock.cutoff(kept).before(), line).stream()
                     .filter(it -> !isHeld(it, led, secondClock))
                     .map(it -> new Stamped(it.id, it.stamp, kept))
                     .iterator()));
@@ -164,14 +170,16 @@ final class ExpiryQueue<V> {
   }
 
   /**
-   * For a dropped record that was not as it had been queued. If it has not changed, as when its
-   * stamp is not pure, no later look would queue it again.
+   * Takes a record out whose removal has run. The next {@link #catchUp} reads it again even if it
+   * sees no difference: the record may have stayed, or have been put again with the same bytes.
    */
-  void lookAgain(Stamped one, Records now) {
-    RecordKey key = rule.type().key(one.id);
-    if (Arrays.equals(seen.bytes(key).orElse(null), now.bytes(key).orElse(null))) {
-      add(seen, one.id);
-    }
+  void settle(Stamped one) {
+    drop(one);
+    settled.add(one.id);
+  }
+
+  boolean isEmpty() {
+    return byRetention.isEmpty();
   }
 
   /** Leaves a record alone for a while, and longer after each failure, unless it changes. */
@@ -189,7 +197,7 @@ final class ExpiryQueue<V> {
     List<Duration> ageing = new ArrayList<>();
     byRetention.forEach(
         (kept, line) -> {
-          Entry next = line.ceiling(new Entry("", clock.ages().oldBefore(kept)));
+          Entry next = line.ceiling(new Entry("", clock.cutoff(kept).before()));
           if (next != null && !next.stamp.isAfter(now)) {
             ageing.add(kept);
           }
@@ -202,25 +210,23 @@ final class ExpiryQueue<V> {
     Map<Why, Overdue> found = new EnumMap<>(Why.class);
     long led = clock.led();
     Instant now = clock.latest();
-    Optional<Duration> ahead = clock.ages().ahead();
-    Why byClocks =
-        ahead
-            .map(
-                it ->
-                    it.abs().compareTo(CLOCKS_AGREE) < 0
-                        ? Why.STAMPS_IN_DOUBT
-                        : Why.CLOCKS_DISAGREE)
-            .orElse(Why.NO_SECOND_CLOCK);
+    boolean secondClock = clock.ages().ahead().isPresent();
     Why ifDue = isInGrace() ? Why.GRACE : Why.BACKLOG;
     byRetention.forEach(
         (kept, line) -> {
-          Instant cutoff = clock.ages().oldBefore(kept);
+          Cutoff cutoff = clock.cutoff(kept);
           Instant past = Millis.shift(now, kept.negated());
           Instant late = Millis.shift(past, USUAL_DELAY.negated());
           for (Entry entry : before(past, line)) {
-            boolean due = entry.stamp.isBefore(cutoff) && !isHeld(entry, led, ahead.isPresent());
             if (entry.failures > 0 || entry.stamp.isBefore(late)) {
-              Why why = entry.failures > 0 ? Why.REMOVAL_FAILS : due ? ifDue : byClocks;
+              Why why = ifDue;
+              if (entry.failures > 0) {
+                why = Why.REMOVAL_FAILS;
+              } else if (!entry.stamp.isBefore(cutoff.before())) {
+                why = Why.of(cutoff.limitedBy());
+              } else if (isHeld(entry, led, secondClock)) {
+                why = Why.NO_SECOND_CLOCK;
+              }
               Duration by =
                   Duration.ofSeconds(past.getEpochSecond() - entry.stamp.getEpochSecond());
               found.merge(why, new Overdue(rule.type().kind(), why, 1, by), Overdue::and);
@@ -266,8 +272,8 @@ final class ExpiryQueue<V> {
     }
   }
 
-  private boolean isInGrace() {
-    return clock.led() < Millis.of(rule.grace());
+  boolean isInGrace() {
+    return stalls.isInGrace(rule.type().kind());
   }
 
   /** Only a failure holds a record whose deadline a second clock can confirm. */

@@ -10,7 +10,6 @@ import java.util.function.Function;
 /**
  * When and how the records of one type expire.
  *
- * @param grace how long a term must have lasted
  * @param operation what runs in the commit that removes a record
  * @param <V> the type of the values
  */
@@ -18,14 +17,12 @@ public record ExpiryRule<V>(
     RecordType<V> type,
     Function<V, Optional<Instant>> stamp,
     Function<V, Duration> retention,
-    Duration grace,
     Optional<Function<V, DraftOperation<?>>> operation) {
   static ExpiryRule<Receipt> ofReceipts() {
     return new ExpiryRule<>(
         Receipt.TYPE,
         it -> Optional.ofNullable(it.at()),
         it -> Duration.ofSeconds(it.keptSeconds()),
-        Duration.ZERO,
         Optional.empty());
   }
 }

@@ -1,5 +1,6 @@
 package io.registrar.internal.expiry;
 
+import io.registrar.internal.time.Cutoff;
 import java.time.Duration;
 
 /**
@@ -15,7 +16,7 @@ public record Overdue(String kind, Why why, long records, Duration longest) {
             + " confirm the time"),
     CLOCKS_DISAGREE("the leader's clock and the second one disagree; correct the wrong one"),
     STAMPS_IN_DOUBT("a clock that stamped records may have been behind, so they get more time"),
-    GRACE("their type has a grace after each takeover"),
+    GRACE("their type has a grace after each takeover, and after each stall of the leader"),
     REMOVAL_FAILS("their type's operation or their removal fails; the leader's log says why"),
     STAMP_UNREADABLE("their stamp cannot be read; the leader's log says why"),
     BACKLOG("the leader has not got to them yet");
@@ -24,6 +25,15 @@ public record Overdue(String kind, Why why, long records, Duration longest) {
 
     Why(String words) {
       this.words = words;
+    }
+
+    /** The uncorrected lag is too small to make a record overdue unless the clocks disagree. */
+    static Why of(Cutoff.Bound bound) {
+      return switch (bound) {
+        case WALL_CLOCK, REFERENCE_CLOCK, UNCORRECTED_LAG -> CLOCKS_DISAGREE;
+        case MEASURED_TIME -> NO_SECOND_CLOCK;
+        case KNOWN_LAG, DOUBTED_STAMPS -> STAMPS_IN_DOUBT;
+      };
     }
 
     public String words() {

@@ -4,35 +4,43 @@ import io.registrar.Refusal;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
-import java.util.ArrayList;
+import io.registrar.record.RecordType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
  * Removes records that were found due, and runs their type's operation. A record whose stamp has
- * changed meanwhile stays; the result lists those.
+ * changed meanwhile stays, and all stay if a stall has begun their grace anew.
  *
+ * @param termEnd completes when the registrar that runs this has ended
  * @param <V> the type of the values
  */
-record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due)
-    implements DraftOperation<List<Stamped>> {
-  /** An operation that blocks outlasts its term, and would end each later one of this process. */
-  private static final Set<List<Object>> RUNNING = ConcurrentHashMap.newKeySet();
+record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> termEnd)
+    implements DraftOperation<Integer> {
+  /**
+   * Those whose operation is running. One that blocks outlasts its term. It would probably block
+   * for the next record too, and so end each later term of this process.
+   */
+  private static final Set<Removal<?>> RUNNING = ConcurrentHashMap.newKeySet();
 
+  /** Returns how many records it has removed. */
   @Override
-  public List<Stamped> perform(Draft edit) throws Refusal {
-    List<Stamped> changed = new ArrayList<>();
+  public Integer perform(Draft edit) throws Refusal {
+    if (queue.isInGrace()) {
+      return 0;
+    }
+    int removed = 0;
     for (Stamped one : due) {
       if (isUnchanged(edit, one)) {
         remove(edit, one);
-      } else {
-        changed.add(one);
+        removed++;
       }
     }
-    return changed;
+    return removed;
   }
 
   private void remove(Draft edit, Stamped one) throws Refusal {
@@ -43,15 +51,15 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due)
     }
     V value = edit.records().get(rule.type(), one.id()).orElseThrow();
     edit.remove(rule.type(), one.id());
-    List<Object> run = List.of(rule.type(), one);
-    if (!RUNNING.add(run)) {
+    if (RUNNING.stream().anyMatch(it -> it.termEnd.isDone() && it.isOf(rule.type()))) {
       throw new Refusal(
-          Refusal.Cause.CONFLICT, "its operation has not returned since an earlier term");
+          Refusal.Cause.CONFLICT, "its type's operation has not returned since an earlier term");
     }
+    RUNNING.add(this);
     try {
       run(rule.operation().get(), value, edit);
     } finally {
-      RUNNING.remove(run);
+      RUNNING.remove(this);
     }
     if (isUnchanged(edit, one)) {
       throw new Refusal(
@@ -68,6 +76,10 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due)
     } catch (Throwable e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private boolean isOf(RecordType<?> type) {
+    return queue.rule.type().equals(type);
   }
 
   private boolean isUnchanged(Draft edit, Stamped one) {

@@ -24,13 +24,13 @@ import io.registrar.spi.support.Deadline;
 import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.Receiver;
 import io.registrar.watch.internal.WatchLoop;
 import io.registrar.watch.internal.WatchedRecords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +49,7 @@ public final class LocalCopy {
   /** A registry may have been read whole before it was refused, so that is not repeated at once. */
   private static final Duration UNFIT_FOR = Duration.ofSeconds(5);
 
-  private final LatestRegistry latest = new LatestRegistry();
+  private final LatestRegistry latest = LatestRegistry.withRecentKeys();
   private final ContextLoader embedders = ContextLoader.current();
   private final StandingCell standing;
   private final Duration maxAge;
@@ -225,7 +225,7 @@ public final class LocalCopy {
   }
 
   public <V> Watch watch(
-      Supplier<String> whyStale, WatchedRecords<V> selection, Consumer<Watch.Update<V>> listener) {
+      Supplier<String> whyStale, WatchedRecords<V> selection, Receiver<V> listener) {
     try (var loader = embedders.orCallers().enter()) {
       return WatchLoop.start(latest, () -> refresh(Duration.ZERO), whyStale, selection, listener);
     }

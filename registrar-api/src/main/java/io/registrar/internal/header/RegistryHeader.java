@@ -1,5 +1,6 @@
 package io.registrar.internal.header;
 
+import io.registrar.RegistryImport;
 import io.registrar.RegistryLoss;
 import io.registrar.RegistryOrigin;
 import io.registrar.RegistryState;
@@ -203,6 +204,17 @@ public record RegistryHeader(
   public RegistryHeader withLossesNoted() {
     List<Acceptance> all = ownAcceptances().stream().map(Acceptance::asNoted).toList();
     return withHistory(replaces, takeovers, all.isEmpty() ? null : all);
+  }
+
+  /**
+   * What to add to this registry's version, so that it is beyond those of the lost registries that
+   * it replaces. Fencing tokens go by that sum, and a copy's versions begin beyond it.
+   */
+  public long tokenOffset() {
+    long first = origin == null ? 0 : origin.version() + RegistryImport.AHEAD;
+    return accepted().losses().stream()
+        .mapToLong(loss -> AcceptedLosses.beyond(loss).version() - first)
+        .reduce(0, Math::max);
   }
 
   private AcceptedLosses accepted() {

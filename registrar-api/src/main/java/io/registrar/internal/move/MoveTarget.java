@@ -78,8 +78,8 @@ public final class MoveTarget implements AutoCloseable {
     try (Snapshot before = storage.read(timeout)) {
       earlierAttemptId(before, moving);
     }
-    Floor floor =
-        new Floor(source.epoch() + RegistryImport.AHEAD, source.version() + RegistryImport.AHEAD);
+    long position = source.version() + RegistryHeader.read(source.header()).tokenOffset();
+    Floor floor = new Floor(source.epoch() + RegistryImport.AHEAD, position + RegistryImport.AHEAD);
     StorageSession session = storage.acquire(OWNER, floor, timeout);
     try (Snapshot atFence = session.snapshot()) {
       String id = earlierAttemptId(atFence, moving).orElseGet(() -> UUID.randomUUID().toString());

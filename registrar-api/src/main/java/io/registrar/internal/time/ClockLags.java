@@ -39,7 +39,7 @@ public final class ClockLags {
 
   /**
    * @param seconds rounded up to a power of two, so that there are never many
-   * @param until no record that it concerns was written later
+   * @param until no record that it concerns was written more than a minute later
    */
   record Lag(long seconds, Instant until) {
     static final RecordType<Lag> TYPE =
@@ -84,10 +84,23 @@ public final class ClockLags {
   synchronized void found(Instant slowest, Instant now) {
     long behind = seconds(slowest, now);
     long rounded = behind < TOLERATED_SECONDS ? 0 : Long.highestOneBit(behind) << 1;
-    if (rounded != current && rounded > 0) {
+    if (rounded > 0 && (rounded != current || !isNotedRightly(rounded, now))) {
       note(new Lag(rounded, now));
     }
     current = rounded;
+  }
+
+  /**
+   * The clock that first showed a lag may have been wrong too. If it was ahead, the lag has been
+   * forgotten since. If it was behind, the lag would end too soon.
+   */
+  private boolean isNotedRightly(long seconds, Instant now) {
+    Known known = bySeconds.get(seconds);
+    if (known == null) {
+      return false;
+    }
+    Instant notedAt = now.minusNanos(nanoTime.getAsLong() - known.since());
+    return seconds(known.lag().until(), notedAt) <= TimeEvidence.MIN_CORRECTED.toSeconds();
   }
 
   /** Prolongs the current lag for as long as new stamps are behind. */

@@ -24,9 +24,9 @@ public record Cutoff(Instant before, Bound limitedBy) {
     return other.before.isBefore(before) ? other : this;
   }
 
-  /** For two proofs of which one is enough. */
+  /** For two proofs of which one is enough. The first stays the reason why it is no later. */
   Cutoff or(Cutoff other) {
-    return other.before.isAfter(before) ? other : this;
+    return other.before.isAfter(before) ? new Cutoff(other.before, limitedBy) : this;
   }
 
   Cutoff earlierBy(Duration margin, Bound why) {

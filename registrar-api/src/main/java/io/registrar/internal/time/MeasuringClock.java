@@ -1,6 +1,7 @@
 package io.registrar.internal.time;
 
 import io.registrar.Refusal;
+import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.Stretch.Trust;
@@ -8,6 +9,7 @@ import io.registrar.record.Records;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -16,6 +18,9 @@ import java.util.function.LongSupplier;
 /**
  * {@link TwoClocks}, with a {@link TimeLedger} for as long as some record can expire and another
  * machine's clock has not vouched for the stamps.
+ *
+ * <p>Any record of the embedder's may expire in another version of the program, and with any
+ * retention. While there is one, a ledger that has doubts is therefore never removed.
  *
  * <p>Safety needs the ledger to change in the same commit as a stamp that it does not allow. All
  * other writes of it only save the time that a kill would lose.
@@ -67,6 +72,11 @@ public final class MeasuringClock implements TermClock {
   }
 
   @Override
+  public Cutoff cutoff(Duration kept) {
+    return clocks.evidence().cutoff(kept);
+  }
+
+  @Override
   public Instant latest() {
     return clocks.latest();
   }
@@ -104,12 +114,30 @@ public final class MeasuringClock implements TermClock {
   public Optional<DraftOperation<Boolean>> tick(Records records, SortedSet<Duration> retentions) {
     long shortest = retentions.isEmpty() ? SOONEST_SAVE_MILLIS : Millis.of(retentions.first());
     clocks.tick(shortest);
+    boolean wasWanted = wanted;
     wanted = !retentions.isEmpty() && clocks.needsLedger(retentions.last());
     if (wanted) {
       return isSaveDue(shortest) ? Optional.of(this::save) : Optional.empty();
     }
-    boolean needless = TimeLedger.isIn(records) && (!retentions.isEmpty() || !canExpire(records));
+    if (!TimeLedger.isIn(records)) {
+      return Optional.empty();
+    }
+    if (clocks.needsLedger(ChronoUnit.FOREVER.getDuration()) && hasEmbeddersRecords(records)) {
+      // One more save lets the next term see that the doubts are old, and the new stamps sure.
+      boolean outdated =
+          clocks.hasStorageReading()
+              && TimeLedger.in(records).filter(TimeLedger::endsUnchecked).isPresent();
+      return wasWanted || outdated ? Optional.of(this::save) : Optional.empty();
+    }
+    boolean needless = !retentions.isEmpty() || !canExpire(records);
     return needless ? Optional.of(MeasuringClock::remove) : Optional.empty();
+  }
+
+  private static boolean hasEmbeddersRecords(Records records) {
+    return records.kinds().stream()
+        .filter(kind -> !kind.startsWith("registrar-"))
+        .anyMatch(
+            kind -> RegistrarOptions.BUILT_IN.stream().noneMatch(it -> it.kind().equals(kind)));
   }
 
   /** An idle leader doubles its pauses. */

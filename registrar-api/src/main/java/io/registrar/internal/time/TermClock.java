@@ -15,6 +15,9 @@ import java.util.SortedSet;
 public interface TermClock {
   Ages ages();
 
+  /** Which stamps are older than a retention. */
+  Cutoff cutoff(Duration kept);
+
   /** The time of day by the clock that is ahead. */
   Instant latest();
 
@@ -55,6 +58,11 @@ public interface TermClock {
       @Override
       public Ages ages() {
         return ages;
+      }
+
+      @Override
+      public Cutoff cutoff(Duration kept) {
+        return new Cutoff(ages.oldBefore(kept), Cutoff.Bound.WALL_CLOCK);
       }
 
       @Override

@@ -46,7 +46,7 @@ record TimeEvidence(
   /**
    * Some stamps were behind by up to this length.
    *
-   * @param until none of those stamps was issued later
+   * @param until none of those stamps was issued more than a minute later
    * @param knownFor for how long this term has known that, by the monotonic clock
    */
   record Lag(Duration length, Instant until, Duration knownFor) {}
@@ -107,13 +107,16 @@ record TimeEvidence(
    * A stamp that was behind by a known lag is old once it is older than the cutoff by that lag. Its
    * record cannot be told from the others, so all wait. A lag stops counting once all its records
    * are old anyway: the last of them was written before the cutoff, or this term has known of the
-   * lag for a whole retention. Agents and decisions have only this protection, because leaders keep
-   * no measured time for their sake.
+   * lag for a whole retention. Both get another minute, because a lag that goes on is noted again
+   * only that often. Agents and decisions have only this protection, because leaders keep no
+   * measured time for their sake.
    */
   private Cutoff allowingForKnownLags(Cutoff cutoff, Duration kept) {
     Duration greatest = Duration.ZERO;
     for (Lag lag : lags) {
-      boolean counts = lag.until().isAfter(cutoff.before()) && lag.knownFor().compareTo(kept) < 0;
+      boolean counts =
+          Millis.shift(lag.until(), ClockLags.UNNOTED).isAfter(cutoff.before())
+              && lag.knownFor().minus(ClockLags.UNNOTED).compareTo(kept) < 0;
       if (counts && lag.length().compareTo(greatest) > 0) {
         greatest = lag.length();
       }

@@ -6,6 +6,7 @@ import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public record TimeLedger(
     String term, List<Stretch> stretches, long ledMillis, long ledBeforeMillis) {
   private static final Logger LOG = LoggerFactory.getLogger(TimeLedger.class);
+
+  /** Stands for terms that kept no ledger. They may have issued any stamp, however low. */
+  private static final Stretch UNMEASURED = new Stretch(0, Millis.of(Instant.MIN), Trust.SURE);
 
   /** Naming it loads no codec. */
   public static final RecordKey KEY = new RecordKey("registrar-measured-time", "1");
@@ -55,8 +59,8 @@ public record TimeLedger(
   }
 
   /**
-   * The records for a new term's first commit: with the ledger as its own, or without one that the
-   * last term did not keep.
+   * The records for a new term's first commit, with the ledger as its own. If the last term did not
+   * keep the ledger, the count begins anew, but the doubts stay.
    *
    * @param next empty if the new term will not keep it
    */
@@ -64,17 +68,29 @@ public record TimeLedger(
     if (!isIn(records)) {
       return records;
     }
-    Optional<TimeLedger> kept =
-        next.flatMap(
-            term ->
-                in(records)
-                    .filter(it -> it.term.equals(last))
-                    .map(it -> new TimeLedger(term, it.stretches, 0, it.ledMillis)));
-    if (kept.isEmpty()) {
-      LOG.info("the time that earlier leaders have measured no longer counts for expiry");
-    }
     Records without = records.without(KEY);
-    return kept.isPresent() ? without.with(Stored.TYPE, kept.get()) : without;
+    TimeLedger found = in(records).orElse(null);
+    if (found != null && next.isPresent() && found.term.equals(last)) {
+      return without.with(Stored.TYPE, found.handedTo(next.get(), List.of()));
+    }
+    LOG.info("the time that earlier leaders have measured no longer counts for expiry");
+    if (found == null || found.stretches.stream().allMatch(it -> it.trust() == Trust.SURE)) {
+      return without;
+    }
+    return next.isEmpty()
+        ? records
+        : without.with(Stored.TYPE, found.handedTo(next.get(), List.of(UNMEASURED)));
+  }
+
+  private TimeLedger handedTo(String next, List<Stretch> between) {
+    List<Stretch> all = new ArrayList<>(stretches);
+    all.addAll(between);
+    return new TimeLedger(next, all, 0, ledMillis);
+  }
+
+  /** Whether it was saved before its term had a reference clock. */
+  boolean endsUnchecked() {
+    return stretches.get(stretches.size() - 1).trust() == Trust.UNCHECKED;
   }
 
   public static boolean isIn(Records records) {

@@ -174,6 +174,10 @@ public final class TwoClocks implements Ages {
             led(), Millis.of(latest()), sure ? Trust.SURE : Trust.UNCHECKED, shortestRetention);
   }
 
+  boolean hasStorageReading() {
+    return storageReading != null;
+  }
+
   /** Whether a later term could need this one's measured time for records that are kept so long. */
   synchronized boolean needsLedger(Duration kept) {
     return storageReading == null

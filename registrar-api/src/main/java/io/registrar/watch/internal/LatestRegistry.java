@@ -136,13 +136,18 @@ public final class LatestRegistry {
     return reached.get();
   }
 
-  /** Remembers from now on which keys change, for {@link #keysSince}. Idempotent. */
-  public void keepRecentKeys() {
-    locked(() -> recent = recent == null ? new RecentKeys() : recent);
+  /** For the copy that watches resume from, which remembers the keys for {@link #keysSince}. */
+  public static LatestRegistry withRecentKeys() {
+    LatestRegistry latest = new LatestRegistry();
+    latest.recent = new RecentKeys();
+    return latest;
   }
 
   /** Every key that changed after that state, some repeatedly; empty if the state is not known. */
-  public Optional<List<RecordKey>> keysSince(String registry, long version, Digest digest) {
+  public Optional<List<RecordKey>> keysSince(WatchPosition seen) {
+    String registry = seen.registry();
+    long version = seen.version();
+    Digest digest = seen.digest();
     lock.lock();
     try {
       State now = state;

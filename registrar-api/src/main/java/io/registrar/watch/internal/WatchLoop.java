@@ -7,11 +7,9 @@ import io.registrar.watch.Watch;
 import io.registrar.watch.internal.LatestRegistry.State;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +28,7 @@ public final class WatchLoop<V> implements Watch {
   private final Runnable refresh;
   private final Supplier<String> whyStale;
   private final WatchedRecords<V> selection;
-  private final Consumer<Update<V>> listener;
+  private final Receiver<V> listener;
   private volatile boolean closed;
   private volatile boolean failing;
 
@@ -45,12 +43,12 @@ public final class WatchLoop<V> implements Watch {
       Runnable refresh,
       Supplier<String> whyStale,
       WatchedRecords<V> selection,
-      Consumer<Update<V>> listener) {
+      Receiver<V> listener) {
     this.latest = latest;
     this.refresh = refresh;
     this.whyStale = whyStale;
     this.selection = selection;
-    this.listener = Objects.requireNonNull(listener, "listener");
+    this.listener = listener;
   }
 
   /**
@@ -62,7 +60,7 @@ public final class WatchLoop<V> implements Watch {
       Runnable refresh,
       Supplier<String> whyStale,
       WatchedRecords<V> selection,
-      Consumer<Update<V>> listener) {
+      Receiver<V> listener) {
     WatchLoop<V> loop = new WatchLoop<>(latest, refresh, whyStale, selection, listener);
     Daemons.start("registrar-watch", loop::run);
     return loop;
@@ -118,19 +116,27 @@ public final class WatchLoop<V> implements Watch {
     State before = seen;
     return latest
         .state()
-        .filter(now -> before == null || now.registry() != before.registry())
+        .filter(
+            now -> before == null ? listener.mayBeginAt(now) : now.registry() != before.registry())
         .orElse(null);
   }
 
-  private void deliver(State now) {
+  private void deliver(State now) throws InterruptedException {
     State before = seen;
     Records from = before == null ? Records.EMPTY : before.registry().records();
     Records to = now.registry().records();
-    selection.differences().apply(to, from).forEachRemaining(undelivered::add);
+    Optional<List<RecordKey>> missed =
+        before == null ? listener.missedUntil(now) : Optional.empty();
+    if (missed.isPresent()) {
+      missed.get().stream().filter(selection.includes()).forEach(undelivered::add);
+    } else {
+      selection.differences().apply(to, from).forEachRemaining(undelivered::add);
+    }
     List<Change<V>> changes = selection.changes(List.copyOf(undelivered), from, to);
     boolean wentBack = before != null && before.rollbacks() != now.rollbacks();
-    if (!closed && (before == null || wentBack || !changes.isEmpty())) {
-      listener.accept(new Update<>(now.registry(), changes, wentBack));
+    if (!closed) {
+      boolean news = before == null || wentBack || !changes.isEmpty();
+      listener.receive(now, new Update<>(now.registry(), changes, wentBack), news);
     }
     undelivered.clear();
     seen = now;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * The records that a watch is about, and the form of their values.
@@ -17,15 +18,17 @@ import java.util.function.BiFunction;
  * @param differences the selected keys on which two sets of records differ
  */
 public record WatchedRecords<V>(
+    Predicate<RecordKey> includes,
     BiFunction<Records, Records, Iterator<RecordKey>> differences,
     BiFunction<Records, RecordKey, Optional<V>> value) {
   /** The records of every kind, as they are stored. */
   public static final WatchedRecords<byte[]> ALL =
-      new WatchedRecords<>(Records::differences, Records::bytes);
+      new WatchedRecords<>(key -> true, Records::differences, Records::bytes);
 
   public static <V> WatchedRecords<V> of(RecordType<V> type) {
     Objects.requireNonNull(type, "type");
     return new WatchedRecords<>(
+        key -> key.kind().equals(type.kind()),
         (after, before) -> after.differences(before, type.kind()),
         (records, key) -> records.get(type, key.id()));
   }

@@ -1,24 +1,25 @@
 package io.registrar.internal.expiry;
 
 import io.registrar.Ages;
+import io.registrar.AuditLimits;
 import io.registrar.Principal;
 import io.registrar.Refusal;
+import io.registrar.internal.audit.AuditRing;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
-import io.registrar.record.JsonCodec;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.BatchSize;
 import io.registrar.spi.RecordKey;
+import io.registrar.spi.StoredRecord;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Terms, clocks and clients around the library's expiry, on one thread and by one seed. */
@@ -45,6 +46,18 @@ final class ExpirySimulation {
     KILLED_AFTER_COMMIT
   }
 
+  /** What happens in a history besides the clients' writes. */
+  enum With {
+    /** An operator confirms the time in some terms. */
+    CONFIRMED_TIMES,
+    AGENTS,
+    /** Clients put a value again, right behind its removal. */
+    REPEATED_PUTS,
+    WORKERS,
+    STALLS,
+    HICCUPS
+  }
+
   /**
    * @param inFlight how many receipts are being written at all times
    * @param check runs each second
@@ -52,32 +65,30 @@ final class ExpirySimulation {
   record Term(
       long millis, Clocks clocks, End end, long commitMillis, int inFlight, Runnable check) {}
 
-  record Stamped(String id, Instant at) {}
-
-  private static final JsonCodec<Stamped> CODEC = JsonCodec.of(Stamped.class);
-
   final Random random;
   final ExpiryOracle oracle = new ExpiryOracle();
+  final SimulatedWorkers workers;
+  private final Set<With> with;
   private final Timeline time = new Timeline();
-  private final Map<RecordKey, Long> written = new HashMap<>();
-  private final List<RecordType<Stamped>> types;
+  private final Map<RecordKey, Long> retentions = new HashMap<>();
+  private final SimulatedClients clients;
+  private final SimulatedAgents agents;
   private final BatchSize usual;
+  private final Map<StoredRecord, ExpiryOracle.Write> firstWrites = new HashMap<>();
   private Records records = Records.EMPTY;
   private SimulatedWriter writer;
   private int terms;
-  private int receipts;
+  private boolean confirmed;
   private long ledBefore;
   private long begun;
 
-  ExpirySimulation(Random random, long leaseSeconds, long sessionSeconds) {
+  ExpirySimulation(Random random, long leaseSeconds, long sessionSeconds, With... with) {
     this.random = random;
-    types = List.of(expiring("lease", leaseSeconds), expiring("session", sessionSeconds));
+    this.with = Set.of(with);
+    clients = new SimulatedClients(random, time, retentions, leaseSeconds, sessionSeconds);
+    workers = new SimulatedWorkers(random, time, oracle.living(), retentions);
+    agents = new SimulatedAgents(random, time);
     usual = new BatchSize(1 << 20, random.nextInt(1, 6));
-  }
-
-  private static RecordType<Stamped> expiring(String kind, long seconds) {
-    return RecordType.of(kind, CODEC, Stamped::id)
-        .expiring(it -> Optional.of(it.at()), Duration.ofSeconds(seconds));
   }
 
   /** For how long all leaders together have led. */
@@ -91,10 +102,24 @@ final class ExpirySimulation {
   }
 
   void lead(Term term) {
+    List<RecordType<?>> types = new ArrayList<>(clients.types);
+    types.add(workers.type);
+    lead(term, types, () -> clients.start(writer, term.inFlight));
+  }
+
+  /** A tool, or a version of the application that knows no expiring type, leads. */
+  void leadWithoutTypes(Term term) {
+    lead(term, List.of(), () -> clients.startWithReceipts(writer));
+  }
+
+  private void lead(Term term, List<RecordType<?>> types, Runnable startClients) {
     FaultyClock wall = new FaultyClock(time);
     FaultyClock other = new FaultyClock(time);
     switch (term.clocks) {
-      case WALL_WRONG, WALL_WRONG_OF_TWO -> wall.misbehave(random);
+      case WALL_WRONG, WALL_WRONG_OF_TWO -> {
+        wall.misbehave(random);
+        oracle.wallIsWrong(terms + 1);
+      }
       case OTHER_WRONG -> other.misbehave(random);
       default -> {}
     }
@@ -103,25 +128,58 @@ final class ExpirySimulation {
     long origin = random.nextLong();
     LongSupplier nanoTime = () -> origin + (time.now() - begun) * speed;
     writer = new SimulatedWriter(time, oracle, records, term.commitMillis);
-    var library = new TermUnderTest(List.copyOf(types), usual, wall, nanoTime, writer, ++terms);
+    var library = new TermUnderTest(types, usual, wall, nanoTime, writer, ++terms);
     surround(wall, library.ages(), library::afterOperation);
     if (term.clocks.hasOther) {
       boolean late = term.clocks != Clocks.TWO_RIGHT && random.nextBoolean();
-      time.after(random.nextLong(late ? 20_000 : 100), () -> read(other, library));
+      time.after(random.nextLong(late ? 20_000 : 100), () -> read(other, wall, library));
     }
-    eachSecond(library::eachSecond);
-    eachSecond(term.check);
-    startClients(term.inFlight);
+    time.repeat(() -> 100, library::eachTenth);
+    time.repeat(() -> 1_000, library::eachSecond);
+    time.repeat(() -> 1_000, term.check);
+    startClients.run();
+    startOthers(library, wall);
     time.after(term.millis, () -> end(term.end, library));
+    runRounds(library, !types.isEmpty() && with.contains(With.REPEATED_PUTS));
+    finish();
+  }
+
+  private void startOthers(TermUnderTest library, FaultyClock wall) {
+    if (with.contains(With.CONFIRMED_TIMES) && random.nextBoolean()) {
+      time.after(
+          random.nextLong(20_000),
+          () -> {
+            confirmed = true;
+            library.ages().confirm(time.instant());
+          });
+    }
+    if (with.contains(With.AGENTS)) {
+      agents.start(writer, library.ages(), wall);
+    }
+    if (with.contains(With.WORKERS)) {
+      workers.start(writer);
+    }
+    SimulatedStalls stalls = new SimulatedStalls(random, time, writer, workers.line());
+    if (with.contains(With.STALLS)) {
+      stalls.anyAtAll();
+    }
+    if (with.contains(With.HICCUPS)) {
+      stalls.hiccups();
+    }
+  }
+
+  private void runRounds(TermUnderTest library, boolean putsAgain) {
     for (long pause = 200; !writer.hasEnded(); pause = 1_000) {
       long next = time.now() + pause;
       time.after(pause, () -> {});
       time.runUntil(() -> writer.hasEnded() || time.now() >= next);
       if (!writer.hasEnded()) {
+        if (putsAgain && random.nextBoolean()) {
+          time.after(0, () -> clients.putAgain(writer));
+        }
         library.round();
       }
     }
-    finish();
   }
 
   /** A release that measures no time leads, stamps by its wall clock, and removes nothing. */
@@ -133,7 +191,7 @@ final class ExpirySimulation {
     }
     writer = new SimulatedWriter(time, oracle, records, 5);
     surround(wall, Ages.by(wall), edit -> {});
-    startClients(0);
+    clients.start(writer, 0);
     time.after(millis, writer::end);
     time.runUntil(writer::hasEnded);
     finish();
@@ -143,13 +201,14 @@ final class ExpirySimulation {
     records = writer.records();
     ledBefore = led();
     begun = time.now();
+    confirmed = false;
     time.skip(0);
   }
 
   private void end(End how, TermUnderTest library) {
     if (how == End.CLOSED) {
       library.close();
-      writer.submit(edit -> true).thenRun(writer::end);
+      writer.submit(edit -> true).whenComplete((outcome, failure) -> writer.end());
     } else if (how == End.KILLED) {
       writer.end();
     } else {
@@ -157,58 +216,13 @@ final class ExpirySimulation {
     }
   }
 
-  private void read(FaultyClock other, TermUnderTest library) {
+  private void read(FaultyClock other, FaultyClock wall, TermUnderTest library) {
     library.read(other.instant().minusMillis(random.nextInt(4) == 0 ? random.nextInt(900) : 0));
-    time.after(random.nextLong(2_000, 60_000), () -> read(other, library));
-  }
-
-  private void eachSecond(Runnable task) {
-    time.after(
-        1_000,
-        () -> {
-          task.run();
-          eachSecond(task);
-        });
-  }
-
-  private void startClients(int inFlight) {
-    for (int i = 0; i < inFlight; i++) {
-      flood();
+    long at = time.now();
+    if (Duration.between(time.instant(), wall.instant()).toSeconds() < 60) {
+      time.after(200, () -> oracle.lagsKnown(terms, at));
     }
-    if (inFlight > 0 || random.nextInt(4) > 0) { // some terms are idle
-      time.after(random.nextInt(2) * random.nextInt(1_000), this::write);
-    }
-  }
-
-  private void flood() {
-    writeReceipt(1).thenRun(this::flood);
-  }
-
-  /** Few ids, so that many writes are renewals. */
-  private void write() {
-    if (random.nextInt(3) == 0) {
-      writeReceipt(random.nextBoolean() ? 2 : 20);
-    } else {
-      RecordType<Stamped> type = types.get(random.nextInt(types.size()));
-      String id = "r" + random.nextInt(12);
-      writer.submit(
-          edit -> {
-            edit.put(type, new Stamped(id, edit.now()));
-            written.put(type.key(id), type.expiry().orElseThrow().retention().toMillis());
-            return true;
-          });
-    }
-    time.after(random.nextInt(3_000), this::write);
-  }
-
-  private CompletableFuture<?> writeReceipt(long seconds) {
-    String id = "k" + receipts++;
-    return writer.submit(
-        edit -> {
-          edit.put(Receipt.TYPE, new Receipt(id, "", "1", edit.now(), seconds));
-          written.put(Receipt.TYPE.key(id), seconds * 1_000);
-          return true;
-        });
+    time.after(random.nextLong(2_000, 60_000), () -> read(other, wall, library));
   }
 
   private interface LastStep {
@@ -218,31 +232,42 @@ final class ExpirySimulation {
   private void surround(FaultyClock wall, Ages ages, LastStep last) {
     writer.surround(
         new SimulatedWriter.Around() {
+          private AuditRing ring =
+              AuditRing.of(writer.records(), new AuditLimits(4, 1 << 20), agents.kept(), ages);
+
           @Override
           public Draft begin(Records before) {
             return new Draft(before, Principal.MASTER, wall.instant(), ages);
           }
 
           @Override
-          public List<Change> end(Draft edit) throws Refusal {
+          public Records end(Draft edit, List<Change> changes) throws Refusal {
             last.take(edit);
-            return changesOf(edit);
+            AuditRing.Added audited = ring.with(edit, edit.decided().size());
+            ring = audited.ring();
+            for (Set<RecordKey> keys : List.of(edit.changed(), audited.changed())) {
+              keys.forEach(key -> changeOf(key, edit, audited.records()).ifPresent(changes::add));
+            }
+            return audited.records();
           }
         });
   }
 
-  private List<Change> changesOf(Draft edit) {
-    List<Change> changes = new ArrayList<>();
-    for (RecordKey key : edit.changed()) {
-      Long retention = written.get(key);
-      if (retention != null) {
-        boolean ahead = edit.now().isAfter(time.instant());
-        changes.add(
-            edit.records().valueBytes(key) < 0
-                ? new ExpiryOracle.Expiry(key, time.now())
-                : new ExpiryOracle.Write(key, time.now(), led(), retention, ahead));
-      }
+  private Optional<Change> changeOf(RecordKey key, Draft edit, Records after) {
+    Long retention =
+        SimulatedAgents.KINDS.contains(key.kind())
+            ? Long.valueOf(agents.kept().toMillis())
+            : retentions.get(key);
+    if (retention == null) {
+      return Optional.empty();
     }
-    return changes;
+    if (after.valueBytes(key) < 0) {
+      return Optional.of(new ExpiryOracle.Expiry(key, terms, time.now(), confirmed));
+    }
+    long behind = Duration.between(edit.now(), time.instant()).toMillis();
+    var fresh = new ExpiryOracle.Write(key, terms, time.now(), led(), retention, behind);
+    var first = firstWrites.computeIfAbsent(after.shared(key).orElseThrow(), any -> fresh);
+    return Optional.of(
+        new ExpiryOracle.Write(key, first.term(), first.at(), led(), retention, first.behind()));
   }
 }

@@ -1,10 +1,15 @@
 package io.registrar.internal.expiry;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.registrar.internal.expiry.ExpirySimulation.Clocks;
 import io.registrar.internal.expiry.ExpirySimulation.End;
 import io.registrar.internal.expiry.ExpirySimulation.Term;
+import io.registrar.internal.expiry.ExpirySimulation.With;
+import io.registrar.record.Agent;
+import io.registrar.record.AuditEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -16,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rules of expiry, over seeded histories; {@code -Dexpiry.seed} and {@code -Dexpiry.count}
- * choose them. {@link ExpiryOracle} checks at each removal that nothing goes early.
+ * The rules of {@code docs/expiry-rules.md}, over seeded histories; {@code -Dexpiry.seed} and
+ * {@code -Dexpiry.count} choose them. {@link ExpiryOracle} checks at each removal that nothing goes
+ * early.
  */
 class ExpirySimulationTest {
   private static final long FIRST = Long.getLong("expiry.seed", 1);
@@ -30,6 +36,8 @@ class ExpirySimulationTest {
           List.of(Clocks.ONE_RIGHT, Clocks.MONOTONIC_WRONG),
           List.of(Clocks.TWO_RIGHT, Clocks.WALL_WRONG_OF_TWO, Clocks.OTHER_WRONG),
           List.of(Clocks.TWO_RIGHT, Clocks.WALL_WRONG_OF_TWO, Clocks.WALL_WRONG));
+
+  private static final List<Clocks> RIGHT = List.of(Clocks.ONE_RIGHT, Clocks.TWO_RIGHT);
 
   @BeforeAll
   static void quiet() {
@@ -44,6 +52,72 @@ class ExpirySimulationTest {
   @Test
   void nothingGoesEarlyWhileOneOfTwoClocksIsRight() {
     forEachSeed(500, random -> misbehave(simulation(random), pick(random, FAULTS), 12));
+  }
+
+  @Test
+  void afterAConfirmedTimeOnlyWhatTheOperatorVouchedForGoesEarly() {
+    forEachSeed(
+        300,
+        random -> misbehave(simulation(random, With.CONFIRMED_TIMES), pick(random, FAULTS), 12));
+  }
+
+  @Test
+  void agentsAndDecisionsGoEarlyOnlyByALagThatNoLeaderHasSeen() {
+    int[] expired = new int[2];
+    forEachSeed(
+        200,
+        random -> {
+          ExpirySimulation world = simulation(random, With.AGENTS, With.CONFIRMED_TIMES);
+          misbehave(world, pick(random, FAULTS), 8);
+          expired[0] += world.oracle.expired(Agent.TYPE.kind());
+          expired[1] += world.oracle.expired(AuditEntry.DECISION.kind());
+        });
+    assertThat(expired).as("pruned agents and decisions").doesNotContain(0);
+  }
+
+  @Test
+  void aRecordThatIsPutAgainGoesAgain() {
+    forEachSeed(
+        30,
+        random -> {
+          ExpirySimulation world = new ExpirySimulation(random, 1, 3, With.REPEATED_PUTS);
+          Runnable check =
+              () -> world.oracle.requireGone("rule 2", ".*", 0, world.led(), kept -> kept + 6_000);
+          world.lead(new Term(60_000, pick(random, RIGHT), End.KILLED, 5, 0, check));
+        });
+  }
+
+  @Test
+  void noWorkerLosesALeaseThatItCouldNotRenew() {
+    forEachSeed(
+        100,
+        random -> {
+          ExpirySimulation world = simulation(random, With.WORKERS, With.STALLS);
+          Clocks right = pick(random, RIGHT);
+          for (int terms = random.nextInt(1, 4); terms > 0; terms--) {
+            End end = pick(random, List.of(End.values()));
+            world.lead(
+                new Term(
+                    random.nextLong(120_000), right, end, random.nextLong(1, 50), 0, () -> {}));
+            world.pause(downtime(random));
+          }
+        });
+  }
+
+  @Test
+  void hiccupsKeepNoDeadWorker() {
+    forEachSeed(
+        30,
+        random -> {
+          ExpirySimulation world = simulation(random, With.WORKERS, With.HICCUPS);
+          long grace = world.workers.type.grace().toMillis();
+          LongUnaryOperator allowed = kept -> Math.max(kept, grace) + 10_000;
+          Runnable check =
+              () ->
+                  world.oracle.requireGone(
+                      "rule 6", SimulatedWorkers.KIND, 0, world.led(), allowed);
+          world.lead(new Term(90_000, pick(random, RIGHT), End.KILLED, 5, 0, check));
+        });
   }
 
   @Test
@@ -66,7 +140,7 @@ class ExpirySimulationTest {
             End end = kills ? pick(random, List.of(End.values())) : End.CLOSED;
             world.lead(
                 new Term(random.nextLong(kills ? 2_000 : 400, 10_000), right, end, 5, 0, () -> {}));
-            world.oracle.requireGone("rule 1", ".*", since, world.led(), allowed);
+            world.oracle.requireGone("rule 2", ".*", since, world.led(), allowed);
             world.pause(downtime(random));
           }
         });
@@ -74,12 +148,12 @@ class ExpirySimulationTest {
 
   @Test
   void noKindWaitsForAnother() {
-    underLoad("rule 2", "lease|session");
+    underLoad("rule 3", "lease|session");
   }
 
   @Test
   void removalKeepsUpWithAnyRateOfWriting() {
-    underLoad("rule 3", Receipt.KIND);
+    underLoad("rule 4", Receipt.KIND);
   }
 
   private static void underLoad(String rule, String kinds) {
@@ -90,13 +164,13 @@ class ExpirySimulationTest {
           long commit = random.nextLong(200, 500);
           LongUnaryOperator allowed = kept -> kept + 3_000 + 12 * commit;
           Runnable check = () -> world.oracle.requireGone(rule, kinds, 0, world.led(), allowed);
-          Clocks right = pick(random, List.of(Clocks.ONE_RIGHT, Clocks.TWO_RIGHT));
+          Clocks right = pick(random, RIGHT);
           world.lead(new Term(20_000, right, End.KILLED, commit, random.nextInt(1, 16), check));
         });
   }
 
-  private static ExpirySimulation simulation(Random random) {
-    return new ExpirySimulation(random, random.nextLong(1, 8), random.nextLong(8, 21));
+  private static ExpirySimulation simulation(Random random, With... with) {
+    return new ExpirySimulation(random, random.nextLong(1, 8), random.nextLong(8, 21), with);
   }
 
   private static void misbehave(ExpirySimulation world, List<Clocks> faults, int mostTerms) {
@@ -104,11 +178,14 @@ class ExpirySimulationTest {
     for (int terms = random.nextInt(mostTerms + 1); terms > 0; terms--) {
       long millis = random.nextLong(1, pick(random, List.of(100, 3_000, 15_000, 60_000)));
       Clocks clocks = pick(random, faults);
-      if (!faults.get(0).hasOther && random.nextInt(6) == 0) {
-        world.leadAsEarlierRelease(millis, clocks);
-      } else {
-        End end = pick(random, List.of(End.values()));
-        world.lead(new Term(millis, clocks, end, random.nextLong(1, 50), 0, () -> {}));
+      End end = pick(random, List.of(End.values()));
+      Term term = new Term(millis, clocks, end, random.nextLong(1, 50), 0, () -> {});
+      switch (random.nextInt(8)) {
+        // Beside a second clock, nobody could tell that an earlier release has stamped wrongly.
+        case 0 ->
+            world.leadAsEarlierRelease(millis, faults.get(0).hasOther ? Clocks.ONE_RIGHT : clocks);
+        case 1 -> world.leadWithoutTypes(term);
+        default -> world.lead(term);
       }
       world.pause(downtime(random));
     }

@@ -131,9 +131,19 @@ class ExpiryTest {
           public int capacity() {
             return 1;
           }
+
+          @Override
+          public CompletableFuture<?> end() {
+            return new CompletableFuture<>();
+          }
         };
     new Expirer(
-            List.of(queueOf(clock, any -> HOUR).rule), new BatchSize(1 << 20, 10), clock, writer)
+            List.of(queueOf(clock, any -> HOUR).rule),
+            new BatchSize(1 << 20, 10),
+            clock,
+            noStalls(clock),
+            System::nanoTime,
+            writer)
         .round();
 
     assertThat(records[0].size()).isZero();
@@ -148,7 +158,7 @@ class ExpiryTest {
     ExpiryQueue<Lease> queue = queueAt(later, any -> HOUR);
     queue.catchUp(records);
     Draft edit = new Draft(with(records, "a", later), Principal.MASTER, later, ages);
-    new Removal<>(queue, queue.due(10)).perform(edit);
+    new Removal<>(queue, queue.due(10), new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("a");
   }
 
@@ -283,7 +293,7 @@ class ExpiryTest {
                     : Duration.ofSeconds(Long.parseLong(it.id())));
     queue.catchUp(records);
     Draft edit = new Draft(records, Principal.MASTER, later.instant(), ages);
-    new Removal<>(queue, queue.due(10)).perform(edit);
+    new Removal<>(queue, queue.due(10), new CompletableFuture<>()).perform(edit);
     assertThat(edit.records().all(type)).map(Lease::id).containsExactly("ever");
   }
 
@@ -299,7 +309,11 @@ class ExpiryTest {
 
   private ExpiryQueue<Lease> queueOf(TermClock clock, Function<Lease, Duration> retention) {
     return new ExpiryQueue<>(
-        new ExpiryRule<>(type, this::stamp, retention, Duration.ZERO, Optional.empty()), clock);
+        new ExpiryRule<>(type, this::stamp, retention, Optional.empty()), clock, noStalls(clock));
+  }
+
+  private static Stalls noStalls(TermClock clock) {
+    return new Stalls(List.of(), clock, System::nanoTime);
   }
 
   private static TermClock measuring(SettableClock local) {

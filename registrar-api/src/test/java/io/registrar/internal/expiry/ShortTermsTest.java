@@ -129,6 +129,7 @@ class ShortTermsTest {
       first.applyAndWait(
           edit -> {
             edit.put(type, new Session("a", edit.now()));
+            edit.put(type, new Session("b", edit.now()));
             return true;
           });
       clock.advance(KEPT.multipliedBy(2));
@@ -139,7 +140,8 @@ class ShortTermsTest {
             .until(
                 () ->
                     TopPackage.access().behind(second).overdue().stream()
-                        .anyMatch(it -> it.why() == Overdue.Why.REMOVAL_FAILS));
+                        .anyMatch(
+                            it -> it.why() == Overdue.Why.REMOVAL_FAILS && it.records() == 2));
         assertThat(second.hasTerminated()).isFalse();
       }
     } finally {
@@ -148,13 +150,21 @@ class ShortTermsTest {
   }
 
   @Test
-  void aTermThatKeepsNoLedgerEndsIt() throws Exception {
-    try (Registrar first = lead(options(TYPE))) {
+  void theDoubtsOutliveTermsThatKnowNoTypeOrTrustTheirClock() throws Exception {
+    RecordType<Session> daily = TYPE.expiring(it -> Optional.of(it.at()), Duration.ofDays(1));
+    try (Registrar first = lead(options(daily))) {
       first.applyAndWait(PUT);
-      assertThat(TimeLedger.isIn(first.registry().records())).isTrue();
     }
-    try (Registrar trusting = lead(options(TYPE).trustedClock(Clock.systemUTC()))) {
-      assertThat(TimeLedger.isIn(trusting.registry().records())).isFalse();
+    try (Registrar tool = lead(options())) {
+      TopPackage.access().behind(tool).onManualClock().run();
+      assertThat(TimeLedger.isIn(tool.registry().records())).isTrue();
+    }
+    lead(options(daily).trustedClock(Clock.systemUTC())).close();
+    try (Registrar next = lead(options(daily))) {
+      assertThat(next.registry().records().bytes(TimeLedger.KEY).orElseThrow())
+          .asString(UTF_8)
+          .contains("UNCHECKED");
+      assertThat(next.ages().oldBefore(Duration.ofMillis(1_000_000))).isEqualTo(Instant.MIN);
     }
   }
 

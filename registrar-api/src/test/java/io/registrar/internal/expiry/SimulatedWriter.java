@@ -7,8 +7,10 @@ import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryOracle.Change;
 import io.registrar.record.Records;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -18,8 +20,8 @@ final class SimulatedWriter {
   interface Around {
     Draft begin(Records records);
 
-    /** Returns what the operation has done to records that expire. */
-    List<Change> end(Draft edit) throws Refusal;
+    /** Adds what the operation has done to records that expire, and returns the records. */
+    Records end(Draft edit, List<Change> changes) throws Refusal;
   }
 
   private final Timeline time;
@@ -29,6 +31,10 @@ final class SimulatedWriter {
   private Around around;
   private Records records;
   private Runnable inFlight;
+  private Optional<Stalls> stalls = Optional.empty();
+  private long blockedUntil;
+  private long failingUntil;
+  private long fullUntil;
   private boolean ended;
 
   /** Whoever waits for it lets the simulation go on meanwhile. */
@@ -68,6 +74,36 @@ final class SimulatedWriter {
     around = each;
   }
 
+  void reportTo(Stalls library) {
+    stalls = Optional.of(library);
+  }
+
+  /** Queues an operation that does not return for so long. */
+  void block(long millis) {
+    blockedUntil = Math.max(blockedUntil, time.now() + millis);
+    submit(edit -> true);
+  }
+
+  /** Commits fail for so long, and change nothing. */
+  void failFor(long millis) {
+    failingUntil = Math.max(failingUntil, time.now() + millis);
+  }
+
+  /** The queue has no room for callers for so long. */
+  void refuseFor(long millis) {
+    fullUntil = Math.max(fullUntil, time.now() + millis);
+  }
+
+  <R> CompletableFuture<Outcome<R>> submitIfRoom(DraftOperation<R> operation) {
+    if (time.now() >= Math.max(fullUntil, blockedUntil)) {
+      return submit(operation);
+    }
+    if (time.now() < fullUntil) { // otherwise the caller waits for the block, and then gives up
+      stalls.ifPresent(Stalls::failed);
+    }
+    return CompletableFuture.failedFuture(TopPackage.access().busy("no room"));
+  }
+
   Records records() {
     return records;
   }
@@ -92,36 +128,63 @@ final class SimulatedWriter {
   }
 
   private void decide() {
+    stalls.ifPresent(Stalls::roundBegunOrEnded);
+    decideAfterBlock();
+  }
+
+  private void decideAfterBlock() {
+    if (time.now() < blockedUntil) {
+      time.after(blockedUntil - time.now(), this::decideAfterBlock);
+      return;
+    }
     Records after = records;
     List<Change> changes = new ArrayList<>();
     List<Runnable> answers = new ArrayList<>();
+    boolean changed = false;
     for (Queued<?> queued : unanswered) {
       Draft edit = around.begin(after);
       try {
         answers.add(queued.decide(edit));
-        changes.addAll(around.end(edit));
+        after = around.end(edit, changes);
       } catch (Refusal e) {
         throw new AssertionError("no operation of the simulation may be refused", e);
       }
-      after = edit.records();
+      changed |= edit.isChanged();
     }
     Records decided = after;
+    boolean writes = changed;
     inFlight =
         () -> {
           inFlight = null;
           records = decided;
           oracle.committed(changes);
         };
-    time.after(commitMillis, () -> commit(answers));
+    time.after(commitMillis, () -> commit(answers, writes));
   }
 
-  private void commit(List<Runnable> answers) {
-    inFlight.run();
+  private void commit(List<Runnable> answers, boolean writes) {
+    boolean fails = writes && time.now() < failingUntil;
+    if (fails) {
+      inFlight = null;
+      stalls.ifPresent(Stalls::failed);
+    } else {
+      inFlight.run();
+    }
+    if (writes && !fails) {
+      stalls.ifPresent(Stalls::committed);
+    }
+    stalls.ifPresent(Stalls::roundBegunOrEnded);
+    List<Queued<?>> batch = List.copyOf(unanswered.subList(0, answers.size()));
     unanswered.subList(0, answers.size()).clear();
     if (!unanswered.isEmpty()) {
       time.after(0, this::decide);
     }
-    answers.forEach(Runnable::run);
+    if (fails) {
+      var why = TopPackage.access().unreachable("an outage", new IOException());
+      batch.forEach(it -> it.completeExceptionally(why));
+    } else {
+      answers.forEach(Runnable::run);
+    }
   }
 
   /** The commit in flight takes effect all the same, and nobody learns of it. */

@@ -12,7 +12,6 @@ import io.registrar.record.RecordType;
 import io.registrar.record.Records;
 import io.registrar.spi.BatchSize;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +22,7 @@ import java.util.function.LongSupplier;
 /** The library's part in a simulated term, put together as a registrar does it. */
 final class TermUnderTest {
   private final MeasuringClock clock;
+  private final Stalls stalls;
   private final Expirer expirer;
   private final SimulatedWriter writer;
 
@@ -43,11 +43,16 @@ final class TermUnderTest {
     }
     ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
+    stalls = new Stalls(types, clock, nanoTime);
+    writer.reportTo(stalls);
+    CompletableFuture<Void> end = new CompletableFuture<>();
     expirer =
         new Expirer(
             rules,
             usual,
             clock,
+            stalls,
+            nanoTime,
             new Expirer.Writer() {
               @Override
               public Records records() {
@@ -63,13 +68,17 @@ final class TermUnderTest {
               public int capacity() {
                 return Integer.MAX_VALUE;
               }
+
+              @Override
+              public CompletableFuture<?> end() {
+                return end;
+              }
             });
   }
 
   private static <V> ExpiryRule<V> ruleOf(RecordType<V> type) {
     RecordType.Expiry<V> when = type.expiry().orElseThrow();
-    return new ExpiryRule<>(
-        type, when.stamp(), any -> when.retention(), Duration.ZERO, Optional.empty());
+    return new ExpiryRule<>(type, when.stamp(), any -> when.retention(), Optional.empty());
   }
 
   Ages ages() {
@@ -82,6 +91,10 @@ final class TermUnderTest {
 
   void read(Instant otherMachine) {
     clock.ages().read(otherMachine);
+  }
+
+  void eachTenth() {
+    stalls.measure();
   }
 
   void eachSecond() {

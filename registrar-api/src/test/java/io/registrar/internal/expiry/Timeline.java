@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** The true time of a simulation, in milliseconds, and what is to happen in it. */
 final class Timeline {
@@ -13,6 +14,7 @@ final class Timeline {
       new PriorityQueue<>(Comparator.comparingLong(Planned::at).thenComparingLong(Planned::number));
   private long now;
   private long numbers;
+  private boolean late;
 
   private record Planned(long at, long number, Runnable action) {}
 
@@ -28,12 +30,33 @@ final class Timeline {
     planned.add(new Planned(now + millis, numbers++, action));
   }
 
+  /** Runs an action after each of these pauses, until the term ends. */
+  void repeat(LongSupplier pause, Runnable action) {
+    after(
+        pause.getAsLong(),
+        () -> {
+          action.run();
+          repeat(pause, action);
+        });
+  }
+
   void runUntil(BooleanSupplier done) {
     while (!done.getAsBoolean()) {
       Planned next = planned.remove();
-      now = next.at;
+      late = next.at < now;
+      now = Math.max(now, next.at);
       next.action.run();
     }
+  }
+
+  /** Stops the process: what is planned for this time happens at its end. */
+  void freeze(long millis) {
+    now += millis;
+  }
+
+  /** Whether the running action was planned for a time at which the process stood still. */
+  boolean isLate() {
+    return late;
   }
 
   /** Drops what a term had planned, and lets time pass. */

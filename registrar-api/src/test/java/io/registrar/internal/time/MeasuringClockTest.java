@@ -134,6 +134,18 @@ class MeasuringClockTest {
   }
 
   @Test
+  void aConfirmedTimeDoesNotVouchForThisTermsOwnSlowClock() throws Refusal {
+    wall.advance(Duration.ofSeconds(-40));
+    clock = takeOver();
+    Instant stamp = write(EXPIRING);
+    wall.advance(Duration.ofSeconds(40));
+    clock.ages().confirm(wall.instant());
+    Cutoff cutoff = clock.cutoff(Duration.ofSeconds(20));
+    assertThat(cutoff.before()).isBeforeOrEqualTo(stamp);
+    assertThat(cutoff.limitedBy()).isEqualTo(Cutoff.Bound.DOUBTED_STAMPS);
+  }
+
+  @Test
   void aReadingThatCameLateDoesNotVouchForAClockThatWasSetBack() throws Refusal {
     wall.advance(Duration.ofSeconds(-40));
     clock.ages().read(wall.instant());

@@ -17,12 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** From which states a master's copy can bring a reader up to date. */
 class RecentKeysTest {
-  private final LatestRegistry latest = new LatestRegistry();
+  private final LatestRegistry latest = LatestRegistry.withRecentKeys();
   private final Registry first = new Registry(1, 1, Records.EMPTY);
 
   @BeforeEach
   void start() {
-    latest.keepRecentKeys();
     latest.read(latest.mark(), first, Lineage.NONE);
   }
 
@@ -36,8 +35,10 @@ class RecentKeysTest {
     assertThat(since(second)).contains(List.of(key(0)));
     assertThat(since(third)).contains(List.of());
     assertThat(since(fourth)).contains(List.of());
-    assertThat(latest.keysSince("", second.version(), third.digest())).isEmpty();
-    assertThat(latest.keysSince("another", second.version(), second.digest())).isEmpty();
+    assertThat(latest.keysSince(new WatchPosition("", 1, second.version(), third.digest())))
+        .isEmpty();
+    assertThat(latest.keysSince(new WatchPosition("another", 1, second.version(), second.digest())))
+        .isEmpty();
   }
 
   @Test
@@ -84,7 +85,7 @@ class RecentKeysTest {
   }
 
   private Optional<List<RecordKey>> since(Registry seen) {
-    return latest.keysSince("", seen.version(), seen.digest());
+    return latest.keysSince(new WatchPosition("", 1, seen.version(), seen.digest()));
   }
 
   private Registry commit(Registry before, Batch batch) {

@@ -2,10 +2,10 @@ package io.registrar.admin.internal.watch;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.registrar.admin.internal.watch.WatchFeed.Latest;
 import io.registrar.snapshot.SnapshotFile;
 import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
+import io.registrar.watch.internal.WatchPosition;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,15 +28,15 @@ record WatchEvents(OutputStream out) {
     write(value.isPresent() ? "put" : "delete", line);
   }
 
-  void commit(Latest at) throws IOException {
-    ObjectNode data = object().put("registry", at.id()).put("epoch", at.registry().epoch());
-    write("commit", data.put("version", at.registry().version()) + "\nid: " + at.position());
+  void commit(WatchPosition at) throws IOException {
+    ObjectNode data = object().put("registry", at.id()).put("epoch", at.epoch());
+    write("commit", data.put("version", at.version()) + "\nid: " + at);
     out.flush();
   }
 
   /** Its id keeps the position of a client fresh whose kind of record seldom changes. */
-  void heartbeat(Latest at, long ageMillis) throws IOException {
-    write("heartbeat", object().put("ageMillis", ageMillis) + "\nid: " + at.position());
+  void heartbeat(WatchPosition at, long ageMillis) throws IOException {
+    write("heartbeat", object().put("ageMillis", ageMillis) + "\nid: " + at);
     out.flush();
   }
 

@@ -5,14 +5,14 @@ import io.registrar.admin.internal.state.Leader;
 import io.registrar.internal.follow.LocalCopy;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
+import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Digest;
 import io.registrar.record.Registry;
-import io.registrar.spi.RecordKey;
 import io.registrar.watch.internal.LatestRegistry;
 import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.WatchPosition;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchFeed implements AutoCloseable {
   private static final int MAX_STREAMS = 128;
-  private static final String NO_ID = "unknown";
 
   /** How often a waiting stream has a copy read again that no feed keeps current. */
   private static final long REFRESH_NANOS = Duration.ofMillis(200).toNanos();
@@ -33,35 +32,15 @@ public final class WatchFeed implements AutoCloseable {
   private final Set<Runnable> streams = new HashSet<>();
   private volatile boolean closed;
 
-  /**
-   * @param rollbacks how often the registry has gone back
-   */
-  record Latest(Registry registry, String id, int rollbacks) {
-    static Latest of(State state) {
-      String id = state.lineage().registry();
-      return new Latest(state.registry(), id.isEmpty() ? NO_ID : id, state.rollbacks());
-    }
-
-    /** Has the digest because a storage that was rolled back uses its epochs and versions again. */
-    String position() {
-      return id + ":" + registry.epoch() + ":" + registry.version() + ":" + registry.digest();
-    }
-
-    /** Does not retain the view. */
-    static Predicate<Latest> including(Registry other) {
-      long version = other.version();
-      Digest digest = other.digest();
-      return it -> it.registry.version() >= version || it.registry.digest().equals(digest);
-    }
+  /** Accepts a state that has all that the view has. Does not retain the view. */
+  static Predicate<State> including(Registry view) {
+    long version = view.version();
+    Digest digest = view.digest();
+    return it -> it.registry().version() >= version || it.registry().digest().equals(digest);
   }
 
   public WatchFeed(Leader leader) {
     this.leader = leader;
-  }
-
-  /** Has changes remembered from now on, so that another master's clients can resume here. */
-  public static void prepare(LeaderElector elector) {
-    ElectorView.of(elector).copy().latest().keepRecentKeys();
   }
 
   /** Admits a stream, given as the action that ends it at once. */
@@ -78,11 +57,10 @@ public final class WatchFeed implements AutoCloseable {
   }
 
   /** The latest state, once it is wanted or time is up; null if there is none, or at shutdown. */
-  @Nullable Latest await(Predicate<Latest> wanted, long until) throws InterruptedException {
+  @Nullable State await(Predicate<State> wanted, long until) throws InterruptedException {
     LatestRegistry latest = copy().latest();
     while (!closed) {
-      State seen = latest.state().orElse(null);
-      Latest now = seen == null ? null : Latest.of(seen);
+      State now = latest.state().orElse(null);
       long left = until - System.nanoTime();
       if ((now != null && wanted.test(now)) || left <= 0) {
         return now;
@@ -91,25 +69,16 @@ public final class WatchFeed implements AutoCloseable {
       }
       copy().refresh(Duration.ZERO);
       latest.await(
-          () -> closed || latest.state().orElse(null) != seen,
+          () -> closed || latest.state().orElse(null) != now,
           Duration.ofNanos(Math.min(left, REFRESH_NANOS)));
     }
     return null;
   }
 
-  /**
-   * See {@link LatestRegistry#keysSince}. Ignores the position's epoch, which a reader may see rise
-   * before the next commit.
-   */
-  Optional<List<RecordKey>> since(String position) {
-    String[] parts = position.split(":", -1);
-    String registry = parts[0].equals(NO_ID) ? "" : parts[0];
-    return copy().latest().keysSince(registry, Long.parseLong(parts[2]), Digest.parse(parts[3]));
-  }
-
-  /** See {@link LostPosition#wasUndone}. */
-  boolean hasUndone(LostPosition position, Latest now) throws InterruptedException {
-    return position.wasUndone(elector(), now);
+  /** See {@link Resumption#of}. */
+  Resumption resume(Optional<WatchPosition> seen, State now, long askedAt)
+      throws InterruptedException {
+    return Resumption.of(elector(), seen, now, askedAt);
   }
 
   /** How old this master's records may be. */

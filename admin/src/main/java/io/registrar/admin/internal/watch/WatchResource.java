@@ -9,8 +9,9 @@ import io.registrar.admin.internal.http.ReadSource;
 import io.registrar.admin.internal.http.RequestException;
 import io.registrar.admin.internal.http.Resource;
 import io.registrar.admin.internal.http.Routes;
-import io.registrar.admin.internal.watch.WatchFeed.Latest;
 import io.registrar.internal.Daemons;
+import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.WatchPosition;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -40,16 +41,15 @@ public record WatchResource(WatchFeed feed, ReadSource readSource, AccessFilter 
     Optional<String> kind = query.selection().kind();
     String records = query.find("records").orElse("true");
     // The header wins: a browser reconnects to the same URL, with a newer position.
-    String seen =
+    String position =
         Optional.ofNullable(ctx.header("Last-Event-ID")).or(() -> query.find("after")).orElse("");
     if (!records.matches("true|false")) {
       throw RequestException.malformed("'records' must be true or false; got '" + records + "'");
-    } else if (!seen.matches("|[^:]+(:[0-9]{1,18}){2}:[0-9a-f]{32}")) {
-      throw RequestException.malformed("a position must be an event's id; got '" + seen + "'");
     }
+    Optional<WatchPosition> seen = parse(position);
     boolean withRecords = records.equals("true");
     Runnable authorize = access.recheck(ctx);
-    Predicate<Latest> current = Latest.including(readSource.registry(ctx));
+    Predicate<State> current = WatchFeed.including(readSource.registry(ctx));
     ctx.contentType("text/event-stream").header("Cache-Control", "no-store");
     ctx.header("X-Accel-Buffering", "no").header("Connection", "close");
     if (ctx.method().equals(HandlerType.HEAD)) {
@@ -78,5 +78,13 @@ public record WatchResource(WatchFeed feed, ReadSource readSource, AccessFilter 
           Daemons.start("http-watch", send);
           return ended;
         });
+  }
+
+  private static Optional<WatchPosition> parse(String position) {
+    try {
+      return WatchPosition.parse(position);
+    } catch (IllegalArgumentException e) {
+      throw RequestException.malformed(String.valueOf(e.getMessage()));
+    }
   }
 }

@@ -1,11 +1,12 @@
 package io.registrar.admin.internal.watch;
 
-import io.registrar.admin.internal.watch.WatchFeed.Latest;
+import io.registrar.leader.internal.Resumption;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
+import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.WatchPosition;
 import java.io.IOException;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -28,22 +29,23 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
    * @param current accepts a state that is as new as a read would have been; the feed may lag
    * @param authorize throws if the client may no longer read
    */
-  void run(String seen, Predicate<Latest> current, Runnable authorize)
+  void run(Optional<WatchPosition> seen, Predicate<State> current, Runnable authorize)
       throws IOException, InterruptedException {
-    long least = seen.isEmpty() ? 0 : Long.parseLong(seen.split(":", -1)[2]);
-    long beat = System.nanoTime() + HEARTBEAT_NANOS;
-    // A standby may also be a moment behind the master that the client comes from.
-    Latest sent = feed.await(current.and(it -> it.registry().version() >= least), beat);
+    long least = seen.map(WatchPosition::version).orElse(0L);
+    long askedAt = System.nanoTime();
+    long beat = askedAt + HEARTBEAT_NANOS;
+    long caughtUp = askedAt + Resumption.CATCHES_UP_WITHIN.toNanos();
+    State sent = feed.await(current.and(it -> it.registry().version() >= least), caughtUp);
     if (sent != null) {
-      begin(seen, least, sent, beat - HEARTBEAT_NANOS);
+      begin(feed.resume(seen, sent, askedAt), sent);
     }
     while (sent != null) {
       if (beat - System.nanoTime() <= 0) {
         authorize.run();
-        events.heartbeat(sent, feed.ageMillis());
+        events.heartbeat(WatchPosition.of(sent), feed.ageMillis());
         beat = System.nanoTime() + HEARTBEAT_NANOS;
       }
-      Latest before = sent;
+      State before = sent;
       sent = feed.await(it -> it.registry() != before.registry(), beat);
       if (sent != null) {
         update(before, sent);
@@ -51,26 +53,15 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
     }
   }
 
-  private void begin(String seen, long version, Latest now, long askedAt)
-      throws IOException, InterruptedException {
-    Optional<List<RecordKey>> keys =
-        seen.isEmpty() || version > now.registry().version() ? Optional.empty() : feed.since(seen);
-    if (seen.isEmpty()) {
-      reset(now, "no position was given", false);
-    } else if (keys.isPresent()) {
-      send(new TreeSet<>(keys.get()).iterator(), now);
-    } else if (feed.hasUndone(new LostPosition(seen.split(":", -1)[0], version, askedAt), now)) {
-      reset(now, "cannot resume: the registry went back", true);
-    } else if (!seen.startsWith(now.id() + ":")) {
-      reset(now, "cannot resume: the position is of another registry", false);
-    } else if (now.registry().version() < version) {
-      reset(now, "cannot resume: this master is behind", false);
+  private void begin(Resumption how, State now) throws IOException {
+    if (how.missed().isPresent()) {
+      send(new TreeSet<>(how.missed().get()).iterator(), now);
     } else {
-      reset(now, "cannot resume: this master does not know the changes since then", false);
+      reset(now, how.reason(), how.wentBack());
     }
   }
 
-  private void update(Latest sent, Latest now) throws IOException {
+  private void update(State sent, State now) throws IOException {
     Records before = sent.registry().records();
     Records after = now.registry().records();
     Iterator<RecordKey> keys =
@@ -82,18 +73,18 @@ record WatchStream(WatchFeed feed, WatchEvents events, Optional<String> kind, bo
     }
   }
 
-  private void reset(Latest now, String reason, boolean wentBack) throws IOException {
+  private void reset(State now, String reason, boolean wentBack) throws IOException {
     events.reset(reason, wentBack);
     send(now.registry().records().differences(Records.EMPTY), now);
   }
 
-  private void send(Iterator<RecordKey> keys, Latest now) throws IOException {
+  private void send(Iterator<RecordKey> keys, State now) throws IOException {
     while (withRecords && keys.hasNext()) {
       RecordKey key = keys.next();
       if (kind.isEmpty() || kind.get().equals(key.kind())) {
         events.change(key, now.registry().records().bytes(key));
       }
     }
-    events.commit(now);
+    events.commit(WatchPosition.of(now));
   }
 }

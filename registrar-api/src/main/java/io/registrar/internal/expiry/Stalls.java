@@ -1,0 +1,133 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.internal.time.TermClock;
+import io.registrar.record.RecordType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures the times in which the leader could take no writes, and so knows which types are in
+ * their {@link Grace}. Writes either wait, for a paused process or a round of the writer that does
+ * not end, or they fail.
+ *
+ * <p>Each question measures first. After a pause, the answer therefore does not depend on which
+ * thread wakes first. Thread-safe; no method blocks.
+ */
+public final class Stalls {
+  /** How often {@link #measure} must be called. A longer time between two calls is a pause. */
+  public static final long PERIOD_MILLIS = 100;
+
+  private final TermClock clock;
+  private final LongSupplier nanoTime;
+  private final Map<String, Grace> graces = new HashMap<>();
+
+  // Odd during a round. A write pays for no clock and no lock.
+  private final AtomicLong rounds = new AtomicLong();
+  private volatile boolean failing;
+
+  // Guarded by this.
+  private long measuredNanos;
+  private long measuredLed;
+  private long measuredRound;
+  private long waited;
+  private boolean countsWaits = true;
+
+  public Stalls(List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime) {
+    this.clock = clock;
+    this.nanoTime = nanoTime;
+    measuredNanos = nanoTime.getAsLong();
+    for (RecordType<?> type : types) {
+      if (!type.grace().isZero()) {
+        graces.put(type.kind(), new Grace(type.grace(), type.expiry().orElseThrow().retention()));
+      }
+    }
+  }
+
+  /** Whether any type has a grace. */
+  public boolean matter() {
+    return !graces.isEmpty();
+  }
+
+  /** To be called by the writer before and after each round. */
+  public void roundBegunOrEnded() {
+    rounds.setRelease(rounds.getPlain() + 1);
+  }
+
+  /** A write has failed, or found the queue full. Writes count as failing until one commits. */
+  public void failed() {
+    if (!failing && matter()) {
+      beginFailing();
+    }
+  }
+
+  public void committed() {
+    if (failing) {
+      endFailing();
+    }
+  }
+
+  private synchronized void beginFailing() {
+    long now = measure();
+    if (!failing) { // the time for which this write has waited was lost too
+      graces.values().forEach(grace -> grace.failed(waited, now));
+    }
+    failing = true;
+  }
+
+  private synchronized void endFailing() {
+    measure();
+    failing = false;
+  }
+
+  boolean isFailing() {
+    return failing;
+  }
+
+  boolean hasGrace(String kind) {
+    return graces.containsKey(kind);
+  }
+
+  boolean isInGrace(String kind) {
+    return hasGrace(kind) && holds(Objects.requireNonNull(graces.get(kind)));
+  }
+
+  private synchronized boolean holds(Grace grace) {
+    return grace.holds(measure());
+  }
+
+  /** For a term whose time passes only when a test says so, however long the test stands still. */
+  public synchronized void ignoreWaits() {
+    countsWaits = false;
+  }
+
+  /** Accounts for the time since the last call, and returns for how long the term has lasted. */
+  public synchronized long measure() {
+    long nanos = nanoTime.getAsLong();
+    long now = clock.led();
+    long passed = Math.max(0, now - measuredLed);
+    // A trusted clock that is set forward, as in a test, has not paused the process.
+    long real = TimeUnit.NANOSECONDS.toMillis(nanos - measuredNanos) + 1;
+    waited += countsWaits ? Math.min(passed, real) : 0;
+    for (Grace grace : graces.values()) {
+      grace.waited(waited, now);
+      if (failing) {
+        grace.failed(passed, now);
+      } else {
+        grace.served(passed);
+      }
+    }
+    long round = rounds.getAcquire();
+    if (round != measuredRound || round % 2 == 0) {
+      waited = 0;
+    }
+    measuredNanos = nanos;
+    measuredLed = now;
+    measuredRound = round;
+    return now;
+  }
+}

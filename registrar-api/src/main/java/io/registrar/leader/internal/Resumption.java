@@ -1,0 +1,96 @@
+package io.registrar.leader.internal;
+
+import io.registrar.Registrar;
+import io.registrar.RegistrarException;
+import io.registrar.leader.LeaderElector;
+import io.registrar.spi.RecordKey;
+import io.registrar.watch.internal.LatestRegistry.State;
+import io.registrar.watch.internal.WatchPosition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a client's stream begins at this master.
+ *
+ * @param missed the keys that have changed since its position; empty if it needs all records
+ * @param reason why it needs all records
+ * @param wentBack whether commits that the client has seen are gone
+ */
+public record Resumption(Optional<List<RecordKey>> missed, String reason, boolean wentBack) {
+  /** A standby may be a moment behind the master that the client comes from. */
+  public static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(5);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Resumption.class);
+  private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * May block for two seconds.
+   *
+   * @param now the state that the client is about to get
+   * @param askedAt when the client came, by {@link System#nanoTime}
+   */
+  public static Resumption of(
+      LeaderElector elector, Optional<WatchPosition> position, State now, long askedAt)
+      throws InterruptedException {
+    if (position.isEmpty()) {
+      return new Resumption(Optional.empty(), "no position was given", false);
+    }
+    WatchPosition seen = position.get();
+    boolean behind = now.registry().version() < seen.version();
+    Optional<List<RecordKey>> keys =
+        behind ? Optional.empty() : ElectorView.of(elector).copy().latest().keysSince(seen);
+    if (keys.isPresent()) {
+      return new Resumption(keys, "", false);
+    }
+    if (wasUndone(elector, seen, now, askedAt)) {
+      return new Resumption(Optional.empty(), "cannot resume: the registry went back", true);
+    }
+    String why =
+        behind ? "this master is behind" : "this master does not know the changes since then";
+    if (!seen.registry().equals(now.lineage().registry())) {
+      why = "the position is of another registry";
+    }
+    return new Resumption(Optional.empty(), "cannot resume: " + why, false);
+  }
+
+  /** Whether commits that the client has seen are gone, and not merely unknown to this master. */
+  private static boolean wasUndone(
+      LeaderElector elector, WatchPosition seen, State now, long askedAt)
+      throws InterruptedException {
+    State last = ElectorView.of(elector).copy().last().orElse(now);
+    if (last.lineage().undoes(seen.registry(), seen.version())) {
+      return true;
+    }
+    long here = now.registry().version();
+    return seen.registry().equals(now.lineage().registry())
+        && (seen.version() == here
+            || (seen.version() > here && isBeyondStorage(elector, seen.version(), askedAt)));
+  }
+
+  /** Only a copy that was current after the client came proves this. */
+  private static boolean isBeyondStorage(LeaderElector elector, long version, long askedAt)
+      throws InterruptedException {
+    Optional<Registrar> leads = elector.registrar();
+    if (leads.isPresent()) {
+      return stillLeads(leads.get()) && leads.get().registry().version() < version;
+    }
+    Duration waited = Duration.ofNanos(System.nanoTime() - askedAt);
+    return elector
+        .lastCopy()
+        .filter(copy -> copy.age().compareTo(waited) < 0 && copy.registry().version() < version)
+        .isPresent();
+  }
+
+  private static boolean stillLeads(Registrar registrar) throws InterruptedException {
+    try {
+      registrar.confirmLeadership(CONFIRM_TIMEOUT);
+      return true;
+    } catch (RegistrarException e) {
+      LOG.debug("another master may lead, and be ahead of this one", e);
+      return false;
+    }
+  }
+}

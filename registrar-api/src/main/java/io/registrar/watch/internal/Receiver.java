@@ -1,0 +1,37 @@
+package io.registrar.watch.internal;
+
+import io.registrar.spi.RecordKey;
+import io.registrar.watch.Watch.Update;
+import io.registrar.watch.internal.LatestRegistry.State;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What a {@link WatchLoop} delivers to. Only the loop's thread calls it. */
+public interface Receiver<V> {
+  /** Whether the first update may show this state. If not, the loop soon asks again. */
+  default boolean mayBeginAt(State first) {
+    return true;
+  }
+
+  /** The keys that the first update must cover; empty for all records. May block briefly. */
+  default Optional<List<RecordKey>> missedUntil(State first) throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /**
+   * @param news whether it is the first update, has a change, or has gone back
+   */
+  void receive(State now, Update<V> update, boolean news);
+
+  /** Tells a listener of all records, and then of each change. */
+  static <V> Receiver<V> of(Consumer<Update<V>> listener) {
+    Objects.requireNonNull(listener, "listener");
+    return (now, update, news) -> {
+      if (news) {
+        listener.accept(update);
+      }
+    };
+  }
+}

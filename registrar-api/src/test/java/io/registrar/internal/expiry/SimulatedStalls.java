@@ -1,0 +1,63 @@
+package io.registrar.internal.expiry;
+
+import java.util.Random;
+
+/** The times within a term in which its leader can take no writes. */
+record SimulatedStalls(Random random, Timeline time, SimulatedWriter writer, long line) {
+  private enum Kind {
+    PAUSE,
+    BLOCKED_OPERATION,
+    OUTAGE,
+    FULL_QUEUE
+  }
+
+  /** Stalls of any length, which may overlap, and outages that come and go. */
+  void anyAtAll() {
+    time.repeat(
+        () -> random.nextLong(25_000),
+        () -> {
+          if (random.nextInt(4) == 0) {
+            flap(random.nextInt(60));
+          } else {
+            stall(random.nextLong(1, random.nextBoolean() ? 5 * line : 30_000));
+          }
+        });
+  }
+
+  /** Stalls that stay below the line, more often than once in each grace. */
+  void hiccups() {
+    time.after(
+        random.nextLong(5 * line / 2, 3 * line),
+        () -> {
+          Kind kind = pick();
+          boolean waits = kind == Kind.PAUSE || kind == Kind.BLOCKED_OPERATION;
+          stall(kind, random.nextLong(1, waits ? line - 300 : line / 8));
+          hiccups();
+        });
+  }
+
+  private void flap(int times) {
+    if (times > 0) {
+      long millis = random.nextLong(1, line);
+      stall(Kind.OUTAGE, millis);
+      time.after(millis + random.nextLong(1, 100), () -> flap(times - 1));
+    }
+  }
+
+  private void stall(long millis) {
+    stall(pick(), millis);
+  }
+
+  private void stall(Kind kind, long millis) {
+    switch (kind) {
+      case PAUSE -> time.freeze(millis);
+      case BLOCKED_OPERATION -> writer.block(millis);
+      case OUTAGE -> writer.failFor(millis);
+      case FULL_QUEUE -> writer.refuseFor(millis);
+    }
+  }
+
+  private Kind pick() {
+    return Kind.values()[random.nextInt(Kind.values().length)];
+  }
+}

@@ -1,0 +1,87 @@
+package io.registrar.internal.expiry;
+
+import io.registrar.internal.expiry.SimulatedClients.Stamped;
+import io.registrar.record.RecordType;
+import io.registrar.spi.RecordKey;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+/** Workers that renew a lease with a grace. Each never stops trying, until it dies. */
+final class SimulatedWorkers {
+  static final String KIND = "worker";
+
+  final RecordType<Stamped> type;
+  private final Random random;
+  private final Timeline time;
+  private final Set<RecordKey> living;
+  private final Map<RecordKey, Long> retentions;
+  private final long retention;
+  private int workers;
+
+  SimulatedWorkers(
+      Random random, Timeline time, Set<RecordKey> living, Map<RecordKey, Long> retentions) {
+    this.random = random;
+    this.time = time;
+    this.living = living;
+    this.retentions = retentions;
+    retention = 1_000 * random.nextLong(4, 13);
+    type =
+        SimulatedClients.expiring(KIND, retention / 1_000)
+            .withGrace(Duration.ofSeconds(random.nextLong(4, 16)));
+  }
+
+  /** The longest stall that is a hiccup. It is also the pause between two renewals. */
+  long line() {
+    return Math.min(retention, type.grace().toMillis()) / 4;
+  }
+
+  void start(SimulatedWriter writer) {
+    for (int i = 0; i < workers; i++) {
+      resume(writer, "w" + i);
+    }
+    while (living.size() < 4) {
+      hire(writer);
+    }
+    time.repeat(
+        () -> random.nextLong(15_000),
+        () -> {
+          if (living.remove(type.key("w" + random.nextInt(workers))) && random.nextInt(4) > 0) {
+            hire(writer);
+          }
+        });
+  }
+
+  private void hire(SimulatedWriter writer) {
+    String id = "w" + workers++;
+    living.add(type.key(id));
+    retentions.put(type.key(id), retention);
+    resume(writer, id);
+  }
+
+  private void resume(SimulatedWriter writer, String id) {
+    time.after(random.nextLong(line()), () -> renew(writer, id));
+  }
+
+  /** A request that a pause of the leader has delayed is given up, and repeated later. */
+  private void renew(SimulatedWriter writer, String id) {
+    if (!living.contains(type.key(id))) {
+      return;
+    }
+    if (time.isLate()) {
+      resume(writer, id);
+      return;
+    }
+    writer
+        .submitIfRoom(
+            edit -> {
+              edit.put(type, new Stamped(id, edit.now()));
+              return true;
+            })
+        .whenComplete(
+            (outcome, failure) ->
+                time.after(
+                    failure == null ? line() : random.nextLong(20, 100), () -> renew(writer, id)));
+  }
+}

@@ -1,0 +1,168 @@
+package io.registrar.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.memory.SharedMemory;
+import io.registrar.record.RecordType;
+import io.registrar.watch.Watch;
+import io.registrar.watch.Watch.Event;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A client resumes its watch at another master. */
+@Execution(ExecutionMode.CONCURRENT)
+class ResumedWatchTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final RecordType<Shard> SHARD = RecordType.json("shard", Shard.class, Shard::id);
+  private static final RecordType<Shard> OTHER = RecordType.json("other", Shard.class, Shard::id);
+
+  record Shard(String id, int owner) {}
+
+  @TempDir private Path work;
+  private final SharedMemory memory = new SharedMemory();
+  private final SharedMemory standbysLink = memory.link();
+  private final BlockingQueue<Event<Shard>> events = new LinkedBlockingQueue<>();
+  private LeaderElector leader;
+  private LeaderElector standby;
+
+  @BeforeEach
+  void start() throws Exception {
+    leader =
+        LeaderElector.on("memory", work.resolve("1"), memory::open).types(SHARD, OTHER).start();
+    leader.awaitLead(LONG);
+    standby =
+        LeaderElector.on("memory", work.resolve("2"), standbysLink::open)
+            .types(SHARD, OTHER)
+            .start();
+    standby.current(LONG);
+    put(SHARD, "kept", "changed", "removed");
+  }
+
+  @AfterEach
+  void close() {
+    standby.close();
+    leader.close();
+  }
+
+  @Test
+  void aNewClientGetsAllRecordsAndThenEachChange() throws Exception {
+    leader.watchAfter(SHARD, "", events::add);
+    Event<Shard> first = next();
+    assertThat(first.reset()).isTrue();
+    assertThat(ids(first)).containsExactly("changed", "kept", "removed");
+    put(SHARD, "changed");
+    Event<Shard> second = next();
+    assertThat(second.reset()).isFalse();
+    assertThat(second.update().changes().get(0).before()).isPresent();
+    assertThat(second.position()).isNotEqualTo(first.position());
+  }
+
+  @Test
+  void anotherMasterSendsOnlyWhatHasChangedSince() throws Exception {
+    String position = positionAt(leader);
+    put(SHARD, "changed");
+    put(OTHER, "unwatched");
+    leader
+        .awaitLead(LONG)
+        .applyAndWait(
+            edit -> {
+              edit.remove(SHARD, "removed");
+              return true;
+            });
+    standby.current(LONG);
+    standby.watchAfter(SHARD, position, events::add);
+    Event<Shard> resumed = next();
+    assertThat(resumed.reset()).isFalse();
+    assertThat(resumed.update().changes())
+        .extracting(Watch.Change::id, it -> it.after().isPresent())
+        .containsExactly(tuple("changed", true), tuple("removed", false));
+  }
+
+  @Test
+  void aMasterThatStaysBehindResetsTheClientAndCatchesUpLater() throws Exception {
+    standby.current(LONG);
+    standbysLink.cutOff();
+    put(SHARD, "new");
+    standby.watchAfter(SHARD, positionAt(leader), events::add);
+    Event<Shard> stale = next();
+    assertThat(stale.reset()).isTrue();
+    assertThat(stale.update().wentBack()).isFalse();
+    assertThat(ids(stale)).doesNotContain("new");
+    standbysLink.reconnect();
+    assertThat(ids(next())).containsExactly("new");
+  }
+
+  @Test
+  void aPositionThatTheStorageNeverReachedWentBack() throws Exception {
+    String[] parts = positionAt(leader).split(":", -1);
+    leader.watchAfter(SHARD, parts[0] + ":1:999:" + parts[3], events::add);
+    Event<Shard> event = next();
+    assertThat(event.reset()).isTrue();
+    assertThat(event.update().wentBack()).isTrue();
+  }
+
+  @Test
+  void thePositionStaysRecentWhileOnlyOtherTypesChange() throws Exception {
+    leader.watchAfter(SHARD, positionAt(leader), events::add);
+    String first = next().position();
+    await()
+        .atMost(LONG)
+        .until(
+            () -> {
+              put(OTHER, "unwatched");
+              return !events.isEmpty();
+            });
+    Event<Shard> later = next();
+    assertThat(later.update().changes()).isEmpty();
+    assertThat(later.position()).isNotEqualTo(first);
+  }
+
+  @Test
+  void aTextThatIsNoPositionIsRefused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> leader.watchAfter(SHARD, "17", events::add))
+        .withMessageContaining("'17'");
+  }
+
+  private static String positionAt(LeaderElector master) {
+    CompletableFuture<String> position = new CompletableFuture<>();
+    try (Watch watch = master.watchAfter(SHARD, "", it -> position.complete(it.position()))) {
+      return position.join();
+    }
+  }
+
+  private void put(RecordType<Shard> type, String... ids) throws Exception {
+    leader
+        .awaitLead(LONG)
+        .applyAndWait(
+            edit -> {
+              for (String id : ids) {
+                edit.put(type, new Shard(id, 1 + edit.get(type, id).map(Shard::owner).orElse(0)));
+              }
+              return true;
+            });
+  }
+
+  private Event<Shard> next() throws InterruptedException {
+    return Objects.requireNonNull(events.poll(LONG.toSeconds(), TimeUnit.SECONDS), "no event");
+  }
+
+  private static List<String> ids(Event<Shard> event) {
+    return event.update().changes().stream().map(Watch.Change::id).toList();
+  }
+}
