@@ -21,12 +21,19 @@ final class Console {
     return switch (words[0] + " " + (words.length - 1)) {
       case "worker 1" -> said(scheduler.register(words[1], HERE));
       case "next 1" -> said(scheduler.next(words[1]));
+      case "lease 1" -> said(scheduler.lease(words[1]));
+      case "renew 2" ->
+          words[2].matches("[0-9]{1,18}")
+              ? said(scheduler.renew(words[1], Long.parseLong(words[2])))
+              : "refused: '" + words[2] + "' is not a token";
+      case "events 1" -> scheduler.eventsAfter(words[1]).toString();
       case "done 3" -> said(scheduler.done(words[1], words[2], words[3]));
       case "jobs 0" -> scheduler.jobs().toString();
       default ->
           words[0].equals("submit") && words.length > 1
               ? said(scheduler.submit(line.strip().substring("submit ".length())))
-              : "worker NAME | submit COMMAND | next NAME | done JOB NAME RESULT | jobs";
+              : "worker NAME | submit COMMAND | next NAME | done JOB NAME RESULT | jobs"
+                  + " | lease NAME | renew JOB TOKEN | events AFTER_ID";
     };
   }
 

@@ -22,6 +22,7 @@ record FinishJob(String id, String worker, String result) implements Operation<J
                         Refusal.Cause.CONFLICT,
                         "the worker '" + worker + "' does not have the job '" + id + "'"));
     edit.remove(Job.TYPE, id);
+    edit.remove(Lease.TYPE, id);
     edit.audit("job done", Job.TYPE, id, worker + ": " + result);
     return job;
   }

@@ -17,4 +17,8 @@ record Job(String id, String command, Optional<String> worker, int attempts) {
   Job givenTo(String taker) {
     return new Job(id, command, Optional.of(taker), attempts + 1);
   }
+
+  Job withoutWorker() {
+    return new Job(id, command, Optional.empty(), attempts);
+  }
 }

@@ -13,31 +13,41 @@ import io.registrar.record.Agent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/** Runs {@code scheduler STORAGE WORK_DIR [OPTION=VALUE...]}, reading one command per line. */
+/**
+ * Runs {@code scheduler STORAGE WORK_DIR [port=PORT] [OPTION=VALUE...]}, reading one command per
+ * line. With a port, it also takes commands there, and runs until it is stopped.
+ */
 final class Main implements LeaderListener, FailoverListener {
   private volatile CompletableFuture<Console> console = new CompletableFuture<>();
 
   public static void main(String[] given) throws Exception {
     if (given.length < 2) {
-      System.err.println("usage: scheduler STORAGE WORK_DIR [OPTION=VALUE...]");
+      System.err.println("usage: scheduler STORAGE WORK_DIR [port=PORT] [OPTION=VALUE...]");
       System.exit(2);
     }
     String storage = given[0];
     Path workDir = Path.of(given[1]);
     Map<String, String> settings =
         Stream.of(given).skip(2).map(s -> s.split("=", 2)).collect(toMap(s -> s[0], s -> s[1]));
+    String port = settings.remove("port");
     Main main = new Main();
     try (LeaderElector elector =
         LeaderElector.on(storage, workDir, settings)
-            .types(Job.TYPE, JobCount.TYPE)
+            .types(Job.TYPE, JobCount.TYPE, Lease.TYPE, JobEvent.TYPE)
             .listener(main)
             .start()) {
       elector.ended().thenAccept(Main::ended);
+      if (port != null) {
+        CommandPort.open(
+            Integer.parseInt(port), () -> Optional.ofNullable(main.console.getNow(null)));
+        Runtime.getRuntime().addShutdownHook(new Thread(elector::close));
+      }
       Scanner lines = new Scanner(System.in, UTF_8);
       while (lines.hasNextLine()) {
         try { // blocks until this master leads
@@ -45,6 +55,9 @@ final class Main implements LeaderListener, FailoverListener {
         } catch (ExecutionException e) {
           System.out.println("not done: " + e.getMessage());
         }
+      }
+      if (port != null) {
+        elector.ended().join();
       }
     }
   }

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A master for batch jobs: workers are the registry's agents, jobs are records of its own, and all
- * durable state is in the registry. Each future completes once its change is durable. Thread-safe;
- * ends with its registrar.
+ * A master for batch jobs: jobs are records of its own, and all durable state is in the registry. A
+ * worker either registers as one of the registry's agents, or holds a {@link Lease} on its job.
+ * Each future completes once its change is durable. Thread-safe; ends with its registrar.
  */
 final class Scheduler {
   private final Registrar registrar;
@@ -50,6 +50,19 @@ final class Scheduler {
 
   CompletableFuture<Outcome<Optional<Job>>> next(String worker) {
     return perform(new StartJob(worker));
+  }
+
+  CompletableFuture<Outcome<Optional<Lease>>> lease(String worker) {
+    return perform(new LeaseJob(worker));
+  }
+
+  CompletableFuture<Outcome<Lease>> renew(String job, long token) {
+    return perform(new RenewLease(job, token));
+  }
+
+  /** The events after the one with this id, oldest first. */
+  List<JobEvent> eventsAfter(String id) {
+    return registrar.registry().after(JobEvent.TYPE, id).toList();
   }
 
   CompletableFuture<Outcome<Job>> done(String job, String worker, String result) {

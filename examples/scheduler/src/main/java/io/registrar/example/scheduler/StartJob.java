@@ -8,8 +8,8 @@ import io.registrar.record.AgentState;
 import java.util.Optional;
 
 /**
- * Assigns a worker the oldest job that no registered worker has, if any. An unreachable worker's
- * job is thus reassigned without first updating its record.
+ * Assigns a worker the oldest free job, if any. An unreachable worker's job is thus reassigned
+ * without first updating its record.
  *
  * <p>Refused if the worker is not registered.
  */
@@ -19,11 +19,19 @@ record StartJob(String worker) implements Operation<Optional<Job>> {
     if (!isRegistered(edit, worker)) {
       throw new Refusal(Refusal.Cause.UNKNOWN, "no worker '" + worker + "' is registered");
     }
+    Optional<Job> given = oldestFree(edit).map(job -> job.givenTo(worker));
+    if (given.isPresent()) {
+      edit.put(Job.TYPE, given.get());
+    }
+    return given;
+  }
+
+  /** The oldest job that neither a lease nor a registered worker holds. */
+  static Optional<Job> oldestFree(RegistryEdit edit) throws Refusal {
     for (Job job : (Iterable<Job>) edit.all(Job.TYPE)::iterator) {
-      if (job.worker().isEmpty() || !isRegistered(edit, job.worker().get())) {
-        Job given = job.givenTo(worker);
-        edit.put(Job.TYPE, given);
-        return Optional.of(given);
+      if (edit.get(Lease.TYPE, job.id()).isEmpty()
+          && (job.worker().isEmpty() || !isRegistered(edit, job.worker().get()))) {
+        return Optional.of(job);
       }
     }
     return Optional.empty();

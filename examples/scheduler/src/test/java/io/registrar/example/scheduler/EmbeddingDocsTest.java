@@ -20,6 +20,7 @@ class EmbeddingDocsTest {
           "embedding.md",
           "records.md",
           "expiry.md",
+          "leases.md",
           "operations.md",
           "request-keys.md",
           "reading.md",
@@ -28,6 +29,7 @@ class EmbeddingDocsTest {
           "packaging.md");
   private static final Path README = Path.of("../../README.md");
   private static final Path SOURCE = Path.of("src/main/java");
+  private static final Path TESTS = Path.of("src/test/java");
   private static final Path FLAGS = Path.of("../feature-flags/src");
   private static final Path GUICE = Path.of("../../registrar-api/src/test/java/io/registrar/guice");
   private static final Path TESTING =
@@ -45,7 +47,12 @@ class EmbeddingDocsTest {
     List<String> snippets = SNIPPET.matcher(pages).results().map(EmbeddingDocsTest::lines).toList();
     assertThat(snippets).hasSizeGreaterThan(4);
     String sources =
-        sources(SOURCE) + sources(FLAGS) + sources(GUICE) + sources(GROWING) + sources(TESTING);
+        sources(SOURCE)
+            + sources(TESTS)
+            + sources(FLAGS)
+            + sources(GUICE)
+            + sources(GROWING)
+            + sources(TESTING);
     assertThat(snippets)
         .allSatisfy(snippet -> assertThat(sources.contains(snippet)).as(snippet).isTrue());
   }

@@ -142,7 +142,7 @@ class SchedulerTest {
         lines += Files.readAllLines(file).size();
       }
     }
-    assertThat(lines).isBetween(100L, 306L);
+    assertThat(lines).isBetween(100L, 500L);
   }
 
   private void recover(FailoverOptions options) throws Exception {
