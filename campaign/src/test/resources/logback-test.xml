@@ -6,6 +6,10 @@
     </encoder>
   </appender>
   <logger name="io.registrar" level="INFO"/>
+  <!-- As docs/zookeeper.md advises. -->
+  <logger name="org.apache.zookeeper.ClientCnxn" level="OFF"/>
+  <logger name="org.apache.zookeeper.client.StaticHostProvider" level="OFF"/>
+  <logger name="org.apache.curator" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

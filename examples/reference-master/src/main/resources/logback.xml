@@ -7,10 +7,11 @@
   </appender>
   <!-- A leader must not wait, with its lease, for a hung disk or a pipe that nobody reads. -->
   <appender name="QUEUED" class="ch.qos.logback.classic.AsyncAppender">
+    <filter class="io.registrar.example.master.ClientLogFilter"/>
     <queueSize>8192</queueSize>
     <discardingThreshold>0</discardingThreshold>
     <neverBlock>true</neverBlock>
-    <maxFlushTime>5000</maxFlushTime>
+    <maxFlushTime>2000</maxFlushTime>
     <appender-ref ref="STDERR"/>
   </appender>
   <logger name="org.eclipse.jetty" level="WARN"/>

@@ -1,5 +1,6 @@
 package io.registrar;
 
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.outcome.LoggedObserver;
 import io.registrar.internal.recovery.Setup;
@@ -144,7 +145,13 @@ public final class RegistrarOptions {
 
   /** For a master without an elector, where nobody else asks for the latest state. */
   Setup setup() {
-    return new Setup(this, settings.newestLevel, new LatestRegistry(), observer());
+    ForeignCalls calls = new ForeignCalls();
+    return new Setup(
+        this,
+        settings.newestLevel,
+        new LatestRegistry(),
+        LoggedObserver.of(observer(), calls),
+        calls);
   }
 
   /** The source of operation timestamps; never used to measure durations. */
@@ -302,7 +309,7 @@ public final class RegistrarOptions {
 
     /** Sets the receiver of the registrar's events. */
     public Builder observer(RegistrarObserver told) {
-      observer = LoggedObserver.of(told);
+      observer = LoggedObserver.of(told, new ForeignCalls());
       return this;
     }
 

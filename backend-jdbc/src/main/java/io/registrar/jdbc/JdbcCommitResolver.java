@@ -64,7 +64,6 @@ final class JdbcCommitResolver {
         try {
           return attempt(deadline);
         } catch (SQLException e) {
-          e.addSuppressed(last);
           last = e;
         }
         LockSupport.parkNanos(Math.min(PAUSE_NANOS, deadline.left().toNanos()));
@@ -73,6 +72,9 @@ final class JdbcCommitResolver {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+    if (last != lost) {
+      last.addSuppressed(lost);
     }
     throw new CommitUnknownException(
         "version "

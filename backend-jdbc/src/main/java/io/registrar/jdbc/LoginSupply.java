@@ -1,6 +1,8 @@
 package io.registrar.jdbc;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ForeignCall;
 import io.registrar.spi.support.Deadline;
 import java.net.PasswordAuthentication;
 import java.sql.SQLException;
@@ -10,9 +12,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks an embedder's supplier on a thread of its own, so that it cannot outlast a timeout. */
-record LoginSupply(JdbcLogin supplier) {
+final class LoginSupply {
+  private static final Logger LOG = LoggerFactory.getLogger(LoginSupply.class);
+
+  private final JdbcLogin supplier;
+  private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
+
+  LoginSupply(JdbcLogin supplier) {
+    this.supplier = supplier;
+  }
+
   /** Sets the driver's properties for what the supplier has given. */
   void addTo(Properties credentials, Deadline deadline) throws SQLException {
     PasswordAuthentication login = get(deadline);
@@ -28,13 +41,18 @@ record LoginSupply(JdbcLogin supplier) {
   private PasswordAuthentication get(Deadline deadline) throws SQLException {
     FutureTask<PasswordAuthentication> asked =
         new FutureTask<>(() -> Objects.requireNonNull(supplier.current(), "it returned null"));
-    Daemons.start("registrar-jdbc-password", asked);
+    Thread thread = Daemons.start("registrar-jdbc-password", asked);
     try {
-      return asked.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
+      PasswordAuthentication login = asked.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
+      warning.ended("the password supplier works again");
+      return login;
     } catch (ExecutionException e) {
+      warning.warn("the password supplier has failed", Objects.requireNonNullElse(e.getCause(), e));
       throw new SQLException("the password supplier failed: " + e.getCause(), "08001", e);
     } catch (TimeoutException e) {
-      throw new SQLException("the password supplier did not answer in time", "08001", e);
+      String late = "the password supplier did not answer in time";
+      warning.warn(late, ForeignCall.where(thread, deadline.length().toSeconds()));
+      throw new SQLException(late, "08001");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SQLException("interrupted while waiting for the password supplier", "08001", e);

@@ -1,5 +1,6 @@
 package io.registrar.leveldb;
 
+import io.registrar.internal.LocalFiles;
 import io.registrar.leveldb.GuardedDatabase.EngineException;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Capability;
@@ -19,8 +20,10 @@ import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>A failed write may or may not have reached the disk, yet LevelDB would continue. This storage
  * rejects all further reads and writes until it is reopened.
  */
-public final class LevelDbStorage implements Storage {
+public final class LevelDbStorage implements Storage, LocalFiles {
   private static final Logger LOG = LoggerFactory.getLogger(LevelDbStorage.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
   private static final Limits LIMITS = new Limits(4 << 20, 16 << 20, 100_000);
@@ -179,6 +182,12 @@ public final class LevelDbStorage implements Storage {
       throw new UnavailableException(
           root.path() + " cannot be upgraded to a newer format (" + e + "); check the disk", e);
     }
+  }
+
+  /** LevelDB replaces this file atomically, whereas the names of the others change all the time. */
+  @Override
+  public Optional<Path> deletedFile() {
+    return Optional.of(directory.resolve("CURRENT")).filter(Files::notExists);
   }
 
   @Override

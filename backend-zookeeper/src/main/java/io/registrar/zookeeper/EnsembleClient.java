@@ -41,6 +41,9 @@ final class EnsembleClient implements AutoCloseable {
   /** The client waits up to a second before it connects, one more when it has tried all servers. */
   private static final Duration RECONNECTION = Duration.ofSeconds(3);
 
+  /** A healthy client connects sooner. */
+  private static final Duration PROBED_AFTER = Duration.ofSeconds(2);
+
   /** Errors that permanently reject a whole request. */
   private static final Set<Code> REFUSALS =
       Set.of(Code.UNIMPLEMENTED, Code.EPHEMERALONLOCALSESSION, Code.SESSIONCLOSEDREQUIRESASLAUTH);
@@ -48,11 +51,13 @@ final class EnsembleClient implements AutoCloseable {
   private final CuratorFramework curator;
   private final ConnectionSettings connection;
   private final Connectivity connectivity = new Connectivity();
+  private final ConnectionProbe probe;
   private volatile boolean loginRefused;
 
   private EnsembleClient(CuratorFramework curator, ConnectionSettings connection) {
     this.curator = curator;
     this.connection = connection;
+    this.probe = new ConnectionProbe(connection.address());
   }
 
   private static EnsembleClient start(CuratorFramework curator, ConnectionSettings connection) {
@@ -81,6 +86,7 @@ final class EnsembleClient implements AutoCloseable {
                   + connection.address()
                   + " could be reached within "
                   + deadline
+                  + ensemble.probe.cause()
                   + ": check the address, and that they run and have a quorum");
     }
     new SessionTimeout(connection.sessionTimeout(), ensemble.sessionTimeout())
@@ -142,7 +148,14 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Waits until a server is connected; false if the time ran out. */
   boolean awaitConnected(Deadline deadline) {
-    return !deadline.hasPassed() && Uninterruptibly.await(deadline, connectivity::await);
+    while (!deadline.hasPassed()) {
+      if (Uninterruptibly.await(deadline.atMost(PROBED_AFTER), connectivity::await)) {
+        probe.forget();
+        return true;
+      }
+      probe.cause(); // so that the cause is known when the time is up
+    }
+    return false;
   }
 
   /** Sends a request, once, and does not wait. */
@@ -151,7 +164,8 @@ final class EnsembleClient implements AutoCloseable {
     if (!curator.getZookeeperClient().isConnected()) {
       // Curator would occasionally discard the handle, and block until it is closed.
       answer.completeExceptionally(
-          new NoAnswerException(loginRefused ? refusal() : "there is no connection", null));
+          new NoAnswerException(
+              loginRefused ? refusal() : "there is no connection" + probe.cause(), null));
       return answer;
     }
     try {
@@ -173,7 +187,8 @@ final class EnsembleClient implements AutoCloseable {
   /** Sends a request, once, as soon as there is a connection, and waits for the answer. */
   MultiResponse call(List<Op> request, Deadline deadline) throws NoAnswerException {
     if (!awaitConnected(deadline)) {
-      throw new NoAnswerException(loginRefused ? refusal() : "there was no connection", null);
+      throw new NoAnswerException(
+          loginRefused ? refusal() : "there was no connection" + probe.cause(), null);
     }
     return await(send(request), deadline);
   }

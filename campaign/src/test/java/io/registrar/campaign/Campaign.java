@@ -6,9 +6,9 @@ import io.registrar.campaign.check.Usage;
 import io.registrar.campaign.check.Violation;
 import io.registrar.campaign.cluster.Cluster;
 import io.registrar.campaign.cluster.Conversation;
+import io.registrar.campaign.cluster.LogRules;
 import io.registrar.campaign.cluster.Machine;
 import io.registrar.campaign.cluster.Master;
-import io.registrar.campaign.cluster.MemoryWatch;
 import io.registrar.campaign.cluster.Moment;
 import io.registrar.tck.fault.Deadline;
 import java.io.IOException;
@@ -79,10 +79,9 @@ final class Campaign implements AutoCloseable {
       schedule.every(100, cluster::supervise);
       schedule.every(20, clients::tick);
       schedule.every(20, readers::tick);
-      for (Master master : cluster.masters()) {
-        MemoryWatch memory = new MemoryWatch(master.machine().log());
-        schedule.every(300, () -> memory.look().ifPresent(history::add));
-      }
+      List<LogRules> logs =
+          cluster.masters().stream().map(it -> new LogRules(it.machine().log())).toList();
+      logs.forEach(log -> schedule.every(300, () -> log.look().ifPresent(history::add)));
       if (plan.renewals() > 0) {
         schedule.every(1_000 / plan.renewals(), clients::renew);
       }
@@ -101,7 +100,9 @@ final class Campaign implements AutoCloseable {
       return rounds
           + ", the longest wait for a leader "
           + longestWait.toSeconds()
-          + " s, "
+          + " s, at most "
+          + logs.stream().mapToInt(LogRules::most).max().orElseThrow()
+          + " lines of a log in a minute, "
           + history.summary()
           + ", "
           + cluster.judges().deposed().summary()

@@ -6,6 +6,9 @@ import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.Registrar;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
+import io.registrar.internal.commit.TopPackage;
 import io.registrar.operation.PruneAgents;
 import io.registrar.record.Agent;
 import io.registrar.record.AgentState;
@@ -80,7 +83,7 @@ public final class AgentFailover implements AutoCloseable {
     this.agentLister = new FutureTask<>(() -> guarded(() -> listAgents(recovered)), null);
     this.timer = Daemons.scheduler("registrar-failover");
     this.agentPruner =
-        new AgentPruner(registrar, ids -> guarded(() -> listener.pruned(ids)), timer::execute);
+        new AgentPruner(registrar, ids -> tell(() -> listener.pruned(ids)), timer::execute);
   }
 
   /**
@@ -194,6 +197,11 @@ public final class AgentFailover implements AutoCloseable {
   }
 
   /** Runs a task or listener callback, and logs any failure so that tracking continues. */
+  private void tell(Runnable listenerCall) {
+    ForeignCalls calls = TopPackage.access().behind(registrar).calls();
+    guarded(() -> calls.run(ForeignCall.Place.FAILOVER_LISTENER, listenerCall));
+  }
+
   private static void guarded(Runnable task) {
     try {
       task.run();
@@ -210,7 +218,7 @@ public final class AgentFailover implements AutoCloseable {
       if (!limitReported && missing.judge(sinceRecovery()) == MissingAgents.Verdict.TOO_MANY) {
         limitReported = true;
         int count = missing.missing();
-        timer.execute(() -> guarded(() -> listener.tooManyMissing(count, missing.recovered())));
+        timer.execute(() -> tell(() -> listener.tooManyMissing(count, missing.recovered())));
       }
     }
     due.forEach(this::mark);
@@ -246,7 +254,7 @@ public final class AgentFailover implements AutoCloseable {
       }
     }
     if (outcome instanceof Outcome.Applied<Agent> applied) {
-      guarded(() -> listener.unreachable(applied.result()));
+      tell(() -> listener.unreachable(applied.result()));
     }
   }
 

@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * [For embedders] Receives failover events after they are committed, so that the master can update
- * its state and notify its frameworks. Called on the failover thread, one call at a time.
- * Exceptions are logged and otherwise ignored.
+ * its state and notify its frameworks. Called on the failover thread, one call at a time. It must
+ * not block, because no agent is marked meanwhile. Exceptions are logged and otherwise ignored.
  */
 public interface FailoverListener {
   /**

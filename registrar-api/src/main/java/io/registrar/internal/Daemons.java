@@ -3,6 +3,7 @@ package io.registrar.internal;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
 
 /** Creates named daemon threads, so that no background work keeps a process from exiting. */
 public final class Daemons {
@@ -12,7 +13,23 @@ public final class Daemons {
   public static Thread unstarted(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(Daemons::failed);
     return thread;
+  }
+
+  /**
+   * The JDK would only print it. An application's own handler may end the process, so it is last.
+   */
+  private static void failed(Thread thread, Throwable failure) {
+    try {
+      LoggerFactory.getLogger(Daemons.class)
+          .error("the thread {} has failed", thread.getName(), failure);
+    } finally {
+      Thread.UncaughtExceptionHandler applications = Thread.getDefaultUncaughtExceptionHandler();
+      if (applications != null) {
+        applications.uncaughtException(thread, failure);
+      }
+    }
   }
 
   /** Runs the task on a new thread. */

@@ -2,6 +2,7 @@ package io.registrar.internal;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ public final class HangGuard<E extends Exception> {
 
   private volatile @Nullable Watched<E> current;
   private volatile boolean abandoned;
+  private Supplier<Optional<E>> otherReason = Optional::empty;
 
   /** A call that may block. */
   @FunctionalInterface
@@ -42,6 +45,11 @@ public final class HangGuard<E extends Exception> {
       String thread, Duration timeout, Function<Duration, E> overdue, Call<T, E> call) throws E {
     HangGuard<E> guard = new HangGuard<>();
     return guard.run(thread, () -> guard.watch(timeout, overdue, call), late -> {});
+  }
+
+  /** Has the task also abandoned when this gives a reason. To be called before {@link #run}. */
+  public void abandonIf(Supplier<Optional<E>> reason) {
+    otherReason = reason;
   }
 
   /**
@@ -122,6 +130,13 @@ public final class HangGuard<E extends Exception> {
       abandoned = true;
       result.completeExceptionally(call.overdue().apply(call.limit()));
     }
+    otherReason
+        .get()
+        .ifPresent(
+            why -> {
+              abandoned = true;
+              result.completeExceptionally(why);
+            });
   }
 
   @SuppressWarnings("unchecked") // the task throws no other checked exception

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TurnedAway extends Exception {
   private static final long serialVersionUID = 1L;
-  private static final int DEEPEST = 20;
 
   public TurnedAway(Throwable why) {
     super(why);
@@ -18,12 +17,6 @@ public final class TurnedAway extends Exception {
 
   /** Whether one is among this failure's causes. */
   public static boolean explains(@Nullable Throwable failure) {
-    Throwable cause = failure;
-    for (int depth = 0; cause != null && depth < DEEPEST; depth++, cause = cause.getCause()) {
-      if (cause instanceof TurnedAway) {
-        return true;
-      }
-    }
-    return false;
+    return Causes.find(failure, TurnedAway.class).isPresent();
   }
 }

@@ -28,7 +28,7 @@ final class AwaitedLead {
     Deadline deadline = Deadline.after(timeout);
     // An elector that ends on an unreadable record has a cause to give then.
     boolean givesUp =
-        state.standing.get().rules().awaitsRepair() || state.standing().unreadable().isPresent();
+        state.standing().rules().awaitsRepair() || state.standing().unreadable().isPresent();
     long repairedBy = -1;
     do {
       long since = repairedBy;
@@ -50,7 +50,7 @@ final class AwaitedLead {
         repairedBy = storedVersion(state, deadline);
       }
     } while (!deadline.hasPassed());
-    LeaderHealth now = loop.health();
+    LeaderHealth now = state.health();
     String why = now.isInOrder() ? "it stands by, as when another leads" : now.explanation();
     throw new UnavailableException(
         "this master does not lead after " + DurationText.format(timeout) + ": " + why,

@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
@@ -39,6 +40,10 @@ final class Candidacy {
   private final Duration maxGracePeriod;
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private final DeduplicatedWarning fault = new DeduplicatedWarning(LOG);
+
+  // A thread that keeps failing is started less and less often, or its stacks would flood the log.
+  private Duration restartPause = RESTART_PAUSE;
+  private Deadline failsAgain = Deadline.after(Duration.ZERO);
   private Deadline restartAllowed = Deadline.after(Duration.ZERO);
 
   Candidacy(
@@ -61,7 +66,7 @@ final class Candidacy {
   }
 
   private boolean wouldRefuse() {
-    return state.standing.get().yields();
+    return state.standing().yields();
   }
 
   private boolean anotherLeads() {
@@ -98,7 +103,7 @@ final class Candidacy {
       awaitTurn(holdBack);
       try {
         Optional<Leadership> won = campaignFor(round, election);
-        warning.reset();
+        warning.ended("the election can be reached again");
         state.standing.report(StandingEvent.Step.ELECTION_ANSWERED);
         if (won.isPresent()) {
           LOG.info("{} was elected", name());
@@ -152,7 +157,9 @@ final class Candidacy {
       throw now.move().get();
     }
     if (now.has(Trouble.Kind.THREAD_ENDED) && restartAllowed.hasPassed()) {
-      restartAllowed = Deadline.after(RESTART_PAUSE);
+      restartPause = failsAgain.hasPassed() ? RESTART_PAUSE : longer(restartPause);
+      restartAllowed = Deadline.after(restartPause);
+      failsAgain = Deadline.after(restartPause.plus(LONGEST_ROUND));
       state.keepWarm();
     }
     return now;
@@ -169,7 +176,17 @@ final class Candidacy {
 
   private Optional<Leadership> campaignFor(Duration round, Election election)
       throws StorageException, InterruptedException {
-    return stepDownSignal.interruptibly(() -> election.campaign(state.self(), round));
+    return stepDownSignal.interruptibly(() -> campaignOnce(election, round));
+  }
+
+  /** A third party's election may throw anything, and may well work at the next attempt. */
+  Optional<Leadership> campaignOnce(Election election, Duration round) throws StorageException {
+    try {
+      return state.calls.make(Place.ELECTION, round, () -> election.campaign(state.self(), round));
+    } catch (RuntimeException e) {
+      fault.warn("the election has failed unexpectedly", e);
+      throw new UnavailableException("the election has thrown " + e, e);
+    }
   }
 
   /** Campaigns for one round at once. After a move there is no leader or copy to wait for. */

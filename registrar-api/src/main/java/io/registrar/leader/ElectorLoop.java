@@ -8,6 +8,7 @@ import io.registrar.RegistrarOptions;
 import io.registrar.RegistryMove;
 import io.registrar.internal.Daemons;
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.Succession;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.Standing;
@@ -16,7 +17,6 @@ import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.internal.witness.UnwritableWitnessException;
-import io.registrar.leader.LeaderHealth.State;
 import io.registrar.leader.internal.crash.CrashDetection;
 import io.registrar.record.Records;
 import io.registrar.spi.Capability;
@@ -24,9 +24,6 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
-import io.registrar.spi.support.Deadline;
-import io.registrar.spi.support.Uninterruptibly;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectorLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ElectorLoop.class);
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Set<TermEnd.Remedy> STILL_READABLE =
       Set.of(TermEnd.Remedy.NONE, TermEnd.Remedy.TRY_AGAIN);
 
@@ -49,6 +45,7 @@ final class ElectorLoop {
   private final ElectorState state;
   private final StepDownSignal stepDownSignal = new StepDownSignal();
   private final Candidacy candidacy;
+  private final Shutdown shutdown;
   private final Optional<CrashDetection> crashDetection;
   private final Thread thread = Daemons.unstarted("leader-elector", this::run);
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -72,43 +69,20 @@ final class ElectorLoop {
     this.options = options;
     this.listener = listener;
     this.state = state;
+    this.shutdown = new Shutdown(options.registrar());
     this.candidacy = new Candidacy(state, stepDownSignal, pauseDetector, options);
     this.crashDetection = options.crashDetection().map(state::detectCrashes);
   }
 
   void begin() {
     pauseDetector.measureUntil(stopped);
+    state.monitor.start(state, why -> term.ifPresent(now -> now.end(TermEnd.blocked(why))));
     thread.start();
-  }
-
-  LeaderHealth health() {
-    Standing now = askedStanding();
-    State shown =
-        switch (now.phase()) {
-          case LEADING -> State.LEADING;
-          case ENDED -> State.ENDED;
-          case STANDING_BY, TAKING_OVER, STEPPING_DOWN -> State.STANDING_BY;
-        };
-    return new LeaderHealth(shown, now.trouble().map(Trouble::words).orElse(""));
-  }
-
-  /** Why listeners get no changes; empty if they do. */
-  String whyStale() {
-    return askedStanding().againstFollowing().map(Trouble::words).orElse("");
-  }
-
-  /** A storage without a feed is read only because somebody asks. */
-  private Standing askedStanding() {
-    Standing now = state.standing();
-    if (now.againstServing().isEmpty()) {
-      state.copy().refresh(Duration.ZERO);
-    }
-    return now;
   }
 
   /** The registrar, until the current term is told to end. */
   Optional<Registrar> registrar() {
-    return state.standing.get().phase() == Standing.Phase.LEADING
+    return state.standing().phase() == Standing.Phase.LEADING
         ? term.filter(now -> !now.isOver()).map(Term::registrar)
         : Optional.empty();
   }
@@ -136,25 +110,26 @@ final class ElectorLoop {
     term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(how));
   }
 
-  /**
-   * Leaves the election and waits for the current term to release its resources. Without a term the
-   * wait is bounded, because opening or recovering a storage may hang.
-   */
+  /** Leaves the election and waits for the current term to release its resources. */
   void standDown() {
     requireMayAwaitEnd();
     stepDownSignal.set();
     term.ifPresent(now -> now.end(TermEnd.CLOSED));
-    boolean over = isCalledFromWithin();
-    while (!over) {
-      over = Uninterruptibly.await(Deadline.after(STOP_TIMEOUT), stopped::await) || term.isEmpty();
+    if (!isCalledFromWithin()) {
+      shutdown.awaitStop(stopped, () -> term.isPresent());
     }
   }
 
-  /** As {@link #standDown}, for a master that will read nothing more. */
+  /** As {@link #standDown}, and closes the storage. */
   void close() {
     requireMayAwaitEnd();
     closing = true;
     standDown();
+    if (isCalledFromWithin()) {
+      ended.thenRun(state::close);
+    } else {
+      shutdown.close(state::close);
+    }
   }
 
   private void requireMayAwaitEnd() {
@@ -175,7 +150,7 @@ final class ElectorLoop {
       }
     } catch (InterruptedException e) {
       LOG.debug("standing down", e);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
       end = TermEnd.UNEXPLAINED;
       end = TermEnd.fault("in the elector", e);
       LOG.error("unexpected failure in the elector", e);
@@ -249,8 +224,14 @@ final class ElectorLoop {
     if (open.isPresent()) {
       return open.get();
     }
-    OpenStorage opened =
-        stepDownSignal.interruptibly(() -> OpenStorage.open(source, state.placement().options()));
+    RegistrarOptions now = state.placement().options();
+    OpenStorage opened;
+    try (var call = state.calls.enter(Place.STORAGE, thread, now.fetchTimeout())) {
+      opened = stepDownSignal.interruptibly(() -> OpenStorage.open(source, now));
+    }
+    if (state.standing().has(Trouble.Kind.LAST_ATTEMPT_FAILED)) {
+      LOG.info("the storage is open");
+    }
     state.use(source, opened).ifPresent(OpenStorage::close);
     if (opened.election().isEmpty()
         && opened.storage().capabilities().contains(Capability.SHARED)) {
@@ -271,7 +252,7 @@ final class ElectorLoop {
     Election election = storage.election().get();
     state.announce();
     if (election instanceof Succession succession) {
-      succession.refuseWhile(() -> !health().isInOrder());
+      succession.refuseWhile(() -> !state.health().isInOrder());
       succession.handOverWith(
           first -> term.ifPresent(now -> now.endAfter(first, TermEnd.SLOW_DISK)));
     }
@@ -279,7 +260,7 @@ final class ElectorLoop {
     ElectionLease lease =
         new ElectionLease(
             won,
-            within -> election.campaign(state.self(), within).map(it -> offered(election, it)),
+            within -> candidacy.campaignOnce(election, within).map(it -> offered(election, it)),
             options.maxGracePeriod(),
             pauseDetector);
     lease.watch();
@@ -288,7 +269,7 @@ final class ElectorLoop {
 
   private Leadership offered(Election election, Leadership won) {
     crashDetection.ifPresent(detection -> detection.offer(election, won));
-    return won;
+    return new WatchedLeadership(won, state.calls);
   }
 
   private Leadership win(Election election)
@@ -383,14 +364,14 @@ final class ElectorLoop {
     if (!standsBy) {
       standsBy = true;
       state.terms().standBy();
-      listener.standBy();
+      state.calls.run(Place.LEADER_LISTENER, listener::standBy);
     }
   }
 
   private void warmUp() {
     if (!warmedUp) {
       warmedUp = true;
-      RegistrarWarmUp.begin(options.registrar(), listener);
+      RegistrarWarmUp.begin(options.registrar(), listener, state.calls);
     }
   }
 }

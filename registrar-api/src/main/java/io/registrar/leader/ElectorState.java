@@ -1,5 +1,7 @@
 package io.registrar.leader;
 
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.StorageLocation;
 import io.registrar.internal.Succession;
 import io.registrar.internal.follow.CachedValue;
@@ -7,6 +9,7 @@ import io.registrar.internal.follow.LocalCopy;
 import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingCell;
 import io.registrar.internal.standing.StandingEvent;
+import io.registrar.internal.standing.Trouble;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.leader.internal.PendingRepair;
 import io.registrar.leader.internal.Placement;
@@ -39,9 +42,15 @@ final class ElectorState implements ElectorView {
 
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
 
-  final Observers observers = new Observers();
+  /** The contract gives a storage no limit for closing; this is more than ours take. */
+  private static final Duration CLOSES_WITHIN = Duration.ofSeconds(10);
+
+  final ForeignCalls calls = new ForeignCalls();
+  final Observers observers = new Observers(calls);
+  final HealthMonitor monitor;
   final StandingCell standing;
   private final LocalCopy copy;
+  private final Object announcing = new Object();
   private final Terms terms = new Terms();
   private final PendingRepair repair = new PendingRepair();
   private final CachedValue<Optional<Candidate>> leader =
@@ -59,6 +68,8 @@ final class ElectorState implements ElectorView {
     placement = new Placement(StorageLocation.of(source), settings.registrar());
     standing = new StandingCell(new Standing.Rules(settings.copyAge(), settings.awaitsRepair()));
     copy = new LocalCopy(standing);
+    monitor = new HealthMonitor(calls, settings.registrar());
+    standing.completeWith(reported -> monitor.complete(withCopy(reported)));
     observers.add(settings.registrar().observer());
   }
 
@@ -86,8 +97,10 @@ final class ElectorState implements ElectorView {
     announce();
   }
 
-  synchronized void announce() {
-    election().ifPresent(election -> election.announce(shown()));
+  void announce() {
+    synchronized (announcing) {
+      election().ifPresent(election -> calls.run(Place.ELECTION, () -> election.announce(shown())));
+    }
   }
 
   /**
@@ -103,7 +116,8 @@ final class ElectorState implements ElectorView {
       }
       unused = storage();
       placement = new Placement(StorageLocation.of(source), next.options());
-      copy.attach(next.storage(), copy.setup(next.options(), observers));
+      copy.attach(next.storage(), copy.setup(next.options(), observers, calls));
+      calls.beginPeriod();
       lastStorage = Optional.of(next.storage());
       storage = next;
       standing.report(new StandingEvent.StorageOpened(next.members().isPresent()));
@@ -136,7 +150,7 @@ final class ElectorState implements ElectorView {
       storage = null;
     }
     // Outside the lock: this takes seconds if the engine hangs.
-    last.ifPresent(open -> copy.detach(open::close));
+    last.ifPresent(open -> copy.detach(() -> calls.run(Place.STORAGE, CLOSES_WITHIN, open::close)));
   }
 
   /** Closes the storage permanently. */
@@ -146,7 +160,11 @@ final class ElectorState implements ElectorView {
       closed = true;
     }
     copy.close();
-    closeStorage();
+    try {
+      closeStorage();
+    } finally {
+      monitor.close();
+    }
   }
 
   /**
@@ -166,7 +184,9 @@ final class ElectorState implements ElectorView {
   private Optional<Candidate> queryLeader() throws StorageException {
     Optional<Election> election =
         storage().orElseThrow(() -> new UnavailableException("the storage is not open")).election();
-    return election.isPresent() ? election.get().leader(LEADER_WITHIN) : Optional.empty();
+    return election.isPresent()
+        ? calls.make(Place.ELECTION, LEADER_WITHIN, () -> election.get().leader(LEADER_WITHIN))
+        : Optional.empty();
   }
 
   /** Whether this master's member votes; empty if the storage has none. May block briefly. */
@@ -190,13 +210,41 @@ final class ElectorState implements ElectorView {
     }
   }
 
-  /** The copy changes with each commit and its age all the time, so they are looked at only now. */
   @Override
   public Standing standing() {
-    Standing reported = standing.get();
+    return standing.get();
+  }
+
+  /** The copy changes with each commit and its age all the time, so they are not reported. */
+  private Standing withCopy(Standing reported) {
     return reported.phase() == Standing.Phase.LEADING
         ? reported
         : copy.look(placement.options().master()).map(reported::after).orElse(reported);
+  }
+
+  LeaderHealth health() {
+    Standing now = askedStanding();
+    LeaderHealth.State shown =
+        switch (now.phase()) {
+          case LEADING -> LeaderHealth.State.LEADING;
+          case ENDED -> LeaderHealth.State.ENDED;
+          case STANDING_BY, TAKING_OVER, STEPPING_DOWN -> LeaderHealth.State.STANDING_BY;
+        };
+    return new LeaderHealth(shown, now.trouble().map(Trouble::words).orElse(""));
+  }
+
+  /** Why listeners get no changes; empty if they do. */
+  String whyStale() {
+    return askedStanding().againstFollowing().map(Trouble::words).orElse("");
+  }
+
+  /** A storage without a feed is read only because somebody asks. */
+  private Standing askedStanding() {
+    Standing now = standing();
+    if (now.againstServing().isEmpty()) {
+      copy.refresh(Duration.ZERO);
+    }
+    return now;
   }
 
   void changed() {

@@ -22,7 +22,9 @@ import io.registrar.watch.internal.WatchPosition;
 import io.registrar.watch.internal.WatchedRecords;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -143,7 +145,16 @@ public class LeaderElector implements AutoCloseable {
 
   /** Whether this master leads, and whether it is in order, or why not. Does not block. */
   public LeaderHealth health() {
-    return loop.health();
+    return state.health();
+  }
+
+  /**
+   * What is wrong without necessarily taking this master out of order, each as a sentence for an
+   * operator. They name the calls of the embedder's code or of the storage that are blocked, or
+   * have thrown within about the last minute. The log has their stacks. Does not block.
+   */
+  public List<String> warnings() {
+    return state.calls.warnings();
   }
 
   /**
@@ -199,7 +210,9 @@ public class LeaderElector implements AutoCloseable {
    * when they have changed, at most once per {@link ElectorBuilder#copyAge(Duration)}.
    */
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
-    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), Receiver.of(listener));
+    return state
+        .copy()
+        .watch(state::whyStale, WatchedRecords.of(type), Receiver.of(listener), state.calls);
   }
 
   /**
@@ -214,13 +227,17 @@ public class LeaderElector implements AutoCloseable {
    */
   public <V> Watch watchAfter(
       RecordType<V> type, String position, Consumer<Watch.Event<V>> listener) {
-    var receiver = new ResumingReceiver<>(this, WatchPosition.parse(position), listener);
-    return state.copy().watch(loop::whyStale, WatchedRecords.of(type), receiver);
+    var receiver =
+        new ResumingReceiver<>(
+            this, WatchPosition.parse(Objects.requireNonNull(position, "position")), listener);
+    return state.copy().watch(state::whyStale, WatchedRecords.of(type), receiver, state.calls);
   }
 
   /** As {@link #watch}, for the records of every kind, with their values as they are stored. */
   public Watch watchAll(Consumer<Watch.Update<byte[]>> listener) {
-    return state.copy().watch(loop::whyStale, WatchedRecords.ALL, Receiver.of(listener));
+    return state
+        .copy()
+        .watch(state::whyStale, WatchedRecords.ALL, Receiver.of(listener), state.calls);
   }
 
   /**
@@ -284,8 +301,9 @@ public class LeaderElector implements AutoCloseable {
 
   /**
    * Hands over and leaves the election, but goes on following the records and reporting the leader,
-   * so that late requests can be answered or redirected. Blocks until done; if called from the
-   * {@link LeaderListener}, completes after the callback returns. Idempotent.
+   * so that late requests can be answered or redirected. Blocks until done, within the limit of
+   * {@link #close}; if called from the {@link LeaderListener}, completes after the callback
+   * returns. Idempotent.
    */
   public void standDown() {
     loop.standDown();
@@ -299,14 +317,14 @@ public class LeaderElector implements AutoCloseable {
     return ended.copy();
   }
 
-  /** As {@link #standDown}, and closes the storage. Required even after the elector has ended. */
+  /**
+   * As {@link #standDown}, and closes the storage. Required even after the elector has ended.
+   *
+   * <p>Together with any earlier {@link #standDown}, it blocks for at most 20 seconds, or the store
+   * timeout if that is longer. What has not ended by then goes on in the background.
+   */
   @Override
   public void close() {
     loop.close();
-    if (loop.isCalledFromWithin()) {
-      loop.ended().thenRun(state::close);
-    } else {
-      state.close();
-    }
   }
 }

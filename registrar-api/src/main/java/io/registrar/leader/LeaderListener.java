@@ -42,7 +42,7 @@ public interface LeaderListener {
   /**
    * Warms up the master on a disposable in-memory registry during its first standby, so that code
    * is loaded and compiled before a real takeover. Runs on its own thread, possibly concurrently
-   * with {@link #startLeading}.
+   * with {@link #startLeading}, and may block.
    *
    * @throws Exception if the warm-up fails, which is only logged
    */

@@ -1,6 +1,7 @@
 package io.registrar.leader;
 
 import io.registrar.RegistrarObserver;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.outcome.LoggedObserver;
 import io.registrar.watch.Watch;
 import java.time.Duration;
@@ -11,20 +12,40 @@ import java.util.function.Consumer;
 /** Passes a registrar's events to observers that may come and go. Thread-safe. */
 final class Observers implements RegistrarObserver {
   private final List<RegistrarObserver> all = new CopyOnWriteArrayList<>();
-  private Consumer<RegistrarObserver> lastRecovery = observer -> {};
+  private final ForeignCalls calls;
+  private Consumer<RegistrarObserver> lastRecovery = observer -> {}; // guarded by this
 
-  /** Adds an observer, and tells it of the last recovery, which it may have missed. */
-  synchronized Watch add(RegistrarObserver told) {
-    RegistrarObserver observer = LoggedObserver.of(told);
-    lastRecovery.accept(observer);
-    all.add(observer);
-    return () -> all.remove(observer);
+  Observers(ForeignCalls calls) {
+    this.calls = calls;
+  }
+
+  /**
+   * Adds an observer, and tells it of the last recovery, which it may have missed. No observer is
+   * called under the lock, so one that blocks holds up no other call.
+   */
+  Watch add(RegistrarObserver told) {
+    RegistrarObserver observer = LoggedObserver.of(told, calls);
+    for (Consumer<RegistrarObserver> heard = null; ; ) {
+      synchronized (this) {
+        if (heard == lastRecovery) {
+          all.add(observer);
+          return () -> all.remove(observer);
+        }
+        heard = lastRecovery;
+      }
+      heard.accept(observer);
+    }
   }
 
   @Override
-  public synchronized void recovered(Duration fetch, long records, long bytes) {
-    lastRecovery = observer -> observer.recovered(fetch, records, bytes);
-    all.forEach(lastRecovery);
+  public void recovered(Duration fetch, long records, long bytes) {
+    Consumer<RegistrarObserver> recovery = observer -> observer.recovered(fetch, records, bytes);
+    List<RegistrarObserver> present;
+    synchronized (this) {
+      lastRecovery = recovery;
+      present = List.copyOf(all);
+    }
+    present.forEach(recovery);
   }
 
   @Override

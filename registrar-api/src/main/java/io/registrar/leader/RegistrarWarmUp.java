@@ -6,6 +6,8 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.follow.FeedFollower;
 import io.registrar.internal.follow.LocalCopy;
@@ -32,14 +34,16 @@ final class RegistrarWarmUp {
   private RegistrarWarmUp() {}
 
   /** Runs the warm-up on its own thread. */
-  static void begin(RegistrarOptions options, LeaderListener listener) {
-    Daemons.start("rehearsal", () -> tryWarmUp(options, listener));
+  static void begin(RegistrarOptions options, LeaderListener listener, ForeignCalls calls) {
+    Daemons.start("rehearsal", () -> tryWarmUp(options, listener, calls));
   }
 
-  private static void tryWarmUp(RegistrarOptions options, LeaderListener listener) {
+  private static void tryWarmUp(
+      RegistrarOptions options, LeaderListener listener, ForeignCalls calls) {
     try {
       warmUp(options, listener);
-    } catch (Exception | LinkageError e) {
+    } catch (Exception | LinkageError | AssertionError e) {
+      calls.threw(ForeignCall.Place.LEADER_LISTENER, e);
       LOG.warn("the warm-up failed; a takeover will be slower", e);
     }
   }
@@ -63,7 +67,8 @@ final class RegistrarWarmUp {
   private static Registrar takeOver(Storage storage, RegistrarOptions options)
       throws RecoveryException, UnfitRegistryException, InterruptedException {
     StandingCell standing = new StandingCell(new Standing.Rules(Duration.ZERO, false));
-    Setup setup = new LocalCopy(standing).setup(options, RegistrarObserver.NONE);
+    Setup setup =
+        new LocalCopy(standing).setup(options, RegistrarObserver.NONE, new ForeignCalls());
     try (FeedFollower warm = new FeedFollower(storage, setup, standing)) {
       warm.awaitCopy(options.fetchTimeout());
       Registrar.recover(storage, options).close();

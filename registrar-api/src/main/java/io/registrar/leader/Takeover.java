@@ -34,7 +34,8 @@ final class Takeover {
       Consumer<StandingEvent> reports)
       throws UnfitRegistryException {
     TopPackage top = TopPackage.access();
-    Setup setup = state.copy().setup(state.placement().options(), state.observers);
+    Setup setup = state.copy().setup(state.placement().options(), state.observers, state.calls);
+    state.calls.beginPeriod();
     state
         .repair()
         .perform(

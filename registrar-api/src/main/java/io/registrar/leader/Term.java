@@ -4,6 +4,8 @@ import io.registrar.Registrar;
 import io.registrar.RegistrarException;
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.commit.TopPackage;
 import io.registrar.internal.standing.StandingCell;
@@ -34,6 +36,7 @@ final class Term {
   private final Optional<ElectionLease> lease;
   private final LeaderListener listener;
   private final AfterLostLead choice;
+  private final ForeignCalls calls;
   private final Runnable release;
   private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
@@ -52,6 +55,7 @@ final class Term {
     this.lease = lease;
     this.listener = listener;
     this.choice = choice;
+    this.calls = TopPackage.access().behind(registrar).calls();
     this.release =
         OutOfMemory.retrying(
             () ->
@@ -156,6 +160,7 @@ final class Term {
               "in the master",
               new IllegalStateException(
                   "it has not stopped leading within " + STOP_TIMEOUT_SECONDS + " seconds"));
+      calls.enter(Place.LEADER_LISTENER, master, Duration.ZERO); // until that thread has ended
       return stopped
           .completeOnTimeout(Optional.of(stuck), STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .join()
@@ -199,7 +204,12 @@ final class Term {
       listener.startLeading(registrar);
     } catch (Throwable e) {
       try {
-        if (!endFor(TermEnd.fault("in the master, as it began to lead", e))) {
+        if (TopPackage.access().behind(registrar).isFailing()) {
+          // A work loop fails with its registrar, whose own end decides what comes next.
+          LOG.debug("the master's work has failed with its registrar", e);
+        } else if (endFor(TermEnd.fault("in the master, as it began to lead", e))) {
+          listenerFailed("startLeading", e);
+        } else {
           LOG.debug("the master was interrupted", e); // expected of a listener that blocks
         }
       } catch (OutOfMemoryError again) {
@@ -211,9 +221,18 @@ final class Term {
     try {
       listener.stopLeading(why.end(choice));
       stopped.complete(Optional.empty());
-    } catch (RuntimeException | Error e) {
-      stopped.complete(Optional.of(TermEnd.fault("in the master, as it stopped leading", e)));
+    } catch (Throwable e) { // other JVM languages throw checked exceptions undeclared
+      try {
+        listenerFailed("stopLeading", e);
+      } finally {
+        stopped.complete(Optional.of(TermEnd.fault("in the master, as it stopped leading", e)));
+      }
     }
+  }
+
+  private void listenerFailed(String method, Throwable failure) {
+    calls.threw(Place.LEADER_LISTENER, failure);
+    LOG.error("the listener's {} has failed, which ends the elector", method, failure);
   }
 
   private synchronized void interruptStart() {

@@ -5,6 +5,7 @@ import io.registrar.Termination;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.TurnedAway;
 import io.registrar.internal.commit.LeadingRegistrar;
+import io.registrar.internal.recovery.BlockedTakeoverException;
 import io.registrar.leader.LeaderEnd.Next;
 import io.registrar.leader.LeaderEnd.Reason;
 import io.registrar.spi.ClosedException;
@@ -112,6 +113,9 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   /** Recovery failed. */
   static TermEnd notRecovered(RecoveryException e) {
     Throwable cause = e.getCause();
+    if (cause instanceof BlockedTakeoverException) {
+      return blocked(String.valueOf(e.getMessage()));
+    }
     Remedy remedy = Remedy.REPAIR;
     if (cause instanceof FencedException || cause instanceof UnavailableException) {
       remedy = Remedy.TRY_AGAIN;
@@ -129,6 +133,11 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   static TermEnd awaitingRepair(RecoveryException e) {
     return new TermEnd(
         Reason.CANNOT_LEAD, String.valueOf(e.getMessage()), Remedy.STAND_BY, Optional.of(e));
+  }
+
+  /** The embedder's code has held up a takeover or a term beyond the operation limit. */
+  static TermEnd blocked(String explanation) {
+    return new TermEnd(Reason.RESIGNED, explanation, Remedy.TRY_AGAIN, Optional.empty());
   }
 
   /** An unexpected exception was thrown. */

@@ -5,12 +5,19 @@ import io.registrar.spi.StoredRecord;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /** Converts stored records to entries, decoding those of known kinds. Thread-safe. */
 final class EntryDecoder {
   private final Map<String, RecordType<?>> types = new HashMap<>();
 
-  EntryDecoder(Collection<RecordType<?>> types) {
+  private final Executor watched;
+
+  /**
+   * @param watched runs each call of an embedder's codec, at once and on the calling thread
+   */
+  EntryDecoder(Collection<RecordType<?>> types, Executor watched) {
+    this.watched = watched;
     types.forEach(type -> this.types.put(type.kind(), type));
   }
 
@@ -29,8 +36,10 @@ final class EntryDecoder {
     RecordEntry entry =
         RecordEntry.of(
             sharesKind ? record : new StoredRecord(new RecordKey(kind, key.id()), record.value()));
-    if (type != null) {
+    if (type != null && type.codec() instanceof JsonCodec<?> json && json.isBuiltIn()) {
       Records.valueOf(entry, type);
+    } else if (type != null) {
+      watched.execute(() -> Records.valueOf(entry, type));
     }
     return entry;
   }

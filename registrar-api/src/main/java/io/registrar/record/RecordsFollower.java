@@ -5,6 +5,7 @@ import io.registrar.spi.RecordKey;
 import io.registrar.spi.StoredRecord;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * [Internal, kept for compatibility] Applies the batches that another process commits. Thread-safe.
@@ -16,7 +17,14 @@ public final class RecordsFollower {
    * @param types the types that this program knows; records of other kinds are kept as they are
    */
   public RecordsFollower(Collection<RecordType<?>> types) {
-    this.decoder = new EntryDecoder(types);
+    this(types, Runnable::run);
+  }
+
+  /**
+   * @param watched runs each call of an embedder's codec, at once and on the calling thread
+   */
+  public RecordsFollower(Collection<RecordType<?>> types, Executor watched) {
+    this.decoder = new EntryDecoder(types, watched);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +49,15 @@ public final class RecordsLoader {
    * @param dispensable the keys of records that are allowed to be undecodable
    */
   public RecordsLoader(Collection<RecordType<?>> types, Set<RecordKey> dispensable) {
-    this.decoder = new EntryDecoder(types);
+    this(types, dispensable, Runnable::run);
+  }
+
+  /**
+   * @param watched runs each call of an embedder's codec, at once and on the calling thread
+   */
+  public RecordsLoader(
+      Collection<RecordType<?>> types, Set<RecordKey> dispensable, Executor watched) {
+    this.decoder = new EntryDecoder(types, watched);
     this.dispensable = dispensable;
   }
 

@@ -85,7 +85,7 @@ class CostRatiosTest {
   @Test
   void recoveringARecordAllocatesLessThanJacksonDoesToDecodeIt() {
     List<StoredRecord> stored = agents(FEW).map(CostRatiosTest::stored).toList();
-    EntryDecoder decoder = new EntryDecoder(List.of(Agent.TYPE));
+    EntryDecoder decoder = new EntryDecoder(List.of(Agent.TYPE), Runnable::run);
     Cost ratio =
         ratio(
             round -> Records.of(stored.stream().map(decoder::decode).toList()),

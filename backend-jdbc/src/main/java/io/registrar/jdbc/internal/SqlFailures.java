@@ -1,5 +1,6 @@
 package io.registrar.jdbc.internal;
 
+import io.registrar.internal.Causes;
 import io.registrar.internal.TurnedAway;
 import io.registrar.spi.DamagedException;
 import io.registrar.spi.IncompatibleException;
@@ -75,11 +76,14 @@ public final class SqlFailures {
     return sql != null ? sql : new SQLException(e);
   }
 
-  /** The innermost message; Jdbi's own would quote the statement and everything bound to it. */
+  /**
+   * The innermost SQL message and its root cause; Jdbi's own would quote the statement and
+   * everything bound to it.
+   */
   public static String reason(Exception e) {
     SQLException sql = find(e, SQLException.class);
     Throwable innermost = sql == null ? e : sql;
-    String message = String.valueOf(innermost.getMessage()).strip();
+    String message = Causes.describe(innermost);
     return sql == null || sql.getSQLState() == null
         ? message
         : message + " (SQLState " + sql.getSQLState() + ")";
@@ -87,13 +91,6 @@ public final class SqlFailures {
 
   /** The innermost cause of this type. */
   private static <T extends Throwable> @Nullable T find(Throwable e, Class<T> type) {
-    T found = null;
-    int depth = 0;
-    for (Throwable cause = e; cause != null && depth < 20; cause = cause.getCause(), depth++) {
-      if (type.isInstance(cause)) {
-        found = type.cast(cause);
-      }
-    }
-    return found;
+    return Causes.find(e, type).orElse(null);
   }
 }

@@ -1,6 +1,7 @@
 package io.registrar.log.registry;
 
 import io.registrar.internal.CallGate;
+import io.registrar.internal.LocalFiles;
 import io.registrar.log.internal.port.CallResult;
 import io.registrar.log.internal.port.LogMember;
 import io.registrar.log.internal.port.PendingCall;
@@ -22,6 +23,7 @@ import io.registrar.spi.StorageSession;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A registry in the replicated log, open at one member. */
-final class LogStorage implements Storage, MembershipAdmin {
+final class LogStorage implements Storage, MembershipAdmin, LocalFiles {
   /** A batch is one entry, which is at most 4 MiB. */
   static final Limits LIMITS = new Limits(1 << 20, 3 << 20, 40_000);
 
@@ -298,6 +300,11 @@ final class LogStorage implements Storage, MembershipAdmin {
   @Override
   public List<String> warnings() {
     return Stream.concat(otherLogs(), log.slowParts().stream()).toList();
+  }
+
+  @Override
+  public Optional<Path> deletedFile() {
+    return log.deletedFile();
   }
 
   private Stream<String> otherLogs() {

@@ -66,7 +66,7 @@ record ClusterReport(Cluster cluster, List<String> found, Optional<RolloutGate> 
         .flatMap(master -> master.status().path("warnings").valueStream())
         .map(JsonNode::asText)
         .distinct()
-        .forEach(warning -> out.println("warning: " + warning));
+        .forEach(warning -> out.println("warning: " + Cells.printable(warning)));
     printProblems(out, found.stream().filter(sentence -> !splits.contains(sentence)).toList());
     if (gate.isEmpty() && !cluster.knowsAllMasters()) {
       out.println(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.registrar.cli.CannotRunException;
+import io.registrar.internal.Causes;
 import io.registrar.internal.MasterUrls;
 import io.registrar.login.MasterAccess;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -245,7 +248,7 @@ public final class MasterClient {
           "the master at "
               + master
               + " cannot be reached ("
-              + e
+              + Causes.describe(e)
               + "); is it running, and is --master=URL its address?",
           e);
     } catch (SSLException e) {
@@ -253,16 +256,16 @@ public final class MasterClient {
           "the TLS handshake with the master at "
               + master
               + " failed ("
-              + e.getMessage()
-              + "); check that --tls_ca signed its certificate, and that the certificate"
-              + " covers this address",
+              + Causes.describe(e)
+              + "); "
+              + tlsRemedy(e),
           e);
     } catch (IOException e) {
       throw new CannotRunException(
           "the master at "
               + master
               + " did not respond ("
-              + e
+              + Causes.describe(e)
               + "), so the outcome is unknown; check with '"
               + checkCommand
               + "', and make sure that --master=URL is its address",
@@ -354,5 +357,15 @@ public final class MasterClient {
     } catch (JsonProcessingException e) {
       return JSON.missingNode(); // the callers say whose answer it was
     }
+  }
+
+  private static String tlsRemedy(SSLException e) {
+    if (Causes.find(e, CertificateExpiredException.class).isPresent()) {
+      return "its certificate, or that of its authority, has expired: renew it, or correct this machine's clock";
+    }
+    if (Causes.find(e, CertificateNotYetValidException.class).isPresent()) {
+      return "its certificate is not valid yet: check this machine's clock";
+    }
+    return "check that --tls_ca signed its certificate, and that the certificate covers this address";
   }
 }

@@ -19,7 +19,7 @@ final class Boot3Health {
   HealthIndicator registrarHealthIndicator(LeaderElector elector, ApplicationContext context) {
     ForwardingState forwarding = ForwardingState.of(context);
     return () -> {
-      HealthReport now = HealthReport.of(elector.health(), forwarding);
+      HealthReport now = HealthReport.of(elector, forwarding);
       return Health.status(now.status()).withDetails(now.details()).build();
     };
   }

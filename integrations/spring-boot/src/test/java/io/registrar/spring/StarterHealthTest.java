@@ -22,8 +22,7 @@ class StarterHealthTest {
     try (LeaderElector leader = start("leader")) {
       await().atMost(PATIENCE).until(() -> leader.registrar().isPresent());
       try (LeaderElector standby = start("standby")) {
-        Supplier<String> health =
-            () -> HealthReport.of(standby.health(), ForwardingState.OFF).status();
+        Supplier<String> health = () -> HealthReport.of(standby, ForwardingState.OFF).status();
         awaitStatus(health, Status.UP);
         memory.cutOff();
         awaitStatus(health, Status.OUT_OF_SERVICE);

@@ -3,6 +3,7 @@ package io.registrar.internal.commit;
 import io.registrar.Refusal;
 import io.registrar.RegistrarObserver.Failure;
 import io.registrar.Termination;
+import io.registrar.internal.DeduplicatedWarning;
 import io.registrar.internal.commit.WatchedSession.Abandoned;
 import io.registrar.internal.edit.MoveCommit;
 import io.registrar.internal.expiry.Stalls;
@@ -52,10 +53,12 @@ final class Committer {
   private final Owner owner;
   private final WriterWatch watch;
   private final Stalls stalls;
+  private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
 
   // The operations of this round, and whether they were sent to the storage.
   private List<Submission.OfOperation<?>> taken = List.of();
   private boolean sent;
+  private boolean writesFail;
   private volatile @Nullable Overlap overlap;
 
   // The end that follows once the observer has returned, which it may never do.
@@ -143,6 +146,7 @@ final class Committer {
     } catch (LimitExceededException e) {
       splitOrRefuse(e);
     } catch (StorageException e) {
+      writesFail = true;
       failed(taken, e);
     }
     endRound();
@@ -186,6 +190,8 @@ final class Committer {
     Termination moved = move == null ? null : activateTarget(move, commit.version());
     due = moved;
     notifier.answered(batch, commit.version(), Optional.of(commit.took()));
+    writesFail = false;
+    outage.ended("the storage takes writes again");
     notifier.confirmed(pending.takeConfirmations()); // the commit proves that this session leads
     if (moved != null) {
       end(moved);
@@ -211,6 +217,9 @@ final class Committer {
     try {
       session.confirm();
       notifier.confirmed(pending.takeConfirmations());
+      if (!writesFail) { // a full disk still confirms
+        outage.ended("the storage answers again");
+      }
     } catch (StorageException e) {
       failed(pending.takeConfirmations(), e);
     }
@@ -235,6 +244,7 @@ final class Committer {
       String why = "the registry's storage could not be reached, and nothing was changed: ";
       notifier.failed(
           inFlight, TopPackage.access().unreachable(why + e.getMessage(), e), Failure.UNREACHABLE);
+      outage.warn("the leader cannot reach its storage", String.valueOf(e.getMessage()));
     } else {
       SessionFailure failure = SessionFailure.of(e);
       String why = failure.termination().explanation();
@@ -298,6 +308,7 @@ final class Committer {
   private void end(List<? extends Submission> inFlight, SessionFailure failure) {
     if (!hasEnded()) {
       due = failure.termination();
+      owner.ending(due); // first, so that a caller who fails can tell why
       notifier.failed(inFlight, failure.exception().get(), failure.failure());
     }
     end(failure.termination());

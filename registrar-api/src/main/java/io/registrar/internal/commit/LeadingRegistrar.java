@@ -10,6 +10,7 @@ import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
 import io.registrar.internal.ContextLoader;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.edit.SoleOperation;
 import io.registrar.internal.expiry.Expirer;
@@ -96,11 +97,13 @@ public final class LeadingRegistrar {
                 records,
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
-    stalls = new Stalls(setup.types(), clock, System::nanoTime);
+    stalls = new Stalls(setup.types(), clock, System::nanoTime, waiting.callbacks()::running);
     state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
-    session = new WatchedSession(recovered.session(), options.storeTimeout(), waiting.patience());
-    var watch = new WriterWatch(options, setup.reports());
+    session =
+        new WatchedSession(
+            recovered.session(), options.storeTimeout(), waiting.patience(), setup.calls());
+    var watch = new WriterWatch(options, setup.reports(), setup.calls());
     var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), watch);
     var committer = new Committer(state, session, pending, notifier, status, watch, stalls);
     loop =
@@ -108,6 +111,7 @@ public final class LeadingRegistrar {
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);
+    setup.calls().checkOn(status.timer);
     if (stalls.matter()) {
       status.timer.scheduleWithFixedDelay(
           stalls::measure, 0, Stalls.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
@@ -191,16 +195,21 @@ public final class LeadingRegistrar {
     public CompletableFuture<?> end() {
       return status.terminated;
     }
+
+    @Override
+    public ForeignCalls calls() {
+      return setup.calls();
+    }
   }
 
   /**
    * For a registrar whose clock only a test moves. The result does what that has made due. It
-   * blocks, unless an operation or an observer calls it.
+   * blocks, unless an operation, an observer or a callback calls it, for which it would wait.
    */
   public Runnable onManualClock() {
     stalls.ignoreWaits();
     return () -> {
-      if (!waiting.writerLock().isHeldByCurrentThread()) {
+      if (!waiting.writerLock().isHeldByCurrentThread() && !waiting.callbacks().isInside()) {
         expirer.catchUpNow();
       }
     };
@@ -234,13 +243,28 @@ public final class LeadingRegistrar {
   public <V> Watch watch(RecordType<V> type, Consumer<Watch.Update<V>> listener) {
     try (var loader = embedders.orCallers().enter()) {
       return WatchLoop.start(
-          status.latest, () -> {}, () -> "", WatchedRecords.of(type), Receiver.of(listener));
+          status.latest,
+          () -> {},
+          () -> "",
+          WatchedRecords.of(type),
+          Receiver.of(listener),
+          setup.calls());
     }
   }
 
   public Snapshot snapshot() {
     Registry now = registry();
     return new InMemorySnapshot(now, state.headerFor(now));
+  }
+
+  public ForeignCalls calls() {
+    return setup.calls();
+  }
+
+  /** Whether it is ending without having been closed. That is so before any caller learns of it. */
+  public boolean isFailing() {
+    Termination end = status.termination();
+    return end != null && end.reason() != Termination.Reason.CLOSED;
   }
 
   public RegistrarOptions options() {

@@ -1,6 +1,9 @@
 package io.registrar.internal.commit;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.spi.Batch;
 import io.registrar.spi.Patience;
 import io.registrar.spi.SharedArrays;
@@ -30,6 +33,7 @@ final class WatchedSession implements AutoCloseable {
   private final Duration timeout;
   private final Duration overdueAfter;
   private final Patience patience;
+  private final ForeignCalls calls;
   private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
   private final ExecutorService background =
       Executors.newSingleThreadExecutor(Daemons.named("registrar-commit"));
@@ -54,7 +58,8 @@ final class WatchedSession implements AutoCloseable {
   /**
    * @param patience is told how long commits take
    */
-  WatchedSession(StorageSession session, Duration timeout, Patience patience) {
+  WatchedSession(StorageSession session, Duration timeout, Patience patience, ForeignCalls calls) {
+    this.calls = calls;
     this.session = session;
     this.timeout = timeout;
     this.commitTimeout = timeout;
@@ -96,7 +101,9 @@ final class WatchedSession implements AutoCloseable {
 
   private Durable timed(Batch batch) throws StorageException {
     long start = System.nanoTime();
-    long version = SharedArrays.commit(session, batch, commitTimeout);
+    long version =
+        calls.make(
+            Place.STORAGE, timeout, () -> SharedArrays.commit(session, batch, commitTimeout));
     long took = System.nanoTime() - start;
     patience.took(took);
     lastCommitNanos = took;
@@ -105,7 +112,7 @@ final class WatchedSession implements AutoCloseable {
 
   void confirm() throws StorageException, Abandoned {
     Call call = begin(false);
-    try {
+    try (ForeignCall watched = calls.enter(Place.STORAGE, Thread.currentThread(), timeout)) {
       session.confirm(timeout);
     } finally {
       end(call);
@@ -153,16 +160,20 @@ final class WatchedSession implements AutoCloseable {
   public void close() {
     if (closed.compareAndSet(false, true)) {
       background.shutdown();
-      session.close();
+      closeSession();
     }
   }
 
   /** Closes it in place of a writer that is stuck, after any commit in flight. Does not block. */
   void closeInBackground() {
     if (closed.compareAndSet(false, true)) {
-      background.execute(session::close);
+      background.execute(this::closeSession);
       background.shutdown();
     }
+  }
+
+  private void closeSession() {
+    calls.run(Place.STORAGE, GRACE, session::close);
   }
 
   void awaitBackground(long millis) throws InterruptedException {

@@ -1,6 +1,8 @@
 package io.registrar.internal.commit;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.spi.DurationText;
 import java.time.Duration;
@@ -28,6 +30,7 @@ final class WriterWatch {
   private final Duration storeTimeout;
   private final @Nullable Duration limit;
   private final Consumer<StandingEvent> reports;
+  private final ForeignCalls foreign;
 
   // The number of the running call. Storing it publishes the two fields of the lock's holder.
   private final AtomicLong running = new AtomicLong(IDLE);
@@ -44,7 +47,8 @@ final class WriterWatch {
     private static final long serialVersionUID = 1;
   }
 
-  WriterWatch(RegistrarOptions options, Consumer<StandingEvent> reports) {
+  WriterWatch(RegistrarOptions options, Consumer<StandingEvent> reports, ForeignCalls foreign) {
+    this.foreign = foreign;
     this.storeTimeout = options.storeTimeout();
     this.limit = options.operationLimit().orElse(null);
     this.reports = reports;
@@ -92,7 +96,11 @@ final class WriterWatch {
 
   /** Gives up the call that was last checked. Returns false if it has returned since. */
   boolean giveUp() {
-    return running.compareAndSet(seen, GIVEN_UP);
+    boolean givenUp = running.compareAndSet(seen, GIVEN_UP);
+    if (givenUp) {
+      foreign.givenUp(thread, seconds);
+    }
+    return givenUp;
   }
 
   boolean isGivenUp() {
@@ -105,13 +113,11 @@ final class WriterWatch {
 
   private void logStack() {
     Thread stuck = thread;
-    Throwable where = new Throwable("the thread has been here for about " + seconds + " seconds");
-    where.setStackTrace(stuck.getStackTrace());
     LOG.warn(
         "an operation or an observer has not returned on the thread {}, and no write or current"
             + " read is answered until it does",
         stuck.getName(),
-        where);
+        ForeignCall.where(stuck, seconds));
     loggedAt = seconds;
   }
 }

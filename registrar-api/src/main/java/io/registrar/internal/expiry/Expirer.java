@@ -3,7 +3,10 @@ package io.registrar.internal.expiry;
 import io.registrar.Outcome;
 import io.registrar.Refusal;
 import io.registrar.RegistrarException;
+import io.registrar.internal.Causes;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.expiry.ExpiryQueue.Stamped;
@@ -71,6 +74,8 @@ public final class Expirer {
 
     /** Completes when the registrar has ended. */
     CompletableFuture<?> end();
+
+    ForeignCalls calls();
   }
 
   private final TermClock clock;
@@ -103,7 +108,9 @@ public final class Expirer {
     countAgainAt = nanoTime.getAsLong();
     long fitting = Math.min(usual.keys(), usual.bytes() / BYTES_OF_LONGEST_KEY);
     most = (int) Math.max(1, Math.min(MOST_AT_ONCE, fitting));
-    rules.forEach(rule -> queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock, stalls)));
+    rules.forEach(
+        rule ->
+            queues.put(rule.type().kind(), new ExpiryQueue<>(rule, clock, stalls, writer.calls())));
   }
 
   /** Runs until the registrar has ended. */
@@ -177,7 +184,8 @@ public final class Expirer {
     Records records = writer.records();
     if (records.count(Receipt.KIND) > 0) {
       queues.computeIfAbsent(
-          Receipt.KIND, kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock, stalls));
+          Receipt.KIND,
+          kind -> new ExpiryQueue<>(ExpiryRule.ofReceipts(), clock, stalls, writer.calls()));
     }
     Map<String, Integer> arrived = new HashMap<>();
     queues.forEach((kind, queue) -> arrived.put(kind, queue.catchUp(records)));
@@ -247,6 +255,9 @@ public final class Expirer {
 
   private void failed(Removal<?> removal, Throwable why) {
     removal.due().forEach(removal.queue()::failed);
+    writer
+        .calls()
+        .threw(ForeignCall.Place.ON_EXPIRY, Causes.find(why, Throwable.class).orElse(why));
     RecordKey first = removal.queue().rule.type().key(removal.due().get(0).id());
     if (mayWarn(first.kind())) {
       LOG.warn("the expired record {} cannot be removed; it is tried again", first, why);

@@ -1,5 +1,7 @@
 package io.registrar.internal.expiry;
 
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.expiry.Overdue.Why;
 import io.registrar.internal.time.Cutoff;
 import io.registrar.internal.time.Millis;
@@ -51,6 +53,7 @@ final class ExpiryQueue<V> {
   final ExpiryRule<V> rule;
   private final TermClock clock;
   private final Stalls stalls;
+  private final ForeignCalls calls;
   private final Map<Duration, NavigableSet<Entry>> byRetention = new TreeMap<>();
   private final Set<String> unreadable = new HashSet<>();
   private final Set<String> settled = new HashSet<>();
@@ -75,7 +78,8 @@ final class ExpiryQueue<V> {
   /** A record as it was when it was looked at. */
   record Stamped(String id, Instant stamp, Duration retention) {}
 
-  ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls) {
+  ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls, ForeignCalls calls) {
+    this.calls = calls;
     this.rule = rule;
     this.stalls = stalls;
     this.clock = clock;
@@ -254,6 +258,10 @@ final class ExpiryQueue<V> {
   }
 
   private Optional<Stamped> read(Records records, String id) {
+    return calls.make(ForeignCall.Place.STAMP, Duration.ZERO, () -> stampOf(records, id));
+  }
+
+  private Optional<Stamped> stampOf(Records records, String id) {
     return records
         .get(rule.type(), id)
         .flatMap(

@@ -38,7 +38,7 @@ final class Grace {
   /** Writes have failed for so much longer. Short failures add up, because each can lose one. */
   void failed(long millis, long now) {
     failing += millis;
-    if (failing > line) {
+    if (failing >= line) {
       failing = line;
       begun = now;
     }

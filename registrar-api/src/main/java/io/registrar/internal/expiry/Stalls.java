@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Measures the times in which the leader could take no writes, and so knows which types are in
- * their {@link Grace}. Writes either wait, for a paused process or a round of the writer that does
- * not end, or they fail.
+ * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, for a round
+ * of the writer that does not end, and for a callback that holds back their answers.
  *
  * <p>Each question measures first. After a pause, the answer therefore does not depend on which
  * thread wakes first. Thread-safe; no method blocks.
@@ -22,7 +22,11 @@ public final class Stalls {
   /** How often {@link #measure} must be called. A longer time between two calls is a pause. */
   public static final long PERIOD_MILLIS = 100;
 
+  /** While writes fail, one is tried this often. They may have worked since the last failure. */
+  private static final long TRIED_WITHIN_MILLIS = 1_200;
+
   private final TermClock clock;
+  private final LongSupplier callback;
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
 
@@ -34,10 +38,18 @@ public final class Stalls {
   private long measuredNanos;
   private long measuredLed;
   private long measuredRound;
+  private long measuredCallback;
   private long waited;
+  private long heldBack;
+  private long sinceFailure;
   private boolean countsWaits = true;
 
-  public Stalls(List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime) {
+  /**
+   * @param callback gives the number of the callback that is running, or 0
+   */
+  public Stalls(
+      List<RecordType<?>> types, TermClock clock, LongSupplier nanoTime, LongSupplier callback) {
+    this.callback = callback;
     this.clock = clock;
     this.nanoTime = nanoTime;
     measuredNanos = nanoTime.getAsLong();
@@ -60,8 +72,8 @@ public final class Stalls {
 
   /** A write has failed, or found the queue full. Writes count as failing until one commits. */
   public void failed() {
-    if (!failing && matter()) {
-      beginFailing();
+    if (matter()) {
+      noteFailure();
     }
   }
 
@@ -71,16 +83,18 @@ public final class Stalls {
     }
   }
 
-  private synchronized void beginFailing() {
+  private synchronized void noteFailure() {
     long now = measure();
-    if (!failing) { // the time for which this write has waited was lost too
-      graces.values().forEach(grace -> grace.failed(waited, now));
-    }
+    long lost = failing ? sinceFailure : waited;
+    graces.values().forEach(grace -> grace.failed(lost, now));
+    sinceFailure = 0;
     failing = true;
   }
 
   private synchronized void endFailing() {
     measure();
+    graces.values().forEach(grace -> grace.served(sinceFailure));
+    sinceFailure = 0;
     failing = false;
   }
 
@@ -112,15 +126,24 @@ public final class Stalls {
     long passed = Math.max(0, now - measuredLed);
     // A trusted clock that is set forward, as in a test, has not paused the process.
     long real = TimeUnit.NANOSECONDS.toMillis(nanos - measuredNanos) + 1;
-    waited += countsWaits ? Math.min(passed, real) : 0;
+    long waiting = countsWaits ? Math.min(passed, real) : 0;
+    waited += waiting;
+    heldBack += waiting;
+    long lost = failing ? Math.max(0, sinceFailure + passed - TRIED_WITHIN_MILLIS) : 0;
+    sinceFailure += failing ? passed - lost : 0;
     for (Grace grace : graces.values()) {
-      grace.waited(waited, now);
+      grace.waited(Math.max(waited, heldBack), now);
       if (failing) {
-        grace.failed(passed, now);
+        grace.failed(lost, now);
       } else {
         grace.served(passed);
       }
     }
+    long turn = callback.getAsLong();
+    if (turn != measuredCallback || turn == 0) {
+      heldBack = 0;
+    }
+    measuredCallback = turn;
     long round = rounds.getAcquire();
     if (round != measuredRound || round % 2 == 0) {
       waited = 0;

@@ -1,6 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.RegistryState;
+import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -20,7 +21,6 @@ import io.registrar.spi.HeadLookup;
 import io.registrar.spi.Header;
 import io.registrar.spi.MergedChanges;
 import io.registrar.spi.RecordKey;
-import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Storage;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
@@ -73,7 +73,7 @@ final class CommitApplier {
     this.setup = setup;
     this.thread = thread;
     this.latest = setup.latest();
-    this.records = new RecordsFollower(setup.options().types());
+    this.records = new RecordsFollower(setup.options().types(), setup.decoding());
   }
 
   /** Whether the feed merges commits. Such a storage may be unable to serve it for a long time. */
@@ -198,7 +198,17 @@ final class CommitApplier {
   }
 
   ChangeFeed feedAfter(long version) throws StorageException {
-    return merges() ? ((MergedChanges) storage).mergedChanges(version) : storage.changes(version);
+    ChangeFeed feed =
+        setup
+            .calls()
+            .make(
+                Place.STORAGE,
+                setup.options().fetchTimeout(),
+                () ->
+                    merges()
+                        ? ((MergedChanges) storage).mergedChanges(version)
+                        : storage.changes(version));
+    return new WatchedFeed(feed, setup.calls());
   }
 
   /**
@@ -217,7 +227,7 @@ final class CommitApplier {
   /** Empty if the storage is unavailable; the feed later resumes where it stopped. */
   private Optional<ChangeEvent> next(ChangeFeed feed) throws StorageException {
     try {
-      return Optional.of(SharedArrays.next(feed, PERIOD));
+      return Optional.of(feed.next(PERIOD));
     } catch (UnavailableException e) {
       LOG.debug("the change feed is temporarily unavailable", e);
       thread.pause(PAUSE);

@@ -1,6 +1,7 @@
 package io.registrar.internal.follow;
 
 import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ForeignCall;
 import io.registrar.internal.recovery.KnownRecords;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
@@ -105,7 +106,15 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
   /** A second read of all records beside the first would end later, and take twice the heap. */
   @Override
   public void prepare() {
-    awaitQuietly(() -> work.stage != Stage.LOADING, setup.options().fetchTimeout());
+    Deadline end = Deadline.after(setup.options().fetchTimeout());
+    while (work.stage == Stage.LOADING
+        && !end.hasPassed()
+        && !latest.isClosed()
+        && !Thread.currentThread().isInterrupted()
+        && setup.calls().blocked().stream()
+            .noneMatch(it -> it.place() == ForeignCall.Place.CODEC)) {
+      awaitQuietly(() -> work.stage != Stage.LOADING, end.atMost(PROBE).left());
+    }
   }
 
   private Optional<Registry> since(long version) {
@@ -188,7 +197,7 @@ public final class FeedFollower implements KnownRecords, AutoCloseable {
     } catch (UnfitRegistryException e) {
       Unreadable found = e.unreadable().orElseThrow(() -> e);
       if (standing.get().unreadable().filter(it -> it.keys().equals(found.keys())).isEmpty()) {
-        LOG.error("this master cannot follow or lead: {}", found.explanation());
+        LOG.error("this master cannot follow or lead: {}", found.explanation(), e.getCause());
       }
       report(found);
       abandon(Stage.AWAITING_REPAIR, found.explanation(), true);

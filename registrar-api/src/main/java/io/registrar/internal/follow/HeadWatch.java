@@ -56,10 +56,11 @@ final class HeadWatch {
       votes.get().map(StandingEvent.VoteChecked::new).ifPresent(thread::report);
       Optional<String> unwritable = reader.check();
       unwritable.ifPresentOrElse(
-          why -> witness.warn("this master could not take over", why), witness::reset);
+          why -> witness.warn("this master could not take over", why),
+          () -> witness.ended("the witness can be written again"));
       thread.report(new StandingEvent.WitnessTried(unwritable));
       thread.report(new StandingEvent.HeadAccepted(begun));
-      refusal.reset();
+      refusal.ended("this master would no longer refuse to lead");
       fault.reset();
     } catch (UnfitRegistryException e) {
       refusal.warn("this master will refuse to lead", String.valueOf(e.getMessage()));

@@ -3,6 +3,7 @@ package io.registrar.internal.follow;
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.ContextLoader;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.recovery.Setup;
 import io.registrar.internal.recovery.VerifyingReader;
@@ -77,8 +78,8 @@ public final class LocalCopy {
   }
 
   /** With the result, whatever is read or committed becomes this copy. */
-  public Setup setup(RegistrarOptions options, RegistrarObserver observer) {
-    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer);
+  public Setup setup(RegistrarOptions options, RegistrarObserver observer, ForeignCalls calls) {
+    return new Setup(options, RegistryHeader.NEWEST_LEVEL, latest, observer, calls);
   }
 
   /** Makes this storage the source of the copy. */
@@ -225,9 +226,13 @@ public final class LocalCopy {
   }
 
   public <V> Watch watch(
-      Supplier<String> whyStale, WatchedRecords<V> selection, Receiver<V> listener) {
+      Supplier<String> whyStale,
+      WatchedRecords<V> selection,
+      Receiver<V> listener,
+      ForeignCalls calls) {
     try (var loader = embedders.orCallers().enter()) {
-      return WatchLoop.start(latest, () -> refresh(Duration.ZERO), whyStale, selection, listener);
+      return WatchLoop.start(
+          latest, () -> refresh(Duration.ZERO), whyStale, selection, listener, calls);
     }
   }
 

@@ -1,8 +1,10 @@
 package io.registrar.internal.outcome;
 
+import io.registrar.internal.ForeignCall;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.standing.Trouble;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Callbacks {
   /** Counted in calls of {@link #check}, so that a pause of the whole process does not count. */
-  static final int BLOCKED_SECONDS = 5;
+  public static final int BLOCKED_SECONDS = 5;
 
   public static final String LIMIT = BLOCKED_SECONDS + " seconds";
 
@@ -89,8 +91,13 @@ public final class Callbacks {
     }
   }
 
+  /** The number of the completion that is running, or 0. */
+  public long running() {
+    return running.get();
+  }
+
   /** Whether the current thread runs one of this registrar's callbacks. */
-  boolean isInside() {
+  public boolean isInside() {
     return Thread.currentThread() instanceof Runner runner && runner.isOf(this);
   }
 
@@ -116,12 +123,8 @@ public final class Callbacks {
   }
 
   private Throwable whereBlocked() {
-    Throwable where = new Throwable("the thread has been here for about " + seconds + " seconds");
-    Thread thread = awaited.innermost().orElse(main);
-    if (thread != null) {
-      where.setStackTrace(thread.getStackTrace());
-    }
-    return where;
+    Thread thread = Objects.requireNonNull(awaited.innermost().orElse(main), "it has begun a turn");
+    return ForeignCall.where(thread, seconds);
   }
 
   /** Refuses a call, such as {@code a move}, that cannot end before the running callback has. */

@@ -1,17 +1,32 @@
 package io.registrar.internal.outcome;
 
 import io.registrar.RegistrarObserver;
+import io.registrar.internal.DeduplicatedWarning;
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.ForeignCalls;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs an observer's exceptions so that they cannot affect the registrar. */
-public record LoggedObserver(RegistrarObserver inner) implements RegistrarObserver {
+/**
+ * Watches an observer's calls, and logs its exceptions so that they cannot affect the registrar.
+ */
+public final class LoggedObserver implements RegistrarObserver {
   private static final Logger LOG = LoggerFactory.getLogger(LoggedObserver.class);
 
-  /** Wraps the observer unless it is already wrapped. */
-  public static RegistrarObserver of(RegistrarObserver observer) {
-    return observer instanceof LoggedObserver ? observer : new LoggedObserver(observer);
+  private final RegistrarObserver inner;
+  private final ForeignCalls calls;
+  private final DeduplicatedWarning failure = new DeduplicatedWarning(LOG);
+
+  private LoggedObserver(RegistrarObserver inner, ForeignCalls calls) {
+    this.inner = inner;
+    this.calls = calls;
+  }
+
+  /** Wraps the observer, in place of any earlier wrapper. */
+  public static RegistrarObserver of(RegistrarObserver observer, ForeignCalls calls) {
+    RegistrarObserver bare = observer instanceof LoggedObserver logged ? logged.inner : observer;
+    return bare == NONE ? bare : new LoggedObserver(bare, calls);
   }
 
   @Override
@@ -31,9 +46,9 @@ public record LoggedObserver(RegistrarObserver inner) implements RegistrarObserv
 
   private void callSafely(Runnable callback) {
     try {
-      callback.run();
+      calls.run(Place.OBSERVER, callback);
     } catch (Throwable fault) {
-      LOG.error("the observer {} failed; the registrar continues", inner, fault);
+      failure.warn("the observer " + inner + " failed; the registrar continues", fault);
     }
   }
 }

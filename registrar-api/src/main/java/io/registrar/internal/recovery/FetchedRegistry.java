@@ -1,5 +1,6 @@
 package io.registrar.internal.recovery;
 
+import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.HangGuard;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.witness.UnfitRegistryException;
@@ -14,6 +15,7 @@ import io.registrar.spi.SharedArrays;
 import io.registrar.spi.Snapshot;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.StoredRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +36,12 @@ record FetchedRegistry(
    */
   static FetchedRegistry read(Snapshot snapshot, RegistryValidation registryValidation, Setup setup)
       throws StorageException, UnfitRegistryException {
-    return read(snapshot, () -> SharedArrays.next(snapshot), registryValidation, setup);
+    Duration timeout = setup.options().fetchTimeout();
+    return read(
+        snapshot,
+        () -> setup.calls().make(Place.STORAGE, timeout, () -> SharedArrays.next(snapshot)),
+        registryValidation,
+        setup);
   }
 
   /** As above, with the call that yields the snapshot's next record. */
@@ -45,7 +52,8 @@ record FetchedRegistry(
       Setup setup)
       throws StorageException, UnfitRegistryException {
     Optional<RegistryHeader> found = registryValidation.check(snapshot);
-    RecordsLoader loader = new RecordsLoader(setup.types(), setup.options().setAside());
+    RecordsLoader loader =
+        new RecordsLoader(setup.types(), setup.options().setAside(), setup.decoding());
     for (Optional<StoredRecord> next = nextRecord.make();
         next.isPresent();
         next = nextRecord.make()) {

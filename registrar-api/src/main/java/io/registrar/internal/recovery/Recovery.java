@@ -2,6 +2,8 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
 import io.registrar.Witness;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCall.Place;
 import io.registrar.internal.HangGuard;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
@@ -41,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * and what to do.
  *
  * <p>The caller may hold a lease, so every call to the storage or the witness is watched: if one
- * hangs, recovery fails and another master can lead.
+ * hangs, recovery fails and another master can lead. The same goes for a call of the embedder's
+ * code that exceeds the operation limit.
  */
 public final class Recovery {
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -78,7 +81,21 @@ public final class Recovery {
       throws UnfitRegistryException {
     warm.prepare();
     Recovery recovery = new Recovery(storage, setup, warm, clockTrusted);
+    recovery.guard.abandonIf(recovery::blockedBeyondLimit);
     return recovery.guard.run("registrar-recovery", () -> recovery.recover(start), release);
+  }
+
+  private Optional<UnfitRegistryException> blockedBeyondLimit() {
+    return options
+        .operationLimit()
+        .flatMap(limit -> setup.calls().beyond(limit).map(call -> blocked(call, limit)));
+  }
+
+  private static UnfitRegistryException blocked(ForeignCall call, Duration limit) {
+    String why = call.describe() + " within the operation limit of " + DurationText.format(limit);
+    return new UnfitRegistryException(
+        "the takeover was given up: " + why + "; the log shows where it is stuck",
+        new BlockedTakeoverException(why));
   }
 
   private <T> T recover(Function<Recovered, T> start) throws UnfitRegistryException {
@@ -109,7 +126,7 @@ public final class Recovery {
     try {
       FetchedRegistry fetched;
       long found;
-      try (Snapshot snapshot = session.snapshot()) {
+      try (Snapshot snapshot = reading(session::snapshot)) {
         found = snapshot.version();
         fetched = fetch(snapshot, validation);
       }
@@ -126,11 +143,17 @@ public final class Recovery {
   }
 
   private <T> T reading(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return guard.watch(options.fetchTimeout(), Recovery::storageHangs, call);
+    return calling(options.fetchTimeout(), call);
   }
 
   private <T> T writing(HangGuard.Call<T, StorageException> call) throws StorageException {
-    return guard.watch(options.storeTimeout(), Recovery::storageHangs, call);
+    return calling(options.storeTimeout(), call);
+  }
+
+  private <T> T calling(Duration timeout, HangGuard.Call<T, StorageException> call)
+      throws StorageException {
+    return guard.watch(
+        timeout, Recovery::storageHangs, () -> setup.calls().make(Place.STORAGE, timeout, call));
   }
 
   private <T> T onWitness(HangGuard.Call<T, UnfitRegistryException> call)

@@ -2,10 +2,13 @@ package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarObserver;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.record.RecordType;
 import io.registrar.watch.internal.LatestRegistry;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -14,6 +17,7 @@ import java.util.function.Consumer;
  * @param newestLevel the highest feature level that this master may lead
  * @param latest learns of every state that this master reads or commits
  * @param observer gets the registrar's events, in place of the options' own
+ * @param calls watches the calls of code that is not ours
  * @param reports learns what takes a leader out of order
  * @param types those whose records must be readable, and may expire
  */
@@ -22,23 +26,36 @@ public record Setup(
     int newestLevel,
     LatestRegistry latest,
     RegistrarObserver observer,
+    ForeignCalls calls,
     Consumer<StandingEvent> reports,
     List<RecordType<?>> types) {
   public Setup(
       RegistrarOptions options,
       int newestLevel,
       LatestRegistry latest,
-      RegistrarObserver observer) {
-    this(options, newestLevel, latest, observer, event -> {}, options.types());
+      RegistrarObserver observer,
+      ForeignCalls calls) {
+    this(options, newestLevel, latest, observer, calls, event -> {}, options.types());
   }
 
   public Setup reportingTo(Consumer<StandingEvent> elector) {
-    return new Setup(options, newestLevel, latest, observer, elector, types);
+    return new Setup(options, newestLevel, latest, observer, calls, elector, types);
   }
 
   /** For a registrar that decodes no record, and whose states nobody else may see. */
   public Setup forRepair() {
     return new Setup(
-        options, newestLevel, new LatestRegistry(), RegistrarObserver.NONE, event -> {}, List.of());
+        options,
+        newestLevel,
+        new LatestRegistry(),
+        RegistrarObserver.NONE,
+        calls,
+        event -> {},
+        List.of());
+  }
+
+  /** Runs the decoding of one of an embedder's records. */
+  public Executor decoding() {
+    return task -> calls.run(ForeignCall.Place.CODEC, task);
   }
 }

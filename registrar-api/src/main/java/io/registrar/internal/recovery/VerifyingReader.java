@@ -1,6 +1,8 @@
 package io.registrar.internal.recovery;
 
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.HangGuard;
 import io.registrar.internal.header.HeaderLineage;
 import io.registrar.internal.header.RegistryHeader;
 import io.registrar.internal.header.StoredRegistry;
@@ -41,7 +43,8 @@ public final class VerifyingReader {
   public Optional<String> check() throws StorageException, UnfitRegistryException {
     LatestRegistry.Mark mark = setup.latest().mark();
     RegistryValidation validation = RegistryValidation.of(storage, setup);
-    HeadLookup.Head head = StoredRegistry.head(storage, backgroundTimeout());
+    HeadLookup.Head head =
+        calling(backgroundTimeout(), () -> StoredRegistry.head(storage, backgroundTimeout()));
     Optional<RegistryHeader> header = validation.check(head);
     setup.latest().readHead(mark, head.version(), records -> describes(header, records));
     return validation.sawAndRehearsed(head);
@@ -87,13 +90,18 @@ public final class VerifyingReader {
     RegistryValidation validation = RegistryValidation.of(storage, setup);
     Optional<Found> copy = Optional.empty();
     if (storage instanceof HeadLookup lookup) {
-      HeadLookup.Head head = lookup.readHead(timeout);
+      HeadLookup.Head head = calling(timeout, () -> lookup.readHead(timeout));
       copy = validCopy(head, validation, known).map(it -> new Found(it, head.header()));
     }
     Found found =
         copy.isPresent() ? copy.get() : readSnapshot(timeout, validation, known, beginning);
     setup.latest().read(mark, found.registry(), HeaderLineage.of(found.header()));
     return found.registry();
+  }
+
+  private <T> T calling(Duration timeout, HangGuard.Call<T, StorageException> call)
+      throws StorageException {
+    return setup.calls().make(Place.STORAGE, timeout, call);
   }
 
   private record Found(Registry registry, Header header) {}
@@ -104,7 +112,7 @@ public final class VerifyingReader {
       LongFunction<Optional<Registry>> known,
       Beginning beginning)
       throws StorageException, UnfitRegistryException {
-    try (Snapshot snapshot = storage.read(timeout)) {
+    try (Snapshot snapshot = calling(timeout, () -> storage.read(timeout))) {
       HeadLookup.Head head = StoredRegistry.head(snapshot);
       Optional<Registry> copy =
           storage instanceof HeadLookup ? Optional.empty() : validCopy(head, validation, known);

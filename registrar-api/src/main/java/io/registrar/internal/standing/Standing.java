@@ -101,6 +101,10 @@ public record Standing(
       return afterStep(step);
     } else if (event instanceof StandingEvent.ThreadEnded thread) {
       return with(Kind.THREAD_ENDED.of(thread.name()));
+    } else if (event instanceof StandingEvent.CallBlocked call) {
+      return with(Kind.CALL_BLOCKED.of(call.what()));
+    } else if (event instanceof StandingEvent.FileDeleted deleted) {
+      return with(Kind.FILE_DELETED.of(deleted.file().toString()));
     }
     return phase == Phase.LEADING || phase == Phase.STEPPING_DOWN
         ? asLeader(event)

@@ -4,18 +4,29 @@ import io.registrar.spi.support.Deadline;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Holds a master's {@link Standing}, into which all its threads report. Thread-safe. */
 public final class StandingCell {
   private volatile Standing now;
 
+  private volatile UnaryOperator<Standing> present = UnaryOperator.identity();
+
   public StandingCell(Standing.Rules rules) {
     now = Standing.atStart(rules);
   }
 
-  /** Does not block. */
+  /**
+   * Some facts change too often to be reported, as the copy's age does. The function applies them
+   * whenever somebody asks for the standing, and must not block.
+   */
+  public void completeWith(UnaryOperator<Standing> facts) {
+    present = facts;
+  }
+
+  /** The only way to the standing. Does not block. */
   public Standing get() {
-    return now;
+    return present.apply(now);
   }
 
   public synchronized void report(StandingEvent event) {
@@ -26,10 +37,10 @@ public final class StandingCell {
   /** The first standing that meets the condition, or the last one when time is up. */
   public synchronized Standing await(Predicate<Standing> condition, Deadline deadline)
       throws InterruptedException {
-    while (!condition.test(now) && !deadline.hasPassed()) {
+    while (!condition.test(get()) && !deadline.hasPassed()) {
       TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
     }
-    return now;
+    return get();
   }
 
   /** For a thread that may outlive the term or the storage that it reports on. */

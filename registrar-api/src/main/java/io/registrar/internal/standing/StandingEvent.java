@@ -2,6 +2,7 @@ package io.registrar.internal.standing;
 
 import io.registrar.internal.witness.UnfitRegistryException;
 import io.registrar.record.MasterInfo;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -69,6 +70,11 @@ public sealed interface StandingEvent {
    * @param blockedBeyond the limit that the running operation has passed; empty if none has
    */
   record OperationChecked(Optional<String> blockedBeyond) implements StandingEvent {}
+
+  /** A call of code that is not ours has blocked, and keeps this master from serving. */
+  record CallBlocked(String what) implements StandingEvent {}
+
+  record FileDeleted(Path file) implements StandingEvent {}
 
   /** A thread has ended that nobody had told to. */
   record ThreadEnded(String name) implements StandingEvent {}

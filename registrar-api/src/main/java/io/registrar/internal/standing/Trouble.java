@@ -37,6 +37,13 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
             + " %s, and later callers get no answer until it returns; register callbacks that may"
             + " block with an ...Async method"),
 
+    // Anybody's, from outside the library.
+    CALL_BLOCKED("%s; the log shows where it is stuck", Effect.SPOILS_TAKEOVER),
+    FILE_DELETED(
+        "its storage's file %s has been deleted, so this master's own data will be gone at its next"
+            + " start; see 'Deleted files' in the runbook",
+        Effect.SPOILS_TAKEOVER),
+
     // A standby's, with the registry.
     MOVED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
     REGISTRY_REFUSED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),

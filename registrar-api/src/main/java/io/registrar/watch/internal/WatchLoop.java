@@ -1,6 +1,8 @@
 package io.registrar.watch.internal;
 
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.record.Records;
 import io.registrar.spi.RecordKey;
 import io.registrar.watch.Watch;
@@ -29,6 +31,7 @@ public final class WatchLoop<V> implements Watch {
   private final Supplier<String> whyStale;
   private final WatchedRecords<V> selection;
   private final Receiver<V> listener;
+  private final ForeignCalls calls;
   private volatile boolean closed;
   private volatile boolean failing;
 
@@ -43,12 +46,14 @@ public final class WatchLoop<V> implements Watch {
       Runnable refresh,
       Supplier<String> whyStale,
       WatchedRecords<V> selection,
-      Receiver<V> listener) {
+      Receiver<V> listener,
+      ForeignCalls calls) {
     this.latest = latest;
     this.refresh = refresh;
     this.whyStale = whyStale;
     this.selection = selection;
     this.listener = listener;
+    this.calls = calls;
   }
 
   /**
@@ -60,8 +65,9 @@ public final class WatchLoop<V> implements Watch {
       Runnable refresh,
       Supplier<String> whyStale,
       WatchedRecords<V> selection,
-      Receiver<V> listener) {
-    WatchLoop<V> loop = new WatchLoop<>(latest, refresh, whyStale, selection, listener);
+      Receiver<V> listener,
+      ForeignCalls calls) {
+    WatchLoop<V> loop = new WatchLoop<>(latest, refresh, whyStale, selection, listener, calls);
     Daemons.start("registrar-watch", loop::run);
     return loop;
   }
@@ -106,6 +112,7 @@ public final class WatchLoop<V> implements Watch {
       if (!failing) {
         LOG.error("a watch's listener has failed; it gets the changes again until it succeeds", e);
       }
+      calls.threw(ForeignCall.Place.WATCH_LISTENER, e);
       failing = true;
       latest.await(() -> closed, RETRY_PAUSE);
     }

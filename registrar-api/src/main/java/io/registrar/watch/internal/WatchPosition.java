@@ -34,7 +34,9 @@ public record WatchPosition(String registry, long epoch, long version, Digest di
     }
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
-      throw new IllegalArgumentException("a position must be an event's id; got '" + text + "'");
+      // It comes from a client, and may end up in a log.
+      String shown = text.substring(0, Math.min(text.length(), 100)).replaceAll("[^ -~]", "?");
+      throw new IllegalArgumentException("a position must be an event's id; got '" + shown + "'");
     }
     return Optional.of(
         new WatchPosition(

@@ -11,6 +11,7 @@ import io.registrar.Principal;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarOptions;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.ClockLags;
@@ -135,6 +136,11 @@ class ExpiryTest {
           @Override
           public CompletableFuture<?> end() {
             return new CompletableFuture<>();
+          }
+
+          @Override
+          public ForeignCalls calls() {
+            return new ForeignCalls();
           }
         };
     new Expirer(
@@ -309,11 +315,14 @@ class ExpiryTest {
 
   private ExpiryQueue<Lease> queueOf(TermClock clock, Function<Lease, Duration> retention) {
     return new ExpiryQueue<>(
-        new ExpiryRule<>(type, this::stamp, retention, Optional.empty()), clock, noStalls(clock));
+        new ExpiryRule<>(type, this::stamp, retention, Optional.empty()),
+        clock,
+        noStalls(clock),
+        new ForeignCalls());
   }
 
   private static Stalls noStalls(TermClock clock) {
-    return new Stalls(List.of(), clock, System::nanoTime);
+    return new Stalls(List.of(), clock, System::nanoTime, () -> 0);
   }
 
   private static TermClock measuring(SettableClock local) {

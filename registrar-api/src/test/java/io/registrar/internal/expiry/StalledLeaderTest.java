@@ -13,7 +13,6 @@ import io.registrar.internal.commit.TopPackage;
 import io.registrar.memory.SharedMemory;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
-import io.registrar.spi.support.Deadline;
 import io.registrar.testing.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,16 +72,40 @@ class StalledLeaderTest {
 
   @Test
   void aBlockedOperationBeginsTheGraceAnew() throws Exception {
-    registrar.applyAndWait(
-        edit -> {
-          Deadline end = Deadline.after(Duration.ofSeconds(2));
-          while (!end.hasPassed()) { // a wait counts only if both clocks show it
-            LockSupport.parkNanos(10_000_000);
-            clock.advance(Duration.ofMillis(50));
-          }
-          return true;
-        });
+    registrar.applyAndWait(edit -> block());
     assertKeptForOneGrace();
+  }
+
+  @Test
+  void aBlockedCallbackBeginsTheGraceAnew() {
+    CompletableFuture<Boolean> attached = new CompletableFuture<>();
+    var blocked = registrar.apply(edit -> attached.join()).thenRun(this::block);
+    attached.complete(true);
+    await().atMost(LONG).until(blocked::isDone);
+    assertKeptForOneGrace();
+  }
+
+  /** A wait counts only if both the real clock and the trusted one show it. */
+  private boolean block() {
+    Instant end = clock.instant().plusSeconds(3);
+    while (clock.instant().isBefore(end)) {
+      LockSupport.parkNanos(20_000_000);
+      clock.advance(Duration.ofMillis(20));
+    }
+    return true;
+  }
+
+  @Test
+  void aFailureThatNobodyRepeatsCountsForNothing() throws Exception {
+    for (int i = 0; i < 5; i++) {
+      memory.cutOff();
+      assertThatThrownBy(this::renew).isInstanceOf(UnreachableException.class);
+      memory.reconnect();
+      clock.advance(Duration.ofSeconds(1));
+      registrar.applyAndWait(RegistryEdit::fencingToken);
+    }
+    TopPackage.access().behind(registrar).onManualClock().run();
+    assertThat(registrar.registry().count(TYPE)).isZero();
   }
 
   @Test

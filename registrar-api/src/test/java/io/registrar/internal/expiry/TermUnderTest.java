@@ -3,6 +3,7 @@ package io.registrar.internal.expiry;
 import io.registrar.Ages;
 import io.registrar.Outcome;
 import io.registrar.Refusal;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
 import io.registrar.internal.time.ClockLags;
@@ -43,8 +44,9 @@ final class TermUnderTest {
     }
     ClockLags lags = ClockLags.of(writer.records(), nanoTime, writer::submit);
     clock = new MeasuringClock(wall, nanoTime, lags, writer.records(), "" + number, kinds);
-    stalls = new Stalls(types, clock, nanoTime);
+    stalls = new Stalls(types, clock, nanoTime, () -> 0);
     writer.reportTo(stalls);
+    ForeignCalls calls = new ForeignCalls();
     CompletableFuture<Void> end = new CompletableFuture<>();
     expirer =
         new Expirer(
@@ -72,6 +74,11 @@ final class TermUnderTest {
               @Override
               public CompletableFuture<?> end() {
                 return end;
+              }
+
+              @Override
+              public ForeignCalls calls() {
+                return calls;
               }
             });
   }

@@ -189,6 +189,9 @@ record StatusResource(AdminSettings settings, Leader leader, StorageInfo storage
     for (String warning : storageInfo.storage().map(Storage::warnings).orElse(List.of())) {
       json.writeString(warning);
     }
+    for (String warning : leader.elector().map(LeaderElector::warnings).orElse(List.of())) {
+      json.writeString(warning);
+    }
     json.writeEndArray();
   }
 

@@ -3,6 +3,7 @@ package io.registrar.jdbc.internal.postgres;
 import io.registrar.jdbc.internal.Dialect;
 import java.sql.SQLException;
 import java.util.Set;
+import org.postgresql.util.GT;
 import org.postgresql.util.PSQLException;
 
 /** What the SQLStates of PostgreSQL mean. */
@@ -28,9 +29,10 @@ final class PostgresFailures {
 
   /**
    * The driver's words for a connection that breaks while the server lists its SCRAM mechanisms. It
-   * gives that the state of a refusal and no cause, so nothing else tells the two apart.
+   * gives that the state of a refusal and no cause, so nothing else tells the two apart. The driver
+   * translates its messages, so this is translated in the same way.
    */
-  private static final String CUT_AT_LOGIN = "Invalid SCRAM client initialization";
+  private static final String CUT_AT_LOGIN = GT.tr("Invalid SCRAM client initialization");
 
   /** SQLState classes: connection, insufficient resources, operator intervention, system error. */
   private static final Set<String> TROUBLE = Set.of("08", "53", "57", "58");

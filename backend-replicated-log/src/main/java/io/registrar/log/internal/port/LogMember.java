@@ -5,6 +5,7 @@ import io.registrar.log.paxos.LogBase;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,9 @@ public interface LogMember extends AutoCloseable {
 
   /** Names this member's disk and its links, if they are nearly too slow for the timeouts. */
   List<String> slowParts();
+
+  /** A file that this member needs, and that somebody has deleted. May block. */
+  Optional<Path> deletedFile();
 
   /** The status that the replica last published. */
   ReplicaStatus status();

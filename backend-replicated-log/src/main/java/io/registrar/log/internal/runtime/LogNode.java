@@ -45,6 +45,7 @@ import java.util.function.UnaryOperator;
 /** One member of a log: its store, its network, and the replica that runs between them. */
 public final class LogNode implements Peers, AutoCloseable {
   private final ReplicaLoop loop;
+  private final RecordStore store;
   private final PeerNetwork network;
   private final PeriodicTasks periodicTasks;
   private final SlowParts slowParts;
@@ -53,12 +54,14 @@ public final class LogNode implements Peers, AutoCloseable {
 
   private LogNode(
       ReplicaLoop loop,
+      RecordStore store,
       PeerNetwork network,
       PeriodicTasks periodicTasks,
       SlowParts slowParts,
       Pace pace,
       boolean noneKnownAtStart) {
     this.loop = loop;
+    this.store = store;
     this.network = network;
     this.periodicTasks = periodicTasks;
     this.slowParts = slowParts;
@@ -141,7 +144,8 @@ public final class LogNode implements Peers, AutoCloseable {
         periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;
-      return new LogNode(loop, network, periodicTasks, slowParts, options.pace(), noneKnownAtStart);
+      return new LogNode(
+          loop, store, network, periodicTasks, slowParts, options.pace(), noneKnownAtStart);
     } finally {
       if (!started) {
         network.close();
@@ -244,6 +248,10 @@ public final class LogNode implements Peers, AutoCloseable {
     PeerState link = links(network).get(member);
     Duration limit = Duration.ofSeconds(1).plus(pace.election().dividedBy(2));
     return link != null && link.silentFor().filter(it -> it.compareTo(limit) < 0).isPresent();
+  }
+
+  Optional<Path> deletedFile() {
+    return store.deletedFile();
   }
 
   List<String> slowParts() {

@@ -17,6 +17,7 @@ import io.registrar.log.paxos.MemberId;
 import io.registrar.log.replica.ReplicaEndedException;
 import io.registrar.log.replica.ReplicaStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,6 +127,11 @@ public final class RunningMember implements LogMember {
   @Override
   public List<String> slowParts() {
     return node.slowParts();
+  }
+
+  @Override
+  public Optional<Path> deletedFile() {
+    return node.deletedFile();
   }
 
   @Override

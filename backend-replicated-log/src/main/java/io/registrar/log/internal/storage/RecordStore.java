@@ -6,7 +6,9 @@ import io.registrar.log.internal.consensus.step.Damage;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +58,9 @@ public interface RecordStore extends AutoCloseable {
    * write that begins a new file needs so many that a slow disk would otherwise seem to hang.
    */
   int progress();
+
+  /** A file that the store needs, and that somebody else has deleted. For any thread. */
+  Optional<Path> deletedFile();
 
   /**
    * Reads one or more consecutive chosen entries, from {@code from} to at most {@code through}.

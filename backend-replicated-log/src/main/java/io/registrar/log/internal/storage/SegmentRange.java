@@ -1,6 +1,9 @@
 package io.registrar.log.internal.storage;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -18,8 +21,9 @@ final class SegmentRange {
 
   private volatile long firstNeeded;
   private long first;
+  private volatile long last;
   private boolean failed;
-  private boolean closed;
+  private volatile boolean closed;
 
   SegmentRange(Directory directory, long first) {
     this.directory = directory;
@@ -32,10 +36,29 @@ final class SegmentRange {
     try {
       begin();
       directory.rename(unfinished, SegmentName.of(number));
+      last = number;
       commit();
     } finally {
       turn.unlock();
     }
+  }
+
+  /** For a directory that has these segments already. */
+  void endsWith(long number) {
+    last = number;
+  }
+
+  /** A segment that is needed, and that somebody else has deleted. Waits for no turn. */
+  Optional<Path> missing() {
+    long newest = last;
+    for (long number = Math.max(1, firstNeeded); number <= newest; number++) {
+      Path file = directory.path(SegmentName.of(number));
+      // Checked again afterwards, because it may just have become obsolete, or been set aside.
+      if (Files.notExists(file) && number >= firstNeeded && !closed) {
+        return Optional.of(file);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Makes the segments before this one obsolete. What supersedes them must be synced. */

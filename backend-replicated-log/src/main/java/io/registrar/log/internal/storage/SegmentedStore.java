@@ -144,6 +144,11 @@ public final class SegmentedStore implements RecordStore {
   }
 
   @Override
+  public Optional<Path> deletedFile() {
+    return segments.deletedFile();
+  }
+
+  @Override
   public List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     return segments.read(from, through, maxBytes);
   }

@@ -7,9 +7,11 @@ import io.registrar.log.paxos.Bytes;
 import io.registrar.log.paxos.MemberId;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,7 @@ final class Segments implements AutoCloseable {
     // An earlier truncation may have left obsolete segments to delete.
     long lastNumber = recovery.segments.lastKey();
     segments.range.keepFrom(Math.min(lastNumber, recovery.index.firstSegment().orElse(lastNumber)));
+    segments.range.endsWith(lastNumber);
     segments.nextSequence = tail.nextSequence();
     segments.syncedThrough = tail.nextSequence() - 1;
     try {
@@ -165,6 +168,11 @@ final class Segments implements AutoCloseable {
   /** See {@link RecordStore#progress}. */
   int progress() {
     return progress.get();
+  }
+
+  /** Thread-safe. */
+  Optional<Path> deletedFile() {
+    return range.missing();
   }
 
   /** Marks as obsolete the segments that a log starting at {@code begin} does not need. */

@@ -8,7 +8,9 @@ import io.registrar.log.internal.storage.RecordStore;
 import io.registrar.log.paxos.Footing;
 import io.registrar.log.paxos.Position;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A store whose writes, syncs and reads are watched, and may be made to fail. */
@@ -67,6 +69,11 @@ final class WatchedStore implements RecordStore {
   @Override
   public int progress() {
     return store.progress();
+  }
+
+  @Override
+  public Optional<Path> deletedFile() {
+    return store.deletedFile();
   }
 
   @Override

@@ -6,11 +6,17 @@ import io.registrar.admin.internal.config.LogLevel;
 import io.registrar.example.master.flag.FlagReader;
 import io.registrar.example.master.flag.MasterFlags;
 import io.registrar.example.master.flag.UsageException;
+import io.registrar.internal.Daemons;
 import io.registrar.internal.LibraryVersion;
 import io.registrar.record.Agent;
 import io.registrar.record.Registry;
+import io.registrar.spi.DurationText;
 import io.registrar.spi.StorageCatalog;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +26,11 @@ import org.slf4j.LoggerFactory;
 /** The program {@code reference-master}. It ends with an {@link ExitCode}. */
 public final class Main {
   private static final String NAME = "reference-master";
+
+  /** The elector's own limit on closing, unless the store timeout is longer. */
+  private static final Duration SHORTEST_STOP = Duration.ofSeconds(20);
+
+  private static final Duration FOR_THE_PORT = Duration.ofSeconds(2);
 
   // The exit code; the first one recorded wins.
   private static final CompletableFuture<ExitCode> END = new CompletableFuture<>();
@@ -59,7 +70,7 @@ public final class Main {
 
   private static ExitCode run(MasterFlags flags) throws CannotStartException {
     Master master = Guice.createInjector(new MasterModule(flags)).getInstance(Master.class);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(master), "master-stop"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(master, flags), "master-stop"));
     try (master) {
       master.start(new RolePrinter());
       ExitReason exitReason = master.ended().join();
@@ -97,12 +108,18 @@ public final class Main {
    * after SIGTERM or SIGINT, with the first code recorded in {@link #END}. It halts because a
    * signalled JVM would otherwise exit with 128 plus the signal number.
    */
-  private static void stop(Master master) {
+  private static void stop(Master master, MasterFlags flags) {
     END.complete(ExitCode.OK);
     // Startup may be blocked on an unreachable storage, so do not wait for it. Nothing has been
     // acknowledged yet, and exiting releases its resources.
     if (master.hasStarted()) {
-      master.close();
+      Duration limit =
+          Collections.max(List.of(flags.storeTimeout(), SHORTEST_STOP)).plus(FOR_THE_PORT);
+      if (!Uninterruptibly.join(
+          Deadline.after(limit), Daemons.start("master-close", master::close))) {
+        LoggerFactory.getLogger(NAME)
+            .warn("exiting before all is closed, after {}", DurationText.format(limit));
+      }
     }
     flushLog();
     Runtime.getRuntime().halt(END.join().status());

@@ -1,0 +1,69 @@
+package io.registrar.zookeeper;
+
+import io.registrar.internal.Causes;
+import io.registrar.internal.Daemons;
+import io.registrar.spi.support.Deadline;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.client.ConnectStringParser;
+
+/**
+ * Finds out why a client has no connection. ZooKeeper's client only logs that, once for each of its
+ * attempts. Thread-safe.
+ */
+final class ConnectionProbe {
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  private static final int CONNECT_MILLIS = 1_000;
+
+  private final ZooKeeperUrl address;
+  private volatile String found = "";
+  private Deadline next = Deadline.after(Duration.ZERO); // guarded by this
+  private boolean probing; // guarded by this
+
+  ConnectionProbe(ZooKeeperUrl address) {
+    this.address = address;
+  }
+
+  /** What the last probe has found, to end a sentence with; may be empty. Does not block. */
+  synchronized String cause() {
+    if (!probing && next.hasPassed()) {
+      probing = true;
+      Daemons.start("registrar-zookeeper-probe", this::probe);
+    }
+    return found;
+  }
+
+  /** What was found belongs to an outage that is over. */
+  void forget() {
+    found = "";
+  }
+
+  private void probe() {
+    try {
+      found =
+          new ConnectStringParser(address.servers())
+              .getServerAddresses().stream()
+                  .map(ConnectionProbe::probe)
+                  .collect(Collectors.joining("; ", " (", ")"));
+    } finally {
+      synchronized (this) {
+        probing = false;
+        next = Deadline.after(PERIOD);
+      }
+    }
+  }
+
+  private static String probe(InetSocketAddress server) {
+    String name = server.getHostString() + ":" + server.getPort();
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(server.getHostString(), server.getPort()), CONNECT_MILLIS);
+      return name + " accepts connections";
+    } catch (IOException e) {
+      return name + ": " + Causes.describe(e);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.registrar.leader;
+
+import io.registrar.RegistrarOptions;
+import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCall;
+import io.registrar.spi.DurationText;
+import io.registrar.spi.support.Deadline;
+import io.registrar.spi.support.Uninterruptibly;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one limit on an elector's shutdown. Standing down and closing share it, however far apart
+ * they are called. What has not ended by then goes on in the background; fencing keeps that safe.
+ */
+final class Shutdown {
+  private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
+
+  /** The default store timeout. Platforms kill a process 30 seconds after they ask it to stop. */
+  private static final Duration SHORTEST = Duration.ofSeconds(20);
+
+  /** Closing the storage is what frees the lease of a term that is stuck. */
+  private static final Duration KEPT_FOR_CLOSING = Duration.ofSeconds(2);
+
+  /** Without a term nothing is to be finished, and opening or recovering a storage may hang. */
+  private static final Duration WITHOUT_A_TERM = Duration.ofSeconds(10);
+
+  private final Duration limit;
+  private Duration left; // for standing down; guarded by this
+
+  Shutdown(RegistrarOptions options) {
+    limit = Collections.max(List.of(SHORTEST, options.storeTimeout()));
+    left = limit.minus(KEPT_FOR_CLOSING);
+  }
+
+  /** Waits for the elector's thread to stop. */
+  void awaitStop(CountDownLatch stopped, BooleanSupplier hasTerm) {
+    Deadline end = Deadline.after(left());
+    boolean over = false;
+    while (!over && !end.hasPassed()) {
+      over =
+          Uninterruptibly.await(end.atMost(WITHOUT_A_TERM), stopped::await)
+              || !hasTerm.getAsBoolean();
+    }
+    leave(end.left());
+  }
+
+  /** Runs the closing on a thread of its own, and waits for it. */
+  void close(Runnable closing) {
+    FutureTask<?> task = new FutureTask<>(closing, true);
+    Thread thread = Daemons.start("leader-close", task);
+    try {
+      Uninterruptibly.get(Deadline.after(left().plus(KEPT_FOR_CLOSING)), task);
+    } catch (TimeoutException e) {
+      leave(Duration.ZERO);
+      LOG.warn(
+          "the elector has not closed its storage within {}, and goes on with that in the background",
+          DurationText.format(limit));
+      LOG.debug("where it is", ForeignCall.where(thread, limit.toSeconds()));
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e);
+    }
+  }
+
+  private synchronized Duration left() {
+    return left;
+  }
+
+  private synchronized void leave(Duration time) {
+    left = Collections.min(List.of(left, time));
+  }
+}

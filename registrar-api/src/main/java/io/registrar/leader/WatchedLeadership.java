@@ -1,0 +1,28 @@
+package io.registrar.leader;
+
+import io.registrar.internal.ForeignCall.Place;
+import io.registrar.internal.ForeignCalls;
+import io.registrar.spi.Leadership;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A lease whose calls are watched. One that cannot be given up is left to expire. */
+record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leadership {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchedLeadership.class);
+  private static final Duration RESIGNS_WITHIN = Duration.ofSeconds(5);
+
+  @Override
+  public boolean awaitEnd(Duration timeout) throws InterruptedException {
+    return calls.make(Place.ELECTION, timeout, () -> inner.awaitEnd(timeout));
+  }
+
+  @Override
+  public void resign() {
+    try {
+      calls.run(Place.ELECTION, RESIGNS_WITHIN, inner::resign);
+    } catch (RuntimeException e) {
+      LOG.error("the lease could not be given up", e);
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.registrar.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import org.junit.jupiter.api.Test;
+
+class CausesTest {
+  @Test
+  void theRootCauseIsNamedOnce() {
+    var unknown = new UnknownHostException("db.example");
+    assertThat(Causes.describe(new IOException("db.example: it failed", new IOException(unknown))))
+        .isEqualTo("db.example: it failed [UnknownHostException: db.example]");
+    assertThat(Causes.describe(unknown)).isEqualTo("UnknownHostException: db.example");
+    assertThat(Causes.describe(new IOException("it failed: full", new IOException("full"))))
+        .isEqualTo("it failed: full");
+    assertThat(Causes.describe(new EOFException())).isEqualTo("EOFException");
+  }
+
+  @Test
+  void aCircleOfCausesEnds() {
+    Exception first = new Exception("first");
+    first.initCause(new Exception("second", first));
+    assertThat(Causes.of(first)).hasSize(20);
+  }
+}

@@ -1,0 +1,178 @@
+package io.registrar.leader.foreign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
+import io.registrar.internal.Causes;
+import io.registrar.internal.Daemons;
+import io.registrar.leader.foreign.Trap.Behaviour;
+import io.registrar.leader.foreign.Trap.Case;
+import io.registrar.leader.foreign.Trap.Phase;
+import io.registrar.leader.foreign.Trap.Place;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wherever code that is not the library's blocks or throws, the log has its stack, the health says
+ * so, and some master goes on serving. It tries every behaviour in every place and phase that one
+ * life cycle passes through. {@code -Dforeign.only=TEXT} selects the cases whose names have that.
+ */
+@Isolated
+class ForeignCodeTest {
+  static final String THREADS = "foreign-case";
+  private static final Duration CLOSES_WITHIN = Duration.ofSeconds(25);
+
+  /** The manual lets these block: the first two always, and the last for an hour. */
+  private static final Set<Place> MAY_BLOCK =
+      Set.of(Place.WATCH_LISTENER, Place.START_LEADING, Place.AWAIT_END);
+
+  @TempDir private Path work;
+  private final Logger library = (Logger) LoggerFactory.getLogger("io.registrar");
+  private final Set<String> marksWithStacks = ConcurrentHashMap.newKeySet();
+  private final AppenderBase<ILoggingEvent> stacks =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          String stack = ThrowableProxyUtil.asString(event.getThrowableProxy());
+          if (stack.contains("Trap.at")) {
+            Pattern.compile("<[A-Z_ ]+>")
+                .matcher(event.getFormattedMessage() + stack)
+                .results()
+                .forEach(mark -> marksWithStacks.add(mark.group()));
+          }
+        }
+      };
+
+  @BeforeEach
+  void listen() {
+    stacks.start();
+    library.addAppender(stacks);
+    library.setLevel(Level.WARN);
+    library.setAdditive(Boolean.getBoolean("foreign.log"));
+  }
+
+  @AfterEach
+  void stopListening() {
+    library.detachAppender(stacks);
+    library.setLevel(null);
+    library.setAdditive(true);
+  }
+
+  @Test
+  void noMasterIsStuckInSilence() throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(80, Daemons.numbered(THREADS));
+    try {
+      Map<Case, Future<Boolean>> results = new LinkedHashMap<>();
+      for (Case one : casesOf(threads.submit(this::passedWithoutATrap).get())) {
+        results.put(one, threads.submit(() -> judge(one)));
+      }
+      List<String> violations = new ArrayList<>();
+      Set<Place> sprung = EnumSet.noneOf(Place.class);
+      for (var result : results.entrySet()) {
+        try {
+          if (result.getValue().get()) {
+            sprung.add(result.getKey().place());
+          }
+        } catch (ExecutionException e) {
+          violations.add(result.getKey().mark() + " " + e.getCause().getMessage());
+        }
+      }
+      assertThat(violations).isEmpty();
+      assertThat(sprung).containsAll(results.keySet().stream().map(Case::place).toList());
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private Set<List<Object>> passedWithoutATrap() throws Exception {
+    Trap none = new Trap(Optional.empty());
+    try (LifeCycle life = new LifeCycle(none, work.resolve("none"))) {
+      life.run();
+    }
+    assertThat(none.passed).map(it -> it.get(0)).contains((Object[]) Place.values());
+    return none.passed;
+  }
+
+  private static List<Case> casesOf(Set<List<Object>> passed) {
+    List<Case> cases = new ArrayList<>();
+    for (Behaviour behaviour : Behaviour.values()) {
+      for (Place place : Place.values()) {
+        for (Phase phase : Phase.values()) {
+          Case one = new Case(place, phase, behaviour);
+          if (passed.contains(List.of(place, phase))
+              && one.mark().contains(System.getProperty("foreign.only", ""))) {
+            cases.add(one);
+          }
+        }
+      }
+    }
+    return cases;
+  }
+
+  /** Returns whether its trap has sprung; which calls fall into which phase varies a little. */
+  private boolean judge(Case one) throws Exception {
+    Path own = work.resolve(one.place() + "-" + one.phase() + "-" + one.behaviour());
+    try (LifeCycle life = new LifeCycle(new Trap(Optional.of(one)), own)) {
+      if (!life.run()) {
+        return false;
+      }
+      boolean blocks = Set.of(Behaviour.BLOCKS, Behaviour.RETURNS_LATE).contains(one.behaviour());
+      if (one.behaviour() != Behaviour.CALLS_BACK && !(blocks && MAY_BLOCK.contains(one.place()))) {
+        requireReport(one, life);
+      }
+      if (one.behaviour() == Behaviour.RETURNS_LATE) {
+        life.trap.released.complete(true);
+      }
+      if (one.phase() == Phase.CLOSING) {
+        assertThat(life.closingTook.get()).as("closing").isLessThan(CLOSES_WITHIN);
+      }
+      if (one.place() == Place.RESIGN) {
+        life.expireLease(); // as a real one would, which nobody can give up
+      }
+      LifeCycle.until("a master that serves", life::isServed);
+      return true;
+    }
+  }
+
+  private void requireReport(Case one, LifeCycle life) {
+    TrappedMaster master = life.trapped();
+    BooleanSupplier toldToCaller =
+        () ->
+            master.toldToCallers.stream()
+                .flatMap(Causes::of)
+                .anyMatch(it -> String.valueOf(it.getMessage()).contains(one.mark()));
+    LifeCycle.until(
+        "the health's word",
+        () ->
+            toldToCaller.getAsBoolean()
+                || !master.elector.health().isInOrder()
+                || !master.elector.warnings().isEmpty());
+    LifeCycle.until(
+        "the stack in the log",
+        () -> toldToCaller.getAsBoolean() || marksWithStacks.contains(one.mark()));
+  }
+}
