@@ -19,15 +19,15 @@ with recursive target (rel, owner) as (
     and (has_table_privilege(v.relowner, target.rel, 'DELETE')
       or has_any_column_privilege(v.relowner, target.rel, 'INSERT, UPDATE'))
 ), entry as (
-  select target.*, 0::smallint as attnum, null::name as attname, acl.*
+  select target.*, 0::smallint as attnum, null::name as attname, 0::oid as admitted_by, acl.*
   from target join pg_class c on c.oid = rel, aclexplode(c.relacl) with ordinality acl
   union all
-  select target.*, attnum, attname, acl.*
+  select target.*, attnum, attname, 0, acl.*
   from target join pg_attribute on attrelid = rel and attnum > 0 and not attisdropped,
     aclexplode(attacl) with ordinality acl
   union all
   -- This role's right is in no list. Grantor 0 stands for a membership.
-  select target.*, 0::smallint, null, 0, m.member, 'DELETE', false, 0
+  select target.*, 0::smallint, null, m.grantor, 0, m.member, 'DELETE', false, 0
   from target, pg_auth_members m join pg_roles r on r.oid = m.roleid
   where r.rolname = 'pg_write_all_data'
 ), suspect as materialized (
@@ -50,12 +50,17 @@ with recursive target (rel, owner) as (
   select holder.*, r.oid as actor from holder, pg_roles r
   where grantee <> 0 and not r.rolsuper and pg_has_role(r.oid, grantee, 'USAGE')
     and (membership or has_schema_privilege(r.oid, relnamespace, 'USAGE'))
+), administrator as materialized (
+  -- A managed service gives its customers no superuser, but a role that stands in for one.
+  select oid from pg_roles
+  where rolsuper or rolname in (
+    'rds_superuser', 'cloudsqlsuperuser', 'alloydbsuperuser', 'azure_pg_admin', 'neon_superuser', 'avnadmin', 'doadmin')
 ), writer as materialized (
   -- Their members can become them, even without inheriting.
   select grantee, owner, relnamespace, membership, r.rolname from actor, pg_roles r
   where pg_has_role(r.oid, actor, 'MEMBER')
     and not pg_has_role(r.oid, owner, 'MEMBER') and not pg_has_role(r.oid, current_user, 'MEMBER')
-    and not exists (select from pg_roles s where s.rolsuper and pg_has_role(r.oid, s.oid, 'MEMBER'))
+    and not exists (select from administrator s where pg_has_role(r.oid, s.oid, 'MEMBER'))
   union
   select grantee, owner, relnamespace, membership, null from holder where grantee = 0
 )
@@ -64,6 +69,9 @@ select rolname as writer, nspname as schema, relname as relation, attname as "co
   case when grantor not in (0, relowner) then pg_get_userbyid(grantor) end as grantor,
   grantor <> 0 and not has_schema_privilege(grantor, relnamespace, 'USAGE') as shut_out,
   membership,
+  -- Whose rights it takes to revoke it. Before version 16, the grantor of a membership may have been dropped.
+  (select r.rolname from pg_roles r where r.oid = case when membership then admitted_by else grantor end) as revoker,
+  pg_get_userbyid(relowner) as relation_owner, pg_get_userbyid(nspowner) as schema_owner,
   current_user as us,
   relkind <> 'v' and has_table_privilege(rel, 'UPDATE') and not pg_has_role(relowner, 'USAGE')
     and not exists (

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The rule: a role is named, itself or as PUBLIC, if the server lets it write and does not let it
- * become the masters' role. No other role is named, and after the remedy none can write.
+ * become the masters' role. No other role is named, and after the remedy none can write. The remedy
+ * is run by a user who is no superuser, and has the rights that the warning names.
  */
 class GeneratedRightsTest {
   private static final int CASES = Integer.getInteger("test.rights.cases", 150);
@@ -70,6 +71,7 @@ class GeneratedRightsTest {
     for (String options : List.of("", "", "noinherit", "noinherit")) {
       others.add(roles.role(options));
     }
+    String mender = roles.role("createrole"); // no superuser, as on a managed service
     PostgresDialect dialect = new PostgresDialect(database.url(), TableVersion.ALL);
     try (Handle handle = Jdbi.open(database.server().connect(database.name()))) {
       admin = handle;
@@ -91,7 +93,12 @@ class GeneratedRightsTest {
         }
         assertThat(writers()).as(made).containsAll(found);
         for (String warning : warnings) {
+          for (String role : OtherWritersTest.neededRoles(warning)) {
+            admin.execute("grant " + role + " to " + mender);
+          }
+          admin.execute("set session authorization " + mender);
           admin.execute(OtherWritersTest.remedy(warning));
+          admin.execute("reset session authorization");
           assertThat(writers()).as(made).isEmpty();
           assertThat(warnings(dialect)).as(made).isEmpty();
           warned++;

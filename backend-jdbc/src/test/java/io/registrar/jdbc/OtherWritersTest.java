@@ -3,12 +3,15 @@ package io.registrar.jdbc;
 import static io.registrar.jdbc.TestDatabase.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.spi.IncompatibleException;
 import io.registrar.spi.Storage;
 import io.registrar.tck.fault.Deadline;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The warning about other roles, in the set-ups that matter most. */
@@ -23,6 +26,52 @@ class OtherWritersTest {
 
   static String remedy(String warning) {
     return warning.substring(warning.indexOf(" run: ") + " run: ".length());
+  }
+
+  static List<String> neededRoles(String warning) {
+    return List.of(
+        warning.replaceFirst("(?s).* the rights of (.*?)\\. Have such .*", "$1").split(", ", -1));
+  }
+
+  @Test
+  void aProvidersAdministratorCountsAsASuperuser() throws Exception {
+    String master = roles.master();
+    roles.open(master).close();
+    database.sql("create role rds_superuser; grant delete on registrar_record to rds_superuser");
+    roles.user("in role rds_superuser");
+    assertThat(warnings(master)).isEmpty();
+  }
+
+  /** Such a user owns the database and may create roles, as on a managed service. */
+  @Test
+  void anAdministratorWhoIsNoSuperuserCanRunTheRemediesForMissingRights() throws Exception {
+    String admin = roles.user("createrole");
+    database.sql("alter database " + database.name() + " owner to " + admin);
+    String asAdmin = "set session authorization " + admin + "; ";
+    String first = roles.user("");
+    String second = roles.user("");
+    database.sql("grant " + first + " to " + admin);
+    String url = database.url() + (database.url().contains("?") ? "&" : "?") + "currentSchema=own";
+    for (String user : List.of(first, second)) {
+      Map<String, String> options = Map.of("jdbc_user", user, "jdbc_url", url);
+      List<String> run = new ArrayList<>();
+      for (int attempt = 0; attempt < 3; attempt++) {
+        try (Storage storage = database.open(options)) {
+          TestDatabase.lead(storage).commit(TestDatabase.put("a", user), TIMEOUT);
+          run.add("opened");
+          break;
+        } catch (IncompatibleException e) {
+          String remedy = e.getMessage().replaceFirst("(?s).*?: ((CREATE SCHEMA|GRANT) .*)", "$1");
+          run.add(remedy);
+          database.sql(
+              asAdmin
+                  + "set search_path = own; "
+                  + remedy
+                  + "; reset all; reset session authorization");
+        }
+      }
+      assertThat(run).hasSizeGreaterThan(1).endsWith("opened");
+    }
   }
 
   private List<String> warnings(String user) throws Exception {

@@ -59,18 +59,23 @@ public final class PostgresServer implements SqlServer {
     PostgresServer server = new PostgresServer(PostgresBinaries.find(), newHome(), freePort());
     Path password = server.home.resolve("password");
     Files.writeString(password, PASSWORD);
-    server.run(
-        server.bin.resolve("initdb").toString(),
-        "--pgdata=" + server.data(),
-        "--username=" + USER,
-        "--pwfile=" + password,
-        "--auth=scram-sha-256",
-        // A login is as it always is, but for the 4,095 further rounds of its hash: the kit logs in
-        // hundreds of times, and they were half of what it computed.
-        "--set=scram_iterations=1",
-        "--encoding=UTF8",
-        "--locale=C",
-        "--no-sync");
+    List<String> initdb =
+        new ArrayList<>(
+            List.of(
+                server.bin.resolve("initdb").toString(),
+                "--pgdata=" + server.data(),
+                "--username=" + USER,
+                "--pwfile=" + password,
+                "--auth=scram-sha-256",
+                "--encoding=UTF8",
+                "--locale=C",
+                "--no-sync"));
+    // The kit logs in hundreds of times, and the 4,096 rounds of each login's hash were half of
+    // what it computed. PostgreSQL has this setting since version 16.
+    if (execute(List.of(initdb.get(0), "--help")).contains("--set")) {
+      initdb.add("--set=scram_iterations=1");
+    }
+    server.run(initdb.toArray(String[]::new));
     List<String> lines = new ArrayList<>();
     lines.add("listen_addresses = '127.0.0.1'");
     lines.add("unix_socket_directories = ''");
@@ -342,7 +347,7 @@ public final class PostgresServer implements SqlServer {
     execute(UnprivilegedUser.command(List.of(command)));
   }
 
-  private static void execute(List<String> command) throws IOException {
+  private static String execute(List<String> command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -350,6 +355,7 @@ public final class PostgresServer implements SqlServer {
       if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
         throw new IOException(command + " failed: " + said);
       }
+      return said;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while waiting for " + command, e);

@@ -36,8 +36,9 @@ public final class ForeignCall implements AutoCloseable {
   final long period;
   final long allowedSeconds;
 
-  // Counted in checks, so that a pause of the whole process does not count.
-  volatile long seconds;
+  // Counted in checks, so that a pause of the whole process does not count. The first check may
+  // come at once, and so counts for nothing.
+  volatile long seconds = -1;
   volatile boolean blocked;
   long loggedAt;
 

@@ -8,6 +8,7 @@ import io.registrar.record.RecordType;
 import io.registrar.spi.OptionSpelling;
 import io.registrar.spi.RegistryName;
 import io.registrar.spi.StorageProvider;
+import io.registrar.spi.internal.MasterIds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,6 +37,7 @@ public final class ElectorBuilder {
   private OptionSpelling spelling = OptionSpelling.KEYS;
   private String hostname = "";
   private String version = "";
+  private String application = "";
   private AfterLostLead afterLostLead = AfterLostLead.STANDBY;
   private boolean awaitsRepair = true;
   private Duration copyAge = ElectorSettings.COPY_AGE;
@@ -103,6 +104,20 @@ public final class ElectorBuilder {
   /** Sets the application's own version, which operators see. */
   public ElectorBuilder version(String ofApplication) {
     version = ofApplication;
+    return this;
+  }
+
+  /**
+   * Says which application this master belongs to; none by default. A standby then warns if the
+   * leader names another, because two applications that share a registry by mistake become one
+   * cluster. The name is added to this master's id.
+   *
+   * @throws IllegalArgumentException if it has a control character, or more than 200 characters
+   *     when it is encoded as in a URL
+   */
+  public ElectorBuilder application(String name) {
+    MasterIds.draw(name); // so that a wrong name fails here
+    application = name;
     return this;
   }
 
@@ -191,7 +206,7 @@ public final class ElectorBuilder {
    */
   public LeaderElector start() {
     String known = address.isCompletedExceptionally() ? "" : address.getNow("");
-    MasterInfo self = new MasterInfo(UUID.randomUUID().toString(), hostname, known, version);
+    MasterInfo self = new MasterInfo(MasterIds.draw(application), hostname, known, version);
     RegistrarOptions.Builder options = RegistrarOptions.leading(self);
     if (!storage.equals("in_memory")) { // so that a test can run beside a real work directory
       options.witness(Witness.in(workDirectory, storage, name));

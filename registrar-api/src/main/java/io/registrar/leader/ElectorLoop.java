@@ -24,6 +24,7 @@ import io.registrar.spi.Election;
 import io.registrar.spi.Leadership;
 import io.registrar.spi.StorageException;
 import io.registrar.spi.UnavailableException;
+import io.registrar.watch.Watch;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -107,14 +108,18 @@ final class ElectorLoop {
   }
 
   void handOver(TermEnd how) {
-    term.filter(Term::canBeHandedOver).ifPresent(now -> now.end(how));
+    term.filter(Term::canBeHandedOver).ifPresent(now -> now.endWhenReleased(how));
+  }
+
+  Optional<Watch> holdLead() {
+    return term.flatMap(Term::hold);
   }
 
   /** Leaves the election and waits for the current term to release its resources. */
   void standDown() {
     requireMayAwaitEnd();
     stepDownSignal.set();
-    term.ifPresent(now -> now.end(TermEnd.CLOSED));
+    term.ifPresent(now -> now.endWhenReleased(TermEnd.CLOSED));
     if (!isCalledFromWithin()) {
       shutdown.awaitStop(stopped, () -> term.isPresent());
     }

@@ -48,6 +48,7 @@ final class ElectorState implements ElectorView {
   final ForeignCalls calls = new ForeignCalls();
   final Observers observers = new Observers(calls);
   final HealthMonitor monitor;
+  final OtherApplication otherApplication;
   final StandingCell standing;
   private final LocalCopy copy;
   private final Object announcing = new Object();
@@ -68,6 +69,7 @@ final class ElectorState implements ElectorView {
     placement = new Placement(StorageLocation.of(source), settings.registrar());
     standing = new StandingCell(new Standing.Rules(settings.copyAge(), settings.awaitsRepair()));
     copy = new LocalCopy(standing);
+    otherApplication = new OtherApplication(settings.registrar().master(), copy);
     monitor = new HealthMonitor(calls, settings.registrar());
     standing.completeWith(reported -> monitor.complete(withCopy(reported)));
     observers.add(settings.registrar().observer());

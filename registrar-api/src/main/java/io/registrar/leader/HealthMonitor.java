@@ -12,12 +12,17 @@ import io.registrar.internal.standing.Standing;
 import io.registrar.internal.standing.StandingEvent;
 import io.registrar.internal.standing.Trouble;
 import io.registrar.spi.DurationText;
+import io.registrar.watch.Watch;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +47,7 @@ final class HealthMonitor implements AutoCloseable {
   private final ForeignCalls calls;
   private final RegistrarOptions options;
   private volatile Optional<Path> deleted = Optional.empty();
+  private final Collection<StandingEvent> declared = new ConcurrentLinkedQueue<>();
   private long callbackBlockedSeconds;
 
   HealthMonitor(ForeignCalls calls, RegistrarOptions options) {
@@ -54,6 +60,7 @@ final class HealthMonitor implements AutoCloseable {
    */
   void start(ElectorState state, Consumer<String> endTerm) {
     calls.checkOn(timer);
+    timer.scheduleWithFixedDelay(state.otherApplication::logIfNew, 1, 1, TimeUnit.SECONDS);
     options
         .operationLimit()
         .ifPresent(
@@ -100,6 +107,18 @@ final class HealthMonitor implements AutoCloseable {
         deletion::reset);
   }
 
+  /** Takes the master out of order for a reason of the embedder's, until the result is closed. */
+  Watch declare(String why) {
+    StandingEvent event = new StandingEvent.Declared(Objects.requireNonNull(why, "why"));
+    AtomicBoolean open = new AtomicBoolean(true);
+    declared.add(event);
+    return () -> {
+      if (open.getAndSet(false)) {
+        declared.remove(event);
+      }
+    };
+  }
+
   /** Adds what is wrong now. Does not block. */
   Standing complete(Standing reported) {
     Standing now = reported;
@@ -108,6 +127,9 @@ final class HealthMonitor implements AutoCloseable {
         now = now.after(new StandingEvent.CallBlocked(call.describe()));
         break;
       }
+    }
+    for (StandingEvent event : declared) {
+      now = now.after(event);
     }
     Optional<Path> file = deleted;
     return file.isPresent() ? now.after(new StandingEvent.FileDeleted(file.get())) : now;

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * [For embedders] The place to start: it keeps an application's official records, on one instance
@@ -151,10 +152,34 @@ public class LeaderElector implements AutoCloseable {
   /**
    * What is wrong without necessarily taking this master out of order, each as a sentence for an
    * operator. They name the calls of the embedder's code or of the storage that are blocked, or
-   * have thrown within about the last minute. The log has their stacks. Does not block.
+   * have thrown within about the last minute, and a leader of {@linkplain
+   * ElectorBuilder#application another application}. Does not block.
    */
   public List<String> warnings() {
-    return state.calls.warnings();
+    return Stream.concat(state.otherApplication.warning().stream(), state.calls.warnings().stream())
+        .toList();
+  }
+
+  /**
+   * Takes this master out of order until the result is closed, for a reason that only the embedder
+   * can see. {@link #health}, the probes and the gate of a rollout then show it. The master still
+   * leads or stands for election. Does not block.
+   *
+   * @param why a sentence for operators, without a full stop
+   */
+  public Watch outOfOrder(String why) {
+    return state.monitor.declare(why);
+  }
+
+  /**
+   * Asks to keep the lead for work that must end under it. Until the result is closed, {@link
+   * #handOver}, {@link #standDown} and {@link #close} go on leading, for at most 15 seconds. It
+   * does not keep a master from losing the lead. Does not block.
+   *
+   * @return empty if this master does not lead, or has been told to give up the lead
+   */
+  public Optional<Watch> holdLead() {
+    return loop.holdLead();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.registrar.internal.standing.StandingEvent;
 import io.registrar.spi.UnavailableException;
 import io.registrar.spi.support.Deadline;
 import io.registrar.spi.support.Uninterruptibly;
+import io.registrar.watch.Watch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,7 @@ final class Term {
   private final CompletableFuture<TermEnd> over = new CompletableFuture<>();
   private final CompletableFuture<Optional<TermEnd>> stopped = new CompletableFuture<>();
   private final Thread master = Daemons.unstarted("leader", this::lead);
+  private final LeadHolds holds = new LeadHolds();
   private boolean starting = true;
   private volatile Optional<PendingMove> move = Optional.empty();
 
@@ -86,6 +88,15 @@ final class Term {
   /** Ends the term; the first reason wins. Does not block. */
   void end(TermEnd why) {
     endFor(lease.isPresent() ? why : why.withoutElection());
+  }
+
+  /** Ends the term once the work that holds the lead has ended. Does not block. */
+  void endWhenReleased(TermEnd why) {
+    holds.thenEnd(() -> end(why));
+  }
+
+  Optional<Watch> hold() {
+    return isOver() ? Optional.empty() : holds.take();
   }
 
   /** Runs a task and ends the term, unless it has ended already. */

@@ -1,6 +1,8 @@
 package io.registrar.spi;
 
+import io.registrar.spi.internal.MasterIds;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * [For embedders and backend authors] A candidate in a leader election.
@@ -21,5 +23,10 @@ public record Candidate(String id, String address) {
       throw new IllegalArgumentException(
           "a candidate's address must be at most 1024 characters; got " + address.length());
     }
+  }
+
+  /** The application that this master has named with {@code ElectorBuilder.application}, if any. */
+  public Optional<String> application() {
+    return MasterIds.applicationOf(id);
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -24,23 +25,39 @@ final class LockDesk {
   private final LeaderElector elector;
   private final LockCountdown countdown;
   private final LockOperations operations;
+  private final AtomicBoolean skippedAsStandby = new AtomicBoolean();
+  final FirstElection firstElection;
+  final RunningLocks runs;
 
   LockDesk(LeaderElector elector, LockCountdown countdown) {
     this.elector = elector;
     this.countdown = countdown;
     this.operations = new LockOperations(countdown);
+    this.firstElection = new FirstElection(elector);
+    this.runs = new RunningLocks(elector);
   }
 
   Optional<SimpleLock> lock(LockConfiguration wanted) {
-    if (elector.registrar().isEmpty()) {
-      return Optional.empty(); // usual on a standby, and nothing to warn of
+    if (firstElection.isPending()
+        && !firstElection.awaitWhileFree(StoredLock.idOf(wanted.getName()))) {
+      return Optional.empty();
     }
-    Held lock = new Held(wanted);
+    RunningLocks.Run run = runs.begin().orElse(null);
+    if (run == null) {
+      if (elector.registrar().isEmpty() && !skippedAsStandby.getAndSet(true)) {
+        LOG.info(
+            "the lock '{}' is not granted, because only the leader gets locks; further skips are not logged",
+            StoredLock.idOf(wanted.getName()));
+      }
+      return Optional.empty();
+    }
+    Held lock = new Held(wanted, run);
     if (lock.obtain(operations.take(lock.id, lock.grant, lock.latestEnd), SKIPPED)) {
       return Optional.of(lock);
     }
     // It may be stored all the same, but no run is under way.
     countdown.endsBy(lock.grant, countdown.now());
+    run.end();
     return Optional.empty();
   }
 
@@ -50,9 +67,11 @@ final class LockDesk {
     private final String grant = UUID.randomUUID().toString();
     private final long earliestEnd;
     private final long latestEnd;
+    private final RunningLocks.Run run;
 
-    Held(LockConfiguration wanted) {
+    Held(LockConfiguration wanted, RunningLocks.Run run) {
       super(wanted);
+      this.run = run;
       long asked = countdown.now();
       id = StoredLock.idOf(wanted.getName());
       earliestEnd = LockCountdown.after(asked, wanted.getLockAtLeastFor());
@@ -64,20 +83,24 @@ final class LockDesk {
       // Noted first, so that if the commit fails, this instance makes up for it when it next leads.
       countdown.endsBy(grant, earliestEnd);
       commit(operations.settle(List.of(id)), UNRELEASED);
+      run.end();
     }
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration wanted) {
-      Held next = new Held(wanted);
-      return next.obtain(operations.extend(id, grant, next.grant, next.latestEnd), UNEXTENDED)
-          ? Optional.of(next)
-          : Optional.empty();
+      Held next = new Held(wanted, run);
+      if (next.obtain(operations.extend(id, grant, next.grant, next.latestEnd), UNEXTENDED)) {
+        return Optional.of(next);
+      }
+      run.end(); // ShedLock will not release it
+      return Optional.empty();
     }
 
     boolean obtain(Operation<Boolean> operation, String otherwise) {
       if (!commit(operation, otherwise)) {
         return false;
       }
+      run.lastsUntil(latestEnd);
       // After a pause or a slow commit, the next leader may have granted it again already.
       return countdown.now() < latestEnd
           || failed(otherwise, "storing it took longer than its lockAtMostFor");

@@ -30,8 +30,10 @@ final class LockUpkeep implements Runnable {
   private final ThrottledLog warnings = new ThrottledLog(LOG, Duration.ofMinutes(10));
   private final LeaderElector elector;
   private final LockCountdown countdown;
+  private final LockDesk desk;
 
-  LockUpkeep(LeaderElector elector, LockCountdown countdown) {
+  LockUpkeep(LeaderElector elector, LockCountdown countdown, LockDesk desk) {
+    this.desk = desk;
     this.elector = elector;
     this.countdown = countdown;
   }
@@ -40,6 +42,8 @@ final class LockUpkeep implements Runnable {
   public void run() {
     long began = countdown.now();
     Optional<Registrar> registrar = elector.registrar();
+    desk.firstElection.check();
+    desk.runs.endBy(began);
     Optional<Registry> registry =
         registrar.map(Registrar::registry).or(() -> elector.lastCopy().map(RegistryCopy::registry));
     if (registry.isPresent()) {

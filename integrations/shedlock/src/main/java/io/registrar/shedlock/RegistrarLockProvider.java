@@ -2,12 +2,14 @@ package io.registrar.shedlock;
 
 import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.slf4j.LoggerFactory;
 
 /**
  * [For embedders] Keeps the locks of ShedLock 6 or 7 in a registry, so that a scheduled method runs
@@ -20,11 +22,14 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * <p>Locks are records, and hold across a failover. They are timed by monotonic clocks alone, so a
  * wrong time of day neither frees nor prolongs one. Time in which no instance runs does not count.
  *
- * <p>Only the leader grants, extends and releases. If an instance loses the lead, its run goes on,
- * an extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
+ * <p>Only the leader grants, extends and releases. A leader that stops or hands over grants no
+ * more, and waits up to 15 seconds for its runs. If an instance loses the lead, its run goes on, an
+ * extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
  */
-public final class RegistrarLockProvider implements ExtensibleLockProvider {
+public final class RegistrarLockProvider implements ExtensibleLockProvider, AutoCloseable {
   private static final long LOOK_MILLIS = 250;
+
+  private static final Duration RUNS_END_WITHIN = Duration.ofSeconds(15);
 
   private final LockDesk desk;
 
@@ -37,13 +42,14 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider {
     desk = new LockDesk(elector, countdown);
     ScheduledExecutorService timer = Daemons.scheduler("registrar-locks");
     timer.scheduleWithFixedDelay(
-        new LockUpkeep(elector, countdown), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        new LockUpkeep(elector, countdown, desk), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     elector.ended().thenRun(timer::shutdown);
   }
 
   /**
    * Grants the lock if this instance leads and nobody holds it. Blocks for one commit on the
-   * leader, and not at all on a standby.
+   * leader, and not at all on a standby. Until this process has first seen a leader, it waits up to
+   * 15 seconds for one; it then grants no lock that it has seen held meanwhile.
    *
    * @return empty also if the commit failed, has an unknown outcome or took longer than {@code
    *     lockAtMostFor}, or if the wait for it was interrupted; each of these is logged
@@ -51,5 +57,18 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider {
   @Override
   public Optional<SimpleLock> lock(LockConfiguration configuration) {
     return desk.lock(configuration);
+  }
+
+  /**
+   * Grants no more locks, and waits up to 15 seconds for the runs that hold one. Closing the
+   * elector does that too, so this is only for a shutdown that has other steps in between.
+   * Idempotent.
+   */
+  @Override
+  public void close() {
+    if (!desk.runs.close(RUNS_END_WITHIN)) {
+      LoggerFactory.getLogger(RegistrarLockProvider.class)
+          .warn("some runs still hold their locks, which may stay until lockAtMostFor");
+    }
   }
 }

@@ -69,7 +69,7 @@ class LockContractTest {
     second.unlock();
     assertThatThrownBy(() -> second.extend(ofDays(1), ZERO))
         .isInstanceOf(IllegalStateException.class);
-    assertThat(lock()).isPresent();
+    lock().orElseThrow().unlock();
   }
 
   @Test
@@ -79,7 +79,9 @@ class LockContractTest {
                 () -> CompletableFuture.supplyAsync(this::lock, it -> new Thread(it).start()))
             .limit(16)
             .toList();
-    assertThat(attempts.stream().flatMap(it -> it.join().stream())).hasSize(1);
+    var granted = attempts.stream().flatMap(it -> it.join().stream()).toList();
+    assertThat(granted).hasSize(1);
+    granted.get(0).unlock();
   }
 
   @Test

@@ -62,7 +62,7 @@ final class LockInstance implements AutoCloseable {
   /** The upkeep, once the copy has caught up. */
   void look() throws Exception {
     elector.current(PATIENCE);
-    new LockUpkeep(elector, countdown).run();
+    new LockUpkeep(elector, countdown, desk).run();
   }
 
   int records() throws Exception {
@@ -95,8 +95,10 @@ final class LockInstance implements AutoCloseable {
     };
   }
 
+  /** As a process that dies, it waits for no run. */
   @Override
   public void close() {
+    desk.runs.close(Duration.ZERO);
     elector.close();
   }
 }

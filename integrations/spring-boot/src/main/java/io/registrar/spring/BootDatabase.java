@@ -73,9 +73,7 @@ final class BootDatabase {
     return Optional.ofNullable((String) ReflectionUtils.invokeMethod(method, bean));
   }
 
-  /**
-   * Without them, the tables could land in another database or schema, or the connections lack TLS.
-   */
+  /** Without them, the tables could land in another database or schema. */
   private static void warnOfPoolSettings(Binder settings) {
     String pool = "spring.datasource.hikari.";
     Stream.concat(
@@ -86,8 +84,8 @@ final class BootDatabase {
         .forEach(
             name ->
                 LOG.warn(
-                    "Registrar opens its own connections, and ignores {}{}. If it needs that, say"
-                        + " the same in spring.datasource.url, username or password.",
+                    "Registrar opens its own connections, and ignores {}{}, apart from any settings"
+                        + " of TLS. If it needs the rest, say the same in spring.datasource.url, username or password.",
                     pool,
                     name));
   }

@@ -29,6 +29,7 @@ final class ElectorProperties {
             .hostname(given.hostname())
             .version(given.version())
             .options(options -> adjust(options, given));
+    OwnApplication.of(given, context.getEnvironment()).tell(builder);
     set("copy-age", given.copyAge(), builder::copyAge);
     set("patience", given.patience(), builder::patience);
     set("after-lost-lead", given.afterLostLead(), builder::afterLostLead);

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -61,6 +62,13 @@ final class ForwardedRequest {
 
   String contextPath() {
     return original.getServletContext().getContextPath();
+  }
+
+  /** The name by which the client has asked for the server, as the leader will see it. */
+  String host() {
+    String authority =
+        Objects.requireNonNullElse(original.getHeader("Host"), original.getServerName());
+    return authority.replaceFirst(":[0-9]*$", "").toLowerCase(Locale.ROOT);
   }
 
   /** Why the leader could not get the request as it came. */

@@ -1,5 +1,6 @@
 package io.registrar.spring;
 
+import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -26,9 +27,15 @@ final class Forwarder {
   private final LeaderConnections connections;
   private final WaitingWrites waiting;
   private final Duration hold;
+  private final OwnApplication application;
 
   Forwarder(
-      LeaderAddress leader, LeaderConnections connections, WaitingWrites waiting, Duration hold) {
+      LeaderAddress leader,
+      LeaderConnections connections,
+      WaitingWrites waiting,
+      Duration hold,
+      OwnApplication application) {
+    this.application = application;
     this.leader = leader;
     this.connections = connections;
     this.waiting = waiting;
@@ -71,7 +78,9 @@ final class Forwarder {
       } catch (UnavailableException e) {
         if (System.nanoTime() - begun >= hold.toNanos()) {
           LOG.warn("{} found no leader: {}", request, e.getMessage());
-          NO_LEADER.send(response);
+          String detail =
+              "No leader can take the request for now: " + e.getMessage() + ". Try again.";
+          Problem.unchanged(503, detail).send(response);
           return false;
         }
         Thread.sleep(PAUSE_MILLIS);
@@ -85,13 +94,20 @@ final class Forwarder {
    */
   private void forward(ForwardedRequest request, HttpServletResponse response)
       throws UnavailableException, IOException {
-    URI address = leader.now();
+    Candidate current = leader.leader();
+    Optional<String> objection = application.objectionTo(current);
+    if (objection.isPresent()) {
+      Problem.unchanged(503, objection.get()).send(response);
+      return;
+    }
+    URI address = LeaderAddress.of(current);
     Optional<Problem> refusal = request.refusal(address);
     if (refusal.isPresent()) {
       refusal.get().send(response);
       return;
     }
-    try (LeaderConnection connection = connections.invitedBy(address, request.contextPath())) {
+    try (LeaderConnection connection =
+        connections.invitedBy(address, request.host(), request.contextPath())) {
       if (request.relay(connection, response)) {
         waiting.moved();
       }

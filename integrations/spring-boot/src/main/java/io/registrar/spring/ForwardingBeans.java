@@ -4,11 +4,9 @@ import io.registrar.leader.LeaderElector;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.MultipartConfigElement;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -64,18 +62,15 @@ final class ForwardingBeans {
 
   @Bean
   LeaderConnections registrarLeaderConnections(
-      RegistrarProperties given, ObjectProvider<SslBundles> bundles)
-      throws GeneralSecurityException {
-    String bundle = given.forward().sslBundle();
-    // Without keys: the leader would take this instance's certificate for the client's login.
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(
-        null,
-        bundle.isEmpty()
-            ? null
-            : bundles.getObject().getBundle(bundle).getManagers().getTrustManagers(),
-        null);
-    return new LeaderConnections(tls.getSocketFactory());
+      RegistrarProperties given, ObjectProvider<SslBundles> bundles, Environment settings) {
+    return new LeaderConnections(new LeaderTls(given.forward().sslBundle(), bundles, settings));
+  }
+
+  @Bean
+  @Lazy(false) // no bean asks for it
+  ReachMonitor registrarReachMonitor(
+      LeaderElector elector, LeaderConnections connections, RegistrarProperties given) {
+    return new ReachMonitor(elector, connections, ReachMonitor.patienceWith(given)).start();
   }
 
   @Bean
@@ -124,7 +119,8 @@ final class ForwardingBeans {
             new LeaderAddress(context.getBeanProvider(LeaderElector.class)),
             connections,
             new WaitingWrites(mostWaiting),
-            forward.hold());
+            forward.hold(),
+            OwnApplication.of(given, settings));
     var exempt = new ExemptPaths(forward.exempt(), context);
     var registration =
         new FilterRegistrationBean<Filter>(

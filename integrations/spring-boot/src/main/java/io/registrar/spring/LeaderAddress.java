@@ -1,6 +1,7 @@
 package io.registrar.spring;
 
 import io.registrar.leader.LeaderElector;
+import io.registrar.spi.Candidate;
 import io.registrar.spi.UnavailableException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,12 +10,18 @@ import org.springframework.beans.factory.ObjectProvider;
 /** Where the leader's web server listens. The leader may be this instance. */
 record LeaderAddress(ObjectProvider<LeaderElector> elector) {
   URI now() throws UnavailableException {
-    String address =
-        elector
-            .getObject()
-            .leader()
-            .orElseThrow(() -> new UnavailableException("nobody else leads"))
-            .address();
+    return of(leader());
+  }
+
+  Candidate leader() throws UnavailableException {
+    return elector
+        .getObject()
+        .leader()
+        .orElseThrow(() -> new UnavailableException("nobody else leads"));
+  }
+
+  static URI of(Candidate candidate) throws UnavailableException {
+    String address = candidate.address();
     try {
       URI leader = new URI(address);
       if (leader.getHost() == null || !address.matches("https?://.*")) {

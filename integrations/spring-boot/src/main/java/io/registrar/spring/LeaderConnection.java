@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
@@ -33,6 +34,7 @@ final class LeaderConnection implements AutoCloseable {
       Http1Config.custom().setMaxHeaderCount(1_000).setMaxLineLength(1 << 16).build();
 
   private final URI leader;
+  private final String serverName;
   private final Predicate<LeaderConnection> keep;
   private final WatchedSocket socket = new WatchedSocket();
   private final DefaultBHttpClientConnection http =
@@ -48,11 +50,13 @@ final class LeaderConnection implements AutoCloseable {
   private volatile boolean sending;
 
   /**
+   * @param serverName the name whose certificate the leader must show; empty for its address
    * @param keep is told when a request is over; takes it for another, or returns false
    */
-  LeaderConnection(URI leader, SSLSocketFactory tls, Predicate<LeaderConnection> keep)
+  LeaderConnection(URI leader, String serverName, LeaderTls tls, Predicate<LeaderConnection> keep)
       throws IOException {
     this.leader = leader;
+    this.serverName = serverName;
     this.keep = keep;
     boolean secure = "https".equals(leader.getScheme());
     int port = leader.getPort() >= 0 ? leader.getPort() : secure ? 443 : 80;
@@ -62,8 +66,9 @@ final class LeaderConnection implements AutoCloseable {
       socket.setSoTimeout(ASK_MILLIS);
       socket.connect(new InetSocketAddress(leader.getHost(), port), ASK_MILLIS);
       if (secure) {
-        http.bind(
-            checked((SSLSocket) tls.createSocket(socket, leader.getHost(), port, true)), socket);
+        String name = serverName.isEmpty() ? leader.getHost() : serverName;
+        var secured = (SSLSocket) tls.sockets(serverName).createSocket(socket, name, port, true);
+        http.bind(checked(secured), socket);
       } else {
         http.bind(socket);
       }
@@ -73,9 +78,12 @@ final class LeaderConnection implements AutoCloseable {
     }
   }
 
-  private static SSLSocket checked(SSLSocket socket) throws IOException {
+  private SSLSocket checked(SSLSocket socket) throws IOException {
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    if (!serverName.isEmpty()) { // the JDK would not send a name without a dot
+      parameters.setServerNames(List.of(new SNIHostName(serverName)));
+    }
     socket.setSSLParameters(parameters);
     socket.startHandshake();
     return socket;
@@ -83,6 +91,10 @@ final class LeaderConnection implements AutoCloseable {
 
   URI leader() {
     return leader;
+  }
+
+  boolean goesTo(URI address, String name) {
+    return leader.equals(address) && serverName.equals(name);
   }
 
   /** How long the leader has neither read nor answered. Thread-safe. */
@@ -123,7 +135,7 @@ final class LeaderConnection implements AutoCloseable {
       throws IOException, HttpException {
     reusable = false;
     if (!request.containsHeader("Host")) {
-      request.addHeader("Host", leader.getRawAuthority());
+      request.addHeader("Host", serverName.isEmpty() ? leader.getRawAuthority() : serverName);
     }
     http.setSocketTimeout(silence);
     sending = true;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
-import javax.net.ssl.SSLSocketFactory;
 import org.apache.hc.core5.http.HttpException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,23 +22,42 @@ final class LeaderConnections implements AutoCloseable {
 
   private final BlockingDeque<LeaderConnection> idle = new LinkedBlockingDeque<>(MOST_IDLE);
   private final Set<LeaderConnection> inUse = ConcurrentHashMap.newKeySet();
-  private final SSLSocketFactory tls;
+  private final LeaderTls tls;
 
-  LeaderConnections(SSLSocketFactory tls) {
+  LeaderConnections(LeaderTls tls) {
     this.tls = tls;
   }
 
   /**
    * @throws UnavailableException if it cannot be reached or takes no request now
    */
-  LeaderConnection invitedBy(URI leader, String contextPath) throws UnavailableException {
+  LeaderConnection invitedBy(URI leader, String host, String contextPath)
+      throws UnavailableException {
+    String serverName = "https".equals(leader.getScheme()) ? tls.serverNameFor(host) : "";
     try {
-      LeaderConnection connection = keptOrNew(leader, contextPath);
+      LeaderConnection connection = keptOrNew(leader, serverName, contextPath);
       inUse.add(connection);
       return connection;
     } catch (IOException | HttpException e) {
-      throw new UnavailableException(leader + " cannot be reached: " + e, e);
+      throw unreachable(leader, e);
     }
+  }
+
+  /**
+   * Connects, and sends nothing.
+   *
+   * @throws UnavailableException if that fails
+   */
+  void requireReachable(URI leader) throws UnavailableException {
+    try {
+      new LeaderConnection(leader, "", tls, used -> false).close();
+    } catch (IOException e) {
+      throw unreachable(leader, e);
+    }
+  }
+
+  private static UnavailableException unreachable(URI leader, Exception e) {
+    return new UnavailableException(leader + " cannot be reached: " + e, e);
   }
 
   /** Those that were handed out and not yet closed. */
@@ -48,7 +67,7 @@ final class LeaderConnections implements AutoCloseable {
 
   /** Any reaction shows that it is not: an instance that is stopping refuses connections. */
   boolean isHung(URI instance) {
-    try (LeaderConnection question = new LeaderConnection(instance, tls, used -> false)) {
+    try (LeaderConnection question = new LeaderConnection(instance, "", tls, used -> false)) {
       question.ask("");
       return false;
     } catch (IOException | HttpException e) {
@@ -57,24 +76,35 @@ final class LeaderConnections implements AutoCloseable {
     }
   }
 
-  private LeaderConnection keptOrNew(URI leader, String contextPath)
+  private LeaderConnection keptOrNew(URI leader, String serverName, String contextPath)
       throws IOException, HttpException, UnavailableException {
-    LeaderConnection kept = idle.pollFirst();
-    if (kept != null && kept.leader().equals(leader)) {
+    LeaderConnection kept = takeIdle(leader, serverName);
+    if (kept != null) {
       try {
-        return invited(kept, leader, contextPath);
+        return invited(kept, leader, serverName, contextPath);
       } catch (SocketTimeoutException e) { // another may lead by now
         throw e;
       } catch (IOException | HttpException e) {
         LOG.debug("an idle connection to {} was lost", leader, e);
       }
-    } else if (kept != null) {
-      kept.abort();
     }
-    return invited(connect(leader), leader, contextPath);
+    return invited(connect(leader, serverName), leader, serverName, contextPath);
   }
 
-  private LeaderConnection invited(LeaderConnection connection, URI leader, String contextPath)
+  /** Also drops those to a former leader. */
+  private @Nullable LeaderConnection takeIdle(URI leader, String serverName) {
+    for (LeaderConnection one : idle) {
+      if (one.goesTo(leader, serverName) && idle.remove(one)) {
+        return one;
+      } else if (!one.leader().equals(leader) && idle.remove(one)) {
+        one.abort();
+      }
+    }
+    return null;
+  }
+
+  private LeaderConnection invited(
+      LeaderConnection connection, URI leader, String serverName, String contextPath)
       throws IOException, HttpException, UnavailableException {
     boolean invites;
     try {
@@ -91,11 +121,11 @@ final class LeaderConnections implements AutoCloseable {
       throw new UnavailableException(
           leader + " does not lead, is stopping, or lacks registrar.forward.enabled");
     }
-    return connect(leader); // servers limit the requests on one connection
+    return connect(leader, serverName); // servers limit the requests on one connection
   }
 
-  private LeaderConnection connect(URI leader) throws IOException {
-    return new LeaderConnection(leader, tls, this::takeBack);
+  private LeaderConnection connect(URI leader, String serverName) throws IOException {
+    return new LeaderConnection(leader, serverName, tls, this::takeBack);
   }
 
   private boolean takeBack(LeaderConnection connection) {

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,6 +23,32 @@ record LoginUrl(String text) {
         .reduce((earlier, later) -> later)
         .map(one -> one.substring(one.indexOf('=') + 1))
         .map(value -> isDecoded() ? decode(name, value) : value);
+  }
+
+  Map<String, String> allParameters() {
+    Map<String, String> all = new LinkedHashMap<>();
+    parameters()
+        .filter(one -> one.contains("="))
+        .forEach(one -> all.put(one.split("=", 2)[0], parameter(nameOf(one)).orElseThrow()));
+    return all;
+  }
+
+  /** This URL with settings that were given beside it, of which the driver would take the same. */
+  LoginUrl with(Map<String, String> beside) {
+    Map<String, String> taken = new LinkedHashMap<>(beside);
+    if (!yieldsToProperties()) {
+      taken.keySet().removeAll(parameters().map(one -> one.split("=", 2)[0]).toList());
+    }
+    StringBuilder url = new StringBuilder(text);
+    taken.forEach(
+        (name, value) -> {
+          Assert.isTrue(
+              isDecoded() || !value.contains("&"),
+              "the pool's " + name + " has a &, which MariaDB's driver cannot take in a URL");
+          url.append(url.indexOf("?") < 0 ? '?' : '&').append(name).append('=');
+          url.append(isDecoded() ? URLEncoder.encode(value, UTF_8) : value);
+        });
+    return new LoginUrl(url.toString());
   }
 
   String without(Set<String> names) {

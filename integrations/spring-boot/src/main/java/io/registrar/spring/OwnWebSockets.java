@@ -29,7 +29,15 @@ final class OwnWebSockets implements BeanPostProcessor {
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    visit(bean);
+    try {
+      visit(bean);
+    } catch (RuntimeException e) { // newer JDKs deny setting a final field
+      LoggerFactory.getLogger(OwnWebSockets.class)
+          .warn(
+              "the WebSockets of the bean {} keep Jetty's RequestUpgradeStrategy; if they fail, give them your server's",
+              name,
+              e);
+    }
     return bean;
   }
 

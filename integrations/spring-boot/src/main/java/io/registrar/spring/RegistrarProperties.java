@@ -15,6 +15,8 @@ import org.springframework.util.unit.DataSize;
  * @param storage One of replicated_log, jdbc, zookeeper, leveldb and in_memory (default in tests).
  * @param workDir This instance's own durable directory. Required, except in memory.
  * @param name Name of the registry within the storage.
+ * @param application The application that this instance belongs to; spring.application.name by
+ *     default. Instances that name different ones warn, and may refuse to forward to each other.
  * @param address Where the others reach this instance. By default, the web server's address.
  * @param options The storage's options, such as log-members. Without jdbc-url, Boot's is used.
  * @param admin The admin port's options, such as port or credentials. Any of them opens it.
@@ -40,6 +42,7 @@ record RegistrarProperties(
     @DefaultValue("") String storage,
     @DefaultValue("") String workDir,
     @DefaultValue("registry") String name,
+    @Nullable String application,
     @DefaultValue("") String address,
     @DefaultValue Map<String, String> options,
     @DefaultValue Map<String, String> admin,

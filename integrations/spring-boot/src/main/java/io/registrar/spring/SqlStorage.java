@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
 
@@ -32,7 +33,12 @@ final class SqlStorage {
     OptionSpelling spelling = PropertySpelling.STORAGE;
     if (!options.containsKey(URL)) {
       BootDatabase database = BootDatabase.of(context);
-      options.put(URL, database.url().without(Set.of("user", "password")));
+      options.put(
+          URL,
+          database
+              .url()
+              .with(PoolSecurity.of(Binder.get(context.getEnvironment())))
+              .without(Set.of("user", "password")));
       spelling = name -> name.equals(URL) ? BootDatabase.URL : PropertySpelling.STORAGE.of(name);
       if (options.containsKey(USER) || options.containsKey(PASSWORD_FILE) || login != null) {
         database.user().ifPresent(user -> options.putIfAbsent(USER, user));

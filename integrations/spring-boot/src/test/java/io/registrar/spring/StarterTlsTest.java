@@ -12,6 +12,7 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -66,13 +67,22 @@ class StarterTlsTest {
       WebInstance leader = handOverUntil(next -> next != plain, all);
       assertThat(postOverTls(leader == one ? other : one).headers().allValues("Served-By"))
           .containsExactly(leader.port());
-      assertThat(plain.post("/echo", "").statusCode()).as("without the trust store").isEqualTo(503);
+      HttpResponse<String> refused = plain.post("/echo", "");
+      assertThat(refused.statusCode()).as("without the trust store").isEqualTo(503);
+      assertThat(refused.body()).contains("https://127.0.0.1:" + leader.port());
     }
   }
 
   private static WebInstance handOverUntil(Predicate<WebInstance> wanted, List<WebInstance> all) {
     for (int tries = 0; tries < 30; tries++) {
-      WebInstance leader = WebInstance.awaitLeader(all);
+      // The one without TLS is out of order while another leads.
+      WebInstance leader =
+          await()
+              .atMost(WebInstance.PATIENCE)
+              .until(
+                  () -> all.stream().filter(one -> one.elector().registrar().isPresent()).findAny(),
+                  Optional::isPresent)
+              .orElseThrow();
       if (wanted.test(leader)) {
         String port = ":" + leader.port();
         for (WebInstance each : all) {

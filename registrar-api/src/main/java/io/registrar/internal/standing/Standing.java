@@ -103,6 +103,8 @@ public record Standing(
       return with(Kind.THREAD_ENDED.of(thread.name()));
     } else if (event instanceof StandingEvent.CallBlocked call) {
       return with(Kind.CALL_BLOCKED.of(call.what()));
+    } else if (event instanceof StandingEvent.Declared declared) {
+      return with(Kind.DECLARED.of(declared.why()));
     } else if (event instanceof StandingEvent.FileDeleted deleted) {
       return with(Kind.FILE_DELETED.of(deleted.file().toString()));
     }

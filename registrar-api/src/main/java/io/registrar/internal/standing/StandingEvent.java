@@ -74,6 +74,9 @@ public sealed interface StandingEvent {
   /** A call of code that is not ours has blocked, and keeps this master from serving. */
   record CallBlocked(String what) implements StandingEvent {}
 
+  /** The embedder has declared this master out of order. */
+  record Declared(String why) implements StandingEvent {}
+
   record FileDeleted(Path file) implements StandingEvent {}
 
   /** A thread has ended that nobody had told to. */

@@ -68,7 +68,10 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     /** It takes the leader for an earlier process of its own, and sends nobody there. */
     SAME_ADDRESS(
         "the last leader has this master's address, %s; unless it was an earlier process here,"
-            + " give each master an address of its own");
+            + " give each master an address of its own"),
+
+    /** The embedder's own. It comes last, because any of the others may be its cause. */
+    DECLARED("%s");
 
     private final String words;
     private final Set<Effect> effects;

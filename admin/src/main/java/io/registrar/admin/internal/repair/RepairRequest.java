@@ -47,7 +47,9 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
   }
 
   Replacement delete(Records records) throws Refusal {
-    return key().kind().equals(SetAside.KIND) ? remove(records) : setAside(records);
+    return Replacement.DELETED_FOR_GOOD.contains(key().kind())
+        ? remove(records)
+        : setAside(records);
   }
 
   Replacement setAside(Records records) throws Refusal {
@@ -150,7 +152,9 @@ record RepairRequest(ValueCheck check, Optional<Digest> replaces, Run run) {
               + "' are Registrar's own, and cannot be edited"
               + (kind.equals(SetAside.KIND)
                   ? "; delete it, or take it back by its original kind and id"
-                  : ""));
+                  : Replacement.DELETED_FOR_GOOD.contains(kind)
+                      ? "; delete it to free the lock"
+                      : ""));
     }
   }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What a repair does to one record.
@@ -29,6 +30,9 @@ record Replacement(
     Optional<byte[]> after,
     Optional<RecordKey> taken,
     Optional<String> expiry) {
+  /** Of Registrar's own kinds, those that may be deleted. A freed lock must never come back. */
+  static final Set<String> DELETED_FOR_GOOD = Set.of(SetAside.KIND, "registrar-lock");
+
   boolean changes() {
     return !Arrays.equals(before.orElse(null), after.orElse(null));
   }
@@ -36,7 +40,7 @@ record Replacement(
   /** Where the old value stays. Deleting it from there is final. */
   Optional<RecordKey> kept() {
     return before
-        .filter(old -> changes() && !key.kind().equals(SetAside.KIND))
+        .filter(old -> changes() && !DELETED_FOR_GOOD.contains(key.kind()))
         .map(old -> SetAside.keyOf(key, old));
   }
 

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds the roles that may write our tables, other than superusers, the tables' owner, our own role
- * and the members of these. Changes nothing.
+ * Finds the roles that may write our tables, other than superusers, providers' administrator roles,
+ * the tables' owner, our own role and the members of these. Changes nothing.
  */
 final class OtherWriters {
   private static final String QUERY = SqlScripts.text("other-writers.sql");
@@ -42,8 +42,14 @@ final class OtherWriters {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "))
-            + ". If one is meant to, make it a member of the masters' role. Otherwise have an"
-            + " administrator run: "
+            + ". If one is meant to, make it a member of the masters' role. To take the rights"
+            + " away, one must be a superuser or have the rights of "
+            + grants.stream()
+                .flatMap(it -> it.needs().stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "))
+            + ". Have such an administrator run: "
             + String.join("; ", remedy(grants)));
   }
 
@@ -57,7 +63,9 @@ final class OtherWriters {
     Map<String, Set<String>> byGrantee = new TreeMap<>();
     for (WriteGrant grant : grants) {
       if (grant.membership()) {
-        statements.add("REVOKE pg_write_all_data FROM " + grant.grantee());
+        // From version 16 on, a plain REVOKE takes back only what its own user has granted.
+        String by = grant.revoker().map(role -> " GRANTED BY " + role).orElse("");
+        statements.add("REVOKE pg_write_all_data FROM " + grant.grantee() + by + " CASCADE");
       } else if (grant.grantor().isPresent()) {
         statements.add(grant.revokedAs(grant.grantor().get()));
       } else {

@@ -1,0 +1,121 @@
+package io.registrar.shedlock;
+
+import static io.registrar.shedlock.LockContractTest.named;
+import static io.registrar.shedlock.LockInstance.PATIENCE;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
+import io.registrar.leader.LeaderElector;
+import io.registrar.memory.SharedMemory;
+import io.registrar.record.MasterInfo;
+import io.registrar.watch.Watch;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Locks at the start and at the end of a process. */
+class LockLifeCycleTest {
+  @TempDir private Path work;
+  private final SharedMemory memory = new SharedMemory();
+  private final List<LeaderElector> electors = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    electors.forEach(LeaderElector::close);
+  }
+
+  private LeaderElector start(SharedMemory link) {
+    electors.add(
+        LeaderElector.on("memory", work.resolve("m" + electors.size()), link::open).start());
+    return electors.get(electors.size() - 1);
+  }
+
+  private static Optional<SimpleLock> lock(RegistrarLockProvider provider, String name) {
+    return provider.lock(named(name, ofDays(1), ZERO));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLeaderThatLeavesGrantsNoMoreAndWaitsForItsRun(boolean stops) throws Exception {
+    LeaderElector first = start(memory);
+    var locks = new RegistrarLockProvider(first);
+    SimpleLock running = lock(locks, "a").orElseThrow();
+    LeaderElector second = start(memory);
+    var leaving =
+        CompletableFuture.runAsync(
+            stops ? first::close : first::handOver, it -> new Thread(it).start());
+
+    await().atMost(PATIENCE).until(() -> first.holdLead().map(LockLifeCycleTest::closed).isEmpty());
+    assertThat(lock(locks, "b")).isEmpty();
+    SimpleLock extended = running.extend(ofDays(1), ZERO).orElseThrow();
+    assertThat(first.registrar()).as("it still serves").isPresent();
+    extended.unlock();
+
+    leaving.join();
+    assertThat(second.awaitLead(PATIENCE).registry().count(StoredLock.TYPE)).isZero();
+  }
+
+  private static boolean closed(Watch hold) {
+    hold.close();
+    return true;
+  }
+
+  @Test
+  void aRunThatNeverEndsDelaysAHandOverOnlyForAWhile() throws Exception {
+    LeaderElector first = start(memory);
+    lock(new RegistrarLockProvider(first), "a").orElseThrow();
+    LeaderElector second = start(memory);
+    first.handOver();
+    assertThat(second.awaitLead(PATIENCE).registry().count(StoredLock.TYPE)).isOne();
+  }
+
+  @Test
+  void aRequestWaitsForTheFirstElectionButNotForALockThatWasHeld() throws Exception {
+    try (Registrar dead =
+        Registrar.recover(
+            memory.open(), RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build())) {
+      dead.applyAndWait(
+          edit -> {
+            edit.put(StoredLock.TYPE, new StoredLock("held", "grant", 0));
+            return true;
+          });
+    }
+    memory.cutOff();
+    var locks = new RegistrarLockProvider(start(memory));
+    List<FutureTask<Optional<SimpleLock>>> requests = new ArrayList<>();
+    for (String name : List.of("free", "held")) {
+      var request = new FutureTask<>(() -> lock(locks, name));
+      Thread thread = new Thread(request);
+      thread.start();
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(ofMillis(5))
+          .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+      requests.add(request);
+    }
+    memory.reconnect();
+    requests.get(0).get().orElseThrow().unlock();
+    assertThat(requests.get(1).get()).isEmpty();
+    lock(locks, "held").orElseThrow().unlock();
+  }
+
+  @Test
+  void aRequestOfANewStandbyIsSkipped() throws Exception {
+    start(memory).awaitLead(PATIENCE);
+    assertThat(lock(new RegistrarLockProvider(start(memory)), "a")).isEmpty();
+  }
+}

@@ -1,0 +1,51 @@
+package io.registrar.leader;
+
+import io.registrar.watch.Watch;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Counts the work for which a term delays a voluntary end. Thread-safe. */
+final class LeadHolds {
+  /** It leaves a few of a shutdown's 20 seconds for the rest. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
+
+  private final Set<Object> held = new HashSet<>();
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private boolean ending;
+
+  /** Empty once the term is to end. */
+  synchronized Optional<Watch> take() {
+    if (ending) {
+      return Optional.empty();
+    }
+    Object hold = new Object();
+    held.add(hold);
+    return Optional.of(() -> release(hold));
+  }
+
+  /**
+   * Gives out no more, and runs the task once all are released or the time is up. Does not block.
+   */
+  void thenEnd(Runnable end) {
+    synchronized (this) {
+      ending = true;
+    }
+    release(this);
+    released.completeOnTimeout(false, LONGEST_WAIT.toNanos(), TimeUnit.NANOSECONDS).thenRun(end);
+  }
+
+  private void release(Object hold) {
+    boolean last;
+    synchronized (this) {
+      held.remove(hold);
+      last = ending && held.isEmpty();
+    }
+    if (last) {
+      released.complete(true);
+    }
+  }
+}
