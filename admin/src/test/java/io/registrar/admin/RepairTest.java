@@ -183,6 +183,24 @@ class RepairTest {
   }
 
   @Test
+  void aLockIsFreedForGoodAndTheHistorySaysByWhom() throws Exception {
+    RecordType<Old> locks = RecordType.json("registrar-lock", Old.class, Old::id);
+    RecordKey lock = locks.key("nightly");
+    EmbeddedMaster master = start(ON, NEW).awaitLeads();
+    write(master, locks, new Old("nightly", "ann"));
+    byte[] held = registry(master).records().bytes(lock).orElseThrow();
+    String replaces = "&replaces=" + Digest.of(lock, held).hex();
+
+    assertThat(ask(master, "PUT /record", lock, replaces, held).refused(403)).contains("delete it");
+    assertThat(ask(master, "DELETE /record", lock, replaces).changes()).isTrue();
+
+    assertThat(registry(master).kinds()).doesNotContain(lock.kind(), SetAside.KIND);
+    assertThat(AuditEntry.history(registry(master)))
+        .extracting(it -> it.principal() + " " + it.subjects())
+        .containsExactly("zoe [nightly]");
+  }
+
+  @Test
   void binaryValuesUnderALongIdAreKeptExactlyUntilTheyAreDeletedForGood() throws Exception {
     RecordKey key = new RecordKey("blob", "a/b +&#%\u00e9".repeat(51));
     EmbeddedMaster master = start(ON, Verbatim.typeOf(key)).awaitLeads();

@@ -23,12 +23,14 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three instances of release 1.0.0 are replaced by today's and then by 1.0.0's again, one at a time
- * and the leader last, while keyed requests are repeated and records expire.
+ * Three instances of release 1.1.0 are replaced by today's and then by 1.1.0's again, one at a time
+ * and the leader last, while keyed requests are repeated and records expire. {@code
+ * -Dregistrar.release=3c81d95} takes 1.0.0 instead.
  */
 @Tag("full")
 class JobUpgradeTest {
-  private static final String OLD = "1.0.0";
+  private static final boolean FIRST = "3c81d95".equals(System.getProperty("registrar.release"));
+  private static final String OLD = FIRST ? "1.0.0" : "1.1.0";
   private static final String NEW = "today";
   private static final String LOCKS = "registrar-lock";
   private static final List<String> NEW_KINDS =
@@ -54,7 +56,7 @@ class JobUpgradeTest {
     oldJar =
         ReleaseCheckout.built(
                 Path.of("../.."),
-                "3c81d95",
+                FIRST ? "3c81d95" : "f1aa403",
                 built,
                 "-Pintegrations,unchecked",
                 "-pl",
@@ -104,11 +106,13 @@ class JobUpgradeTest {
 
         replaceAllBy(OLD);
         Map<String, JsonNode> left = stored(1);
-        assertThat(left.keySet()).as("the kinds that 1.0.0 has kept").containsAll(newKinds);
         awaitExpiryUnder(OLD);
         traffic.finish();
-        for (int instance : INSTANCES) {
-          assertThat(stored(instance)).as("what only today's code writes").isEqualTo(left);
+        if (FIRST) { // 1.1.0 writes these kinds itself
+          assertThat(left.keySet()).as("the kinds that 1.0.0 has kept").containsAll(newKinds);
+          for (int instance : INSTANCES) {
+            assertThat(stored(instance)).as("what only later releases write").isEqualTo(left);
+          }
         }
         List<String> keys = client.keys();
         for (int i = 0; i < keys.size(); i++) {
@@ -119,7 +123,7 @@ class JobUpgradeTest {
         }
         assertThat(routes).contains(OLD + " to " + NEW, NEW + " to " + OLD);
         System.out.printf(
-            "%s keys, %s repeats, %s retries; %s; today inherited %s and 1.0.0 %s; kept %s%n",
+            "%s keys, %s repeats, %s retries; %s; today inherited %s and the release %s; kept %s%n",
             keys.size(),
             client.repeats,
             client.retries,
@@ -182,6 +186,7 @@ class JobUpgradeTest {
     }
     program.add("--spring.main.sources=" + ShortNotes.class.getName());
     program.add("--notes.release=" + release);
+    program.add("--spring.application.name=jobs");
     releases.put(instance, release);
     cluster.launch(instance, program);
   }

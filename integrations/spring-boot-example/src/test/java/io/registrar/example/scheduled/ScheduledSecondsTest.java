@@ -22,6 +22,8 @@ class ScheduledSecondsTest {
   /** A standby may see a lock this much later than it was granted. */
   private static final long NOTICE_MILLIS = 1_000;
 
+  private static final String STOP = "graceful stop";
+
   private final List<Fault> faults = new ArrayList<>();
   private final SecondsCluster cluster;
 
@@ -64,17 +66,25 @@ class ScheduledSecondsTest {
       cluster.process(paused).resume();
       steady();
     }
-    for (int instance : SecondsCluster.INSTANCES) {
-      boolean leads = leaderAt(false) == instance;
-      long from = currentTimeMillis();
-      ProcessHandle.of(cluster.process(instance).pid()).orElseThrow().destroy();
-      cluster.process(instance).awaitExit();
-      if (leads) {
-        awaitSuccessor("restart of the leader", from, currentTimeMillis());
+    for (boolean inRun : List.of(true, false)) {
+      for (int instance : SecondsCluster.INSTANCES) {
+        restart(instance, inRun);
       }
-      relaunch(instance);
     }
     check(first, steady().at() / 1000);
+  }
+
+  /** A leader that is told to stop finishes its run, so no lock is left to wait for. */
+  private void restart(int instance, boolean inRun) throws Exception {
+    boolean leads = leaderAt(inRun) == instance;
+    long from = currentTimeMillis();
+    ProcessHandle.of(cluster.process(instance).pid()).orElseThrow().destroy();
+    cluster.process(instance).awaitExit();
+    if (leads) {
+      long led = cluster.awaitEvents(1, "leads", from).at();
+      faults.add(new Fault(STOP + (inRun ? " in a run" : " between runs"), from, led));
+    }
+    relaunch(instance);
   }
 
   private Event steady() {
@@ -108,8 +118,11 @@ class ScheduledSecondsTest {
         LongStream.rangeClosed(first, last).boxed().filter(it -> !seconds.contains(it)).toList();
     System.out.println("seconds: " + (last - first + 1) + ", skipped: " + skipped.size());
     for (Fault fault : faults) {
-      System.out.println(
-          "skipped by a " + fault.name() + ": " + skipped.stream().filter(fault::covers).count());
+      long count = skipped.stream().filter(fault::covers).count();
+      System.out.println("skipped by a " + fault.name() + ": " + count);
+      if (fault.name().startsWith(STOP)) {
+        assertThat(count).as("seconds skipped by a %s", fault).isLessThanOrEqualTo(1);
+      }
     }
     assertThat(seconds).doesNotHaveDuplicates();
     assertThat(skipped)

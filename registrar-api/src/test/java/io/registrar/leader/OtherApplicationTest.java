@@ -1,0 +1,57 @@
+package io.registrar.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.memory.SharedMemory;
+import io.registrar.spi.internal.MasterIds;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Masters that say which application they belong to. */
+class OtherApplicationTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  @TempDir private Path work;
+  private final SharedMemory memory = new SharedMemory();
+
+  @ParameterizedTest
+  @CsvSource({
+    "orders, billing, true",
+    "orders, orders, false",
+    "'', billing, false",
+    "orders, '', false"
+  })
+  void aStandbyWarnsOnlyIfBothAreNamedAndDiffer(String leaders, String own, boolean warns)
+      throws Exception {
+    try (LeaderElector leader = start("a", leaders)) {
+      leader.awaitLead(LONG);
+      try (LeaderElector standby = start("b", own)) {
+        await().atMost(LONG).until(() -> standby.health().isInOrder());
+        assertThat(standby.leader().orElseThrow().application().orElse("")).isEqualTo(leaders);
+        assertThat(standby.warnings())
+            .hasSize(warns ? 1 : 0)
+            .allSatisfy(it -> assertThat(it).contains("'orders'", "'billing'", "registrar.name"));
+      }
+    }
+  }
+
+  /** Earlier releases pass these ids on, so their form must not change. */
+  @ParameterizedTest
+  @CsvSource({"orders, orders", "a b@c/é, a+b%40c%2F%C3%A9"})
+  void theNameFollowsTheRandomPartOfTheId(String name, String stored) {
+    String id = MasterIds.draw(name);
+    assertThat(id.substring(36)).isEqualTo("@" + stored);
+    assertThat(MasterIds.applicationOf(id)).contains(name);
+    assertThat(MasterIds.applicationOf("master@10.0.0.1:5050")).isEmpty();
+  }
+
+  private LeaderElector start(String directory, String application) {
+    return LeaderElector.on("memory", work.resolve(directory), memory)
+        .application(application)
+        .start();
+  }
+}
