@@ -8,6 +8,7 @@ public final class ForeignCall implements AutoCloseable {
   /** Whose code it is. */
   public enum Place {
     OPERATION("an operation"),
+    CALLBACK("a callback on an outcome"),
     OBSERVER("a RegistrarObserver"),
     CODEC("the decoding of a record"),
     STAMP("the stamp function or codec of an expiring type"),

@@ -155,8 +155,13 @@ public final class ForeignCalls {
   }
 
   /** Takes over a writer that its registrar has given up. It is watched until its thread ends. */
-  public synchronized void givenUp(Thread writer, long seconds) {
-    ForeignCall call = on(writer).orElseGet(() -> enter(Place.OPERATION, writer, Duration.ZERO));
+  public void givenUp(Thread writer, long seconds) {
+    givenUp(Place.OPERATION, writer, seconds);
+  }
+
+  /** Takes over a blocked thread of a registrar that has ended, and watches it until it ends. */
+  public synchronized void givenUp(Place place, Thread thread, long seconds) {
+    ForeignCall call = on(thread).orElseGet(() -> enter(place, thread, Duration.ZERO));
     call.seconds = seconds;
     if (!call.blocked) {
       call.blocked = true;

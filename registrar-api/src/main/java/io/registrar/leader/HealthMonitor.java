@@ -36,7 +36,7 @@ final class HealthMonitor implements AutoCloseable {
 
   /** A standby makes no such calls, so one that is left from a term does it no harm. */
   private static final Set<Place> ONLY_IN_A_TERM =
-      Set.of(Place.OPERATION, Place.STAMP, Place.FAILOVER_LISTENER);
+      Set.of(Place.OPERATION, Place.CALLBACK, Place.STAMP, Place.FAILOVER_LISTENER);
 
   /** The registrar gives up its own writer at the limit, and has the better words for that. */
   private static final Duration AFTER_THE_REGISTRAR = Duration.ofSeconds(2);

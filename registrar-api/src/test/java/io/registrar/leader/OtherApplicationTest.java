@@ -50,7 +50,7 @@ class OtherApplicationTest {
   }
 
   private LeaderElector start(String directory, String application) {
-    return LeaderElector.on("memory", work.resolve(directory), memory)
+    return LeaderElector.on("memory", work.resolve(directory), memory::open)
         .application(application)
         .start();
   }

@@ -25,9 +25,10 @@ class StarterReachTest {
     String closed = "http://127.0.0.1:" + port;
     SharedMemory memory = new SharedMemory();
     try (LeaderElector leader =
-        LeaderElector.on("memory", work.resolve("a"), memory).address(closed).start()) {
+        LeaderElector.on("memory", work.resolve("a"), memory::open).address(closed).start()) {
       leader.awaitLead(WebInstance.PATIENCE);
-      try (LeaderElector standby = LeaderElector.on("memory", work.resolve("b"), memory).start();
+      try (LeaderElector standby =
+              LeaderElector.on("memory", work.resolve("b"), memory::open).start();
           var context = new GenericApplicationContext();
           var connections =
               new LeaderConnections(

@@ -2,6 +2,7 @@ package io.registrar.internal.commit;
 
 import io.registrar.Termination;
 import io.registrar.internal.Daemons;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.header.RegistrySuccessor;
 import io.registrar.internal.outcome.Callbacks;
@@ -41,12 +42,14 @@ final class RegistrarStatus implements Committer.Owner {
   private final CountDownLatch endDelivered = new CountDownLatch(1);
   private final WitnessUpdater witness;
   private final LatestRegistry electorsCopy;
+  private final ForeignCalls foreign;
   private volatile Registry registry;
   private volatile @Nullable Termination termination;
 
   RegistrarStatus(Registry recovered, WitnessUpdater witness, Setup setup) {
     this.registry = recovered;
     this.witness = witness;
+    this.foreign = setup.calls();
     this.electorsCopy = setup.latest();
     latest.read(latest.mark(), recovered, Lineage.NONE);
     waiting.callbacks().start();
@@ -115,6 +118,7 @@ final class RegistrarStatus implements Committer.Owner {
     settleEnd(why);
     while (!Uninterruptibly.await(Deadline.after(Duration.ofSeconds(1)), endDelivered::await)) {
       if (waiting.callbacks().check()) {
+        waiting.callbacks().handTo(foreign);
         deliverEnd(why);
       }
     }

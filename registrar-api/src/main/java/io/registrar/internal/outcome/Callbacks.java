@@ -1,6 +1,7 @@
 package io.registrar.internal.outcome;
 
 import io.registrar.internal.ForeignCall;
+import io.registrar.internal.ForeignCalls;
 import io.registrar.internal.OutOfMemory;
 import io.registrar.internal.standing.Trouble;
 import java.util.List;
@@ -120,6 +121,11 @@ public final class Callbacks {
       LOG.warn(Trouble.Kind.CALLBACK_BLOCKED.of(LIMIT).words(), whereBlocked());
     }
     return seconds >= BLOCKED_SECONDS;
+  }
+
+  /** Leaves the report of a blocked callback to the elector, because the checks here are ending. */
+  public void handTo(ForeignCalls calls) {
+    calls.givenUp(ForeignCall.Place.CALLBACK, Objects.requireNonNull(main), seconds);
   }
 
   private Throwable whereBlocked() {

@@ -63,9 +63,13 @@ final class OtherWriters {
     Map<String, Set<String>> byGrantee = new TreeMap<>();
     for (WriteGrant grant : grants) {
       if (grant.membership()) {
-        // From version 16 on, a plain REVOKE takes back only what its own user has granted.
-        String by = grant.revoker().map(role -> " GRANTED BY " + role).orElse("");
-        statements.add("REVOKE pg_write_all_data FROM " + grant.grantee() + by + " CASCADE");
+        // From version 16 on, REVOKE takes back only what the current role has granted.
+        String revoke = "REVOKE pg_write_all_data FROM " + grant.grantee() + " CASCADE";
+        statements.add(
+            grant
+                .revoker()
+                .map(role -> "SET ROLE " + role + "; " + revoke + "; RESET ROLE")
+                .orElse(revoke));
       } else if (grant.grantor().isPresent()) {
         statements.add(grant.revokedAs(grant.grantor().get()));
       } else {
