@@ -29,10 +29,13 @@
     <module>backend-leveldb</module>
     <module>admin</module>
     <module>cli</module>
+    <module>server</module>
     <module>examples</module>
     <module>benchmarks</module>
     <module>releases</module>
-    <module>campaign</module>
+    <module>cluster-tests/scripted</module>
+    <module>cluster-tests/campaign</module>
+    <module>architecture</module>
     <module>package</module>
   </modules>
 

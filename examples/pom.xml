@@ -12,7 +12,7 @@
   <artifactId>examples</artifactId>
   <packaging>pom</packaging>
   <name>Registrar: examples</name>
-  <description>Programs on top of the library: a small real master, and a fleet of agents to try it with.</description>
+  <description>Small programs to copy from. They use only the public API.</description>
 
   <properties>
     <!-- Programs to run and to copy from, not to depend on. -->
@@ -21,8 +21,6 @@
   </properties>
 
   <modules>
-    <module>reference-master</module>
-    <module>agent-fleet</module>
     <module>mvstore-backend</module>
     <module>scheduler</module>
     <module>feature-flags</module>

@@ -15,7 +15,7 @@
   <description>The archive that runs reference-master, registrar and agent-fleet where there is a Java runtime alone.</description>
 
   <properties>
-    <!-- It depends on the examples, which are not published. The archive is released as a file of its own. -->
+    <!-- It depends on the programs in "server", which are not published. The archive is released as a file of its own. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

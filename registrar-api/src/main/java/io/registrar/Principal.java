@@ -1,6 +1,6 @@
 package io.registrar;
 
-import io.registrar.spi.internal.MalformedTextException;
+import io.registrar.spi.MalformedTextException;
 
 /**
  * [For embedders] The requester of a change, as recorded in audit entries.

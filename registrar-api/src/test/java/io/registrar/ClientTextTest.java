@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.registrar.record.RecordIndex;
 import io.registrar.record.RecordType;
 import io.registrar.record.Registry;
-import io.registrar.spi.internal.MalformedTextException;
+import io.registrar.spi.MalformedTextException;
 import io.registrar.testing.TestRegistrar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.registrar.spi.internal.MalformedTextException;
+import io.registrar.spi.MalformedTextException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;

@@ -33,8 +33,8 @@ class StartScriptsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "reference-master, examples/reference-master, reference-master",
-    "agent-fleet, examples/agent-fleet, agent-fleet",
+    "reference-master, server/reference-master, reference-master",
+    "agent-fleet, server/agent-fleet, agent-fleet",
     "scheduler, examples/scheduler, scheduler",
     "registrar, cli, registrar-cli"
   })

@@ -28,7 +28,7 @@ class CheckoutScriptsTest {
 
   private void checkOutAs(String name) throws IOException {
     root = directory.resolve(name);
-    target = root.resolve("examples/reference-master/target");
+    target = root.resolve("server/reference-master/target");
     Path scripts = Path.of("../bin").toRealPath();
     Files.createDirectories(root.resolve("bin/lib"));
     for (String script : new String[] {"reference-master", "lib/launch.sh"}) {
@@ -36,7 +36,7 @@ class CheckoutScriptsTest {
     }
     Files.writeString(
         root.resolve("pom.xml"), "<project>\n  <revision>0.2.0</revision>\n</project>");
-    make(root.resolve("examples/reference-master/src/main/Main.java"));
+    make(root.resolve("server/reference-master/src/main/Main.java"));
     for (String part : new String[] {"registrar-api", "admin", "tck", "backend-leveldb"}) {
       make(root.resolve(part).resolve("src/main/Part.java"));
     }

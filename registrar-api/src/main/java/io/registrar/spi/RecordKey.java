@@ -1,6 +1,5 @@
 package io.registrar.spi;
 
-import io.registrar.spi.internal.MalformedTextException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;

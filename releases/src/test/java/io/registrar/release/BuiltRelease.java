@@ -14,30 +14,34 @@ import java.util.stream.Stream;
  *
  * @param checkout its directory
  */
-record BuiltRelease(Path checkout) {
+public record BuiltRelease(Path checkout) {
   /** The version that is being tested. */
-  static BuiltRelease today() {
-    return new BuiltRelease(Path.of("..").toAbsolutePath().normalize());
+  public static BuiltRelease today() {
+    Path root = Path.of("").toAbsolutePath();
+    while (!Files.exists(root.resolve("mvnw"))) {
+      root = root.getParent();
+    }
+    return new BuiltRelease(root);
   }
 
   /**
    * A release, built from git's history once in each directory, unless {@code
    * -Dregistrar.built.COMMIT} names a checkout.
    */
-  static BuiltRelease of(Release release, Path directory) throws IOException, InterruptedException {
+  public static BuiltRelease of(Release release, Path directory)
+      throws IOException, InterruptedException {
     return new BuiltRelease(
         ReleaseCheckout.built(
-            today().checkout,
-            release.commit(),
-            directory,
-            "-pl",
-            "examples/reference-master",
-            "-am"));
+            today().checkout, release.commit(), directory, "-pl", ":reference-master", "-am"));
   }
 
-  /** The command that starts a program: its module in {@code examples}, and its main class. */
-  List<String> command(String module, String mainClass, List<String> arguments) throws IOException {
-    Path target = checkout.resolve("examples").resolve(module).resolve("target");
+  /** The command that starts a program: its module, and its main class. */
+  public List<String> command(String module, String mainClass, List<String> arguments)
+      throws IOException {
+    // Up to 1.1.0, the supported programs were among the examples.
+    String folder =
+        Files.exists(checkout.resolve("server/" + module + "/pom.xml")) ? "server" : "examples";
+    Path target = checkout.resolve(folder).resolve(module).resolve("target");
     List<String> classPath = new ArrayList<>(List.of(target.resolve("lib") + "/*"));
     try (Stream<Path> jars = Files.list(target)) {
       jars.map(Path::toString)

@@ -38,7 +38,7 @@ import java.util.Optional;
  * What every store of an earlier release is put through: all records are there to the byte, they
  * can be read, written on, and are there again after another opening.
  */
-final class OpenedRegistry {
+public final class OpenedRegistry {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String UNKNOWN_FIELDS =
       "\"rack\":{\"row\":7,\"unit\":{\"u\":1}},\"tags\":[\"x\",\"y\"]";
@@ -81,7 +81,7 @@ final class OpenedRegistry {
     }
   }
 
-  static Storage open(String name, Path home, Map<String, String> options) throws Exception {
+  public static Storage open(String name, Path home, Map<String, String> options) throws Exception {
     StorageProvider provider = StorageCatalog.discover().named(name);
     return provider.open(
         StorageSettings.read(provider, RegistryName.DEFAULT, home, options), PATIENCE);
@@ -153,7 +153,7 @@ final class OpenedRegistry {
         .isInstanceOf(Outcome.Applied.class);
   }
 
-  static List<StoredRecord> read(Storage storage) throws Exception {
+  public static List<StoredRecord> read(Storage storage) throws Exception {
     List<StoredRecord> records = new java.util.ArrayList<>();
     try (Snapshot snapshot = storage.read(PATIENCE)) {
       for (Optional<StoredRecord> next = snapshot.next();

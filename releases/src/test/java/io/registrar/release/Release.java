@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
  * A release whose stores are test data; see the README beside them. {@code releases/add-release}
  * adds one.
  */
-enum Release {
+public enum Release {
   FIRST("8f58f07"),
   SIXTH("044760f"),
   SEVENTH("36e527b"),
@@ -54,7 +54,7 @@ enum Release {
   }
 
   /** The records that each of its stores holds. */
-  List<StoredRecord> records() throws IOException {
+  public List<StoredRecord> records() throws IOException {
     List<StoredRecord> records = new ArrayList<>();
     for (String line : text("records.jsonl").lines().toList()) {
       String[] parts = JSON.readValue(line, String[].class);
@@ -79,7 +79,7 @@ enum Release {
   }
 
   /** Unpacks a store, and returns where it is. */
-  Path unpack(String name, Path into) throws IOException {
+  public Path unpack(String name, Path into) throws IOException {
     try (ZipInputStream archive = new ZipInputStream(file(name + ".zip"))) {
       for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
         Path path = into.resolve(entry.getName());

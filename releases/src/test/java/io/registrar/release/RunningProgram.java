@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A program of some release, with what it has said in a file. */
-final class RunningProgram implements AutoCloseable {
+public final class RunningProgram implements AutoCloseable {
   private final Process process;
   private final Path said;
 
@@ -19,7 +19,7 @@ final class RunningProgram implements AutoCloseable {
     this.said = said;
   }
 
-  static RunningProgram start(List<String> command, Path said) throws IOException {
+  public static RunningProgram start(List<String> command, Path said) throws IOException {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -28,11 +28,11 @@ final class RunningProgram implements AutoCloseable {
     return new RunningProgram(process, said);
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return process.isAlive();
   }
 
-  void await(String words) {
+  public void await(String words) {
     Deadline.after(Duration.ofMinutes(3))
         .await(
             said.getFileName() + " says '" + words + "'",
@@ -45,14 +45,14 @@ final class RunningProgram implements AutoCloseable {
   }
 
   /** Waits for its end; the exit status. */
-  int awaitEnd() throws InterruptedException {
+  public int awaitEnd() throws InterruptedException {
     if (!process.waitFor(10, TimeUnit.MINUTES)) {
       throw new IllegalStateException("it does not end:\n" + text());
     }
     return process.exitValue();
   }
 
-  String text() {
+  public String text() {
     try {
       return Files.readString(said);
     } catch (IOException e) {
@@ -60,11 +60,11 @@ final class RunningProgram implements AutoCloseable {
     }
   }
 
-  void signal(String name) throws IOException {
+  public void signal(String name) throws IOException {
     PostgresServer.signal(process.pid(), "-" + name);
   }
 
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 

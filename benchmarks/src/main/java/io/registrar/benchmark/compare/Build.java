@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 
 /** A source tree whose reference master is built, which brings the library and every storage. */
 public record Build(Path checkout) {
-  static final String MASTER = "examples/reference-master";
+  static final String MASTER = "server/reference-master";
+  private static final String MASTER_UP_TO_1_1_0 = "examples/reference-master";
   static final List<String> MAVEN =
-      List.of("mvn", "-q", "-B", "-DskipTests", "package", "-pl", MASTER, "-am");
+      List.of("mvn", "-q", "-B", "-DskipTests", "package", "-pl", ":reference-master", "-am");
 
   /** This build's library under the callers of the running benchmark, so all get the same work. */
   public Side side(String name, String scenario) {
@@ -29,7 +30,7 @@ public record Build(Path checkout) {
   /** Old jars would show that a change costs nothing, whatever it costs. */
   void requireCurrent() throws IOException {
     String remedy = "; run there: " + String.join(" ", MAVEN);
-    if (!Files.isDirectory(checkout.resolve(MASTER))) {
+    if (!Files.isDirectory(master())) {
       throw new IOException(checkout + " is no checkout of Registrar: it has no " + MASTER);
     }
     if (!Files.isDirectory(libraries())) {
@@ -53,7 +54,7 @@ public record Build(Path checkout) {
 
   /** Maven rewrites only the jars whose sources have changed. */
   private FileTime lastBuilt() throws IOException {
-    try (Stream<Path> target = Files.walk(checkout.resolve(MASTER).resolve("target"), 2)) {
+    try (Stream<Path> target = Files.walk(master().resolve("target"), 2)) {
       return FileTime.fromMillis(
           target
               .filter(it -> it.equals(libraries()) || it.toString().endsWith(".jar"))
@@ -68,14 +69,19 @@ public record Build(Path checkout) {
       return Stream.concat(
               modules.filter(
                   it -> it.getFileName().toString().matches("registrar-api|admin|backend-.*")),
-              Stream.of(checkout.resolve(MASTER)))
+              Stream.of(master()))
           .map(module -> module.resolve("src/main"))
           .filter(Files::isDirectory)
           .toList();
     }
   }
 
+  private Path master() {
+    Path former = checkout.resolve(MASTER_UP_TO_1_1_0);
+    return Files.exists(former.resolve("pom.xml")) ? former : checkout.resolve(MASTER);
+  }
+
   private Path libraries() {
-    return checkout.resolve(MASTER).resolve("target/lib");
+    return master().resolve("target/lib");
   }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     showDefaultValues = true,
     sortOptions = false,
     description = {
-      "Measures Registrar, bare engines and peers, and prints a Markdown table.",
+      "Measures Registrar and its peers, and prints a Markdown table.",
       "With --against, compares this build with another, or with etcd, in short turns."
     })
 public final class BenchmarkOptions {

@@ -8,7 +8,7 @@ import io.registrar.benchmark.harness.ProcessorUse;
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Subprocess;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.benchmark.turns.Workload;
+import io.registrar.benchmark.turns.ComparedWork;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -42,11 +42,11 @@ final class HttpScenario {
   }
 
   /** The agents of three masters. They keep their connections while their number stays the same. */
-  static Workload workload(Trial trial) throws Exception {
+  static ComparedWork workload(Trial trial) throws Exception {
     int port = awaitLeader(startMasters(trial).keySet());
     HttpScenario scenario = new HttpScenario(trial);
     scenario.registerAll(port);
-    return new Workload() {
+    return new ComparedWork() {
       private HttpLoad load = new HttpLoad(port, 0, scenario.agents, scenario.next);
 
       @Override

@@ -23,12 +23,6 @@ public final class Scenarios {
           Map.entry("start-jdbc", trial -> StartScenario.run(trial, StoreLocation.jdbc(trial))),
           Map.entry(
               "start-zookeeper", trial -> StartScenario.run(trial, StoreLocation.zooKeeper(trial))),
-          Map.entry("bare-leveldb", BareLevelDb::run),
-          Map.entry("bare-postgres", BarePostgres::run),
-          Map.entry("bare-zookeeper", BareZooKeeper::run),
-          Map.entry("bare-quorum", BareQuorum::run),
-          Map.entry("bare-append", BareAppend::run),
-          Map.entry("bare-http", BareHttp::run),
           Map.entry("large-leveldb", trial -> SizeScenario.run(trial, StoreLocation::levelDb)),
           Map.entry("large-log", trial -> SizeScenario.run(trial, StoreLocation::log)),
           Map.entry(
@@ -39,8 +33,6 @@ public final class Scenarios {
                       StoreLocation::log,
                       "-XX:+UseParallelGC",
                       "-XX:+UseTransparentHugePages")),
-          Map.entry("large-bare-leveldb", trial -> BareSize.run(trial, BareSize.Engine.LEVELDB)),
-          Map.entry("large-bare-file", trial -> BareSize.run(trial, BareSize.Engine.FILE)),
           Map.entry("log1", trial -> LogScenarios.callers(trial, 1)),
           Map.entry("log3", trial -> LogScenarios.callers(trial, 3)),
           Map.entry("paced-log3", LogScenarios::paced),

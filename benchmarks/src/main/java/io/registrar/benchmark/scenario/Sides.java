@@ -2,7 +2,7 @@ package io.registrar.benchmark.scenario;
 
 import io.registrar.benchmark.harness.SampleAgents;
 import io.registrar.benchmark.harness.Trial;
-import io.registrar.benchmark.turns.Workload;
+import io.registrar.benchmark.turns.ComparedWork;
 import java.io.IOException;
 import java.util.Map;
 
@@ -17,7 +17,7 @@ public final class Sides {
     Trial.runAndExit(
         Map.of(
             "log",
-            trial -> Workload.of(LogScenarios.start(trial, 3, trial.options().records)).serve(),
+            trial -> ComparedWork.of(LogScenarios.start(trial, 3, trial.options().records)).serve(),
             "http",
             trial -> HttpScenario.workload(trial).serve(),
             "mariadb",
@@ -29,6 +29,7 @@ public final class Sides {
 
   private static void serve(Trial trial, StoreLocation location) throws Exception {
     SampleAgents agents = new SampleAgents(trial.options().records);
-    Workload.of(new RegistrarTarget(RegistrarTarget.recover(location), agents).filled()).serve();
+    ComparedWork.of(new RegistrarTarget(RegistrarTarget.recover(location), agents).filled())
+        .serve();
   }
 }

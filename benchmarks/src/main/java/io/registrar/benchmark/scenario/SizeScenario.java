@@ -60,7 +60,8 @@ final class SizeScenario {
   }
 
   /** Reports the rates of two processes that answer "CALLERS SECONDS" with one. */
-  static void takeTurns(Trial trial, Subprocess large, Subprocess small) throws IOException {
+  private static void takeTurns(Trial trial, Subprocess large, Subprocess small)
+      throws IOException {
     for (int callers : List.of(64, 1)) {
       String warmUp = callers + " " + trial.options().warmUpSeconds;
       askAlone(large, small, warmUp);

@@ -31,12 +31,12 @@ record StoreLocation(String provider, Path directory, Map<String, String> option
   /** Starts a server for it. */
   static StoreLocation jdbc(Trial trial) throws Exception {
     return new StoreLocation(
-        "jdbc", trial.directory(), Map.of("jdbc_url", BarePostgres.startServer(trial)));
+        "jdbc", trial.directory(), Map.of("jdbc_url", InstalledPostgres.startServer(trial)));
   }
 
   /** Starts a server for it. */
   static StoreLocation zooKeeper(Trial trial) throws Exception {
-    String url = "zk://" + BareZooKeeper.startServer(trial) + "/masters";
+    String url = "zk://" + SingleZooKeeper.startServer(trial) + "/masters";
     return new StoreLocation("zookeeper", trial.directory(), Map.of("zk", url));
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
  *
  * @param name begins the names of its figures
  * @param checkout where its process finds the programs in {@code bin}
- * @param main runs the {@code scenario}, which starts the system and hands it to {@link Workload}
+ * @param main runs the {@code scenario}, which starts the system and hands it to {@link
+ *     ComparedWork}
  */
 public record Side(String name, Path checkout, String classPath, String main, String scenario) {}

@@ -3,20 +3,20 @@ package io.registrar.shedlock;
 import io.registrar.Refusal;
 import io.registrar.Registrar;
 import io.registrar.RegistrarException;
-import io.registrar.internal.ThrottledLog;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.RegistryCopy;
 import io.registrar.record.Registry;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One look at all locks. A standby only begins to count new ones down, so that a failover does not
+ * One check of all locks. A standby only begins to count new ones down, so that a failover does not
  * prolong them. The leader also removes those that are over, and stores what is left of the others,
  * so that no series of restarts holds one for ever.
  */
@@ -27,7 +27,9 @@ final class LockUpkeep implements Runnable {
   /** Within every storage's limit for an operation, even with the longest ids. */
   private static final int AT_ONCE = 100;
 
-  private final ThrottledLog warnings = new ThrottledLog(LOG, Duration.ofMinutes(10));
+  private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final Map<String, Long> warnedAt = new HashMap<>();
   private final LeaderElector elector;
   private final LockCountdown countdown;
   private final LockDesk desk;
@@ -40,6 +42,14 @@ final class LockUpkeep implements Runnable {
 
   @Override
   public void run() {
+    try {
+      checkAll();
+    } catch (RuntimeException | Error e) { // the timer would never run this again
+      LOG.error("could not check the locks; trying again", e);
+    }
+  }
+
+  private void checkAll() {
     long began = countdown.now();
     Optional<Registrar> registrar = elector.registrar();
     desk.firstElection.check();
@@ -69,10 +79,18 @@ final class LockUpkeep implements Runnable {
           due.add(id);
         }
       } catch (IllegalArgumentException e) {
-        warnings.warn(id, "the lock '{}' is held until its record is repaired: {}", id, e);
+        warnOfUnreadable(id, e);
       }
     }
     return due;
+  }
+
+  private void warnOfUnreadable(String id, Exception why) {
+    long now = countdown.now();
+    warnedAt.values().removeIf(at -> now - at >= REMINDER_NANOS);
+    if (warnedAt.putIfAbsent(id, now) == null) {
+      LOG.warn("the lock '{}' is held until its record is repaired: {}", id, why.toString());
+    }
   }
 
   private void settle(Registrar registrar, List<String> ids) {
@@ -83,7 +101,7 @@ final class LockUpkeep implements Runnable {
         registrar.applyAndWait(operations.settle(some)).result();
       }
     } catch (RegistrarException | Refusal e) {
-      LOG.debug("cannot store what is left of the locks; the next look tries again", e);
+      LOG.debug("cannot store what is left of the locks; the next check tries again", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

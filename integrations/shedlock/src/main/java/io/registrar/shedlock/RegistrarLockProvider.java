@@ -1,9 +1,9 @@
 package io.registrar.shedlock;
 
-import io.registrar.internal.Daemons;
 import io.registrar.leader.LeaderElector;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * extension gives nothing, and the lock may stay until {@code lockAtMostFor}. Thread-safe.
  */
 public final class RegistrarLockProvider implements ExtensibleLockProvider, AutoCloseable {
-  private static final long LOOK_MILLIS = 250;
+  private static final long CHECK_MILLIS = 250;
 
   private static final Duration RUNS_END_WITHIN = Duration.ofSeconds(15);
 
@@ -40,9 +40,10 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
   public RegistrarLockProvider(LeaderElector elector) {
     LockCountdown countdown = new LockCountdown(System::nanoTime);
     desk = new LockDesk(elector, countdown);
-    ScheduledExecutorService timer = Daemons.scheduler("registrar-locks");
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(RegistrarLockProvider::daemon);
     timer.scheduleWithFixedDelay(
-        new LockUpkeep(elector, countdown, desk), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        new LockUpkeep(elector, countdown, desk), 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     elector.ended().thenRun(timer::shutdown);
   }
 
@@ -70,5 +71,11 @@ public final class RegistrarLockProvider implements ExtensibleLockProvider, Auto
       LoggerFactory.getLogger(RegistrarLockProvider.class)
           .warn("some runs still hold their locks, which may stay until lockAtMostFor");
     }
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "registrar-locks");
+    thread.setDaemon(true);
+    return thread;
   }
 }

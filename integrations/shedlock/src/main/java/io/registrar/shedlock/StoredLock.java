@@ -1,8 +1,9 @@
 package io.registrar.shedlock;
 
-import io.registrar.internal.Sha256;
 import io.registrar.record.RecordType;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -40,7 +41,12 @@ record StoredLock(String id, String grant, long millisLeft) {
     // A charset would turn every half of a surrogate pair into the same bytes.
     ByteBuffer units = ByteBuffer.allocate(2 * name.length());
     units.asCharBuffer().put(name);
-    return HASHED + HexFormat.of().formatHex(Sha256.newDigest().digest(units.array()));
+    try {
+      return HASHED
+          + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(units.array()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform must have SHA-256", e);
+    }
   }
 
   StoredLock withLeft(long millis) {

@@ -1,14 +1,14 @@
 package io.registrar.spark;
 
-import io.registrar.disk.internal.OwnerOnly;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.StorageSource;
-import io.registrar.leader.internal.crash.CrashAddress;
 import io.registrar.spi.RegistryName;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -56,15 +56,15 @@ record SparkSettings(
         && !"false".equalsIgnoreCase(admin.get("authenticate_http_readwrite"))) {
       admin.putIfAbsent("private_kinds", SparkPersistence.TYPE.kind());
     }
-    Optional<String> crashDetection =
-        Optional.ofNullable(own.get("crash_detection")).map(SparkSettings::crashAddress);
+    Optional<String> crashDetection = Optional.ofNullable(own.get("crash_detection"));
+    crashDetection.ifPresent(it -> checkCrashAddress(LeaderElector.on(storage, work, source), it));
     var filter = ObjectInputFilter.Config.createFilter(conf.get(FILTER, DEFAULT_FILTER));
     if (filter == null) {
       throw new IllegalArgumentException(FILTER + " is empty; '*' allows every class");
     }
     // A stream's filter would replace jdk.serialFilter.
     filter = ObjectInputFilter.merge(filter, ObjectInputFilter.Config.getSerialFilter());
-    OwnerOnly.createDirectories(work);
+    createPrivately(work);
     Function<StorageSource, ElectorBuilder> elector =
         from -> {
           ElectorBuilder builder = LeaderElector.on(storage, work, from).name(name.text());
@@ -75,9 +75,22 @@ record SparkSettings(
         source, elector, admin, filter, Duration.ofSeconds(2), retryFor, recoverWithin(conf));
   }
 
-  private static String crashAddress(String text) {
+  private static void createPrivately(Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
+      return;
+    }
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createDirectories(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } else {
+      Files.createDirectories(directory);
+    }
+  }
+
+  private static void checkCrashAddress(ElectorBuilder neverStarted, String address) {
     try {
-      return CrashAddress.parse(text).toString();
+      neverStarted.crashDetection(address);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(PREFIX + "crash_detection: " + e.getMessage(), e);
     }

@@ -2,6 +2,7 @@ package io.registrar.spring;
 
 import io.registrar.admin.AdminServer;
 import io.registrar.leader.LeaderElector;
+import io.registrar.spring.internal.RegistrarProperties;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;

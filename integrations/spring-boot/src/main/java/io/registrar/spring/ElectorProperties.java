@@ -5,6 +5,8 @@ import io.registrar.RegistrarOptions;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.RecordKey;
+import io.registrar.spring.internal.OwnApplication;
+import io.registrar.spring.internal.RegistrarProperties;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.registrar.spring;
 
+import io.registrar.spring.internal.RegistrarProperties;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,6 +3,7 @@ package io.registrar.spring;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
 import io.registrar.leader.LeaderListener;
+import io.registrar.spring.internal.RegistrarProperties;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,6 +1,8 @@
 package io.registrar.spring;
 
+import io.registrar.spring.internal.jetty.AdminsJetty;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -35,8 +37,8 @@ final class OwnServerAutoConfiguration {
   private OwnServerAutoConfiguration() {}
 
   @Bean
-  static OwnWebSockets registrarOwnWebSockets(ApplicationContext context) {
-    return new OwnWebSockets(context);
+  static BeanPostProcessor registrarOwnWebSockets(ApplicationContext context) {
+    return AdminsJetty.ownWebSockets(context);
   }
 
   private static String[] configurations(String stack, String... servers) {

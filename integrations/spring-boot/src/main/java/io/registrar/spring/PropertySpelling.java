@@ -1,6 +1,7 @@
 package io.registrar.spring;
 
 import io.registrar.spi.OptionSpelling;
+import io.registrar.spring.internal.RegistrarProperties;
 
 /** Names options as the properties that {@link RegistrarProperties} binds. */
 record PropertySpelling(String prefix) implements OptionSpelling {

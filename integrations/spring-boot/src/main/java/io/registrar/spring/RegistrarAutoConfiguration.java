@@ -1,15 +1,17 @@
 package io.registrar.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.registrar.internal.standing.Standing;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.LeaderEnd;
+import io.registrar.leader.LeaderHealth;
 import io.registrar.leader.LeaderListener;
-import io.registrar.leader.internal.ElectorView;
 import io.registrar.micrometer.RegistrarMeters;
 import io.registrar.record.RecordType;
 import io.registrar.spi.UnavailableException;
+import io.registrar.spring.internal.RegistrarProperties;
+import io.registrar.spring.internal.WebAddress;
+import io.registrar.spring.internal.forward.ForwardingBeans;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -120,17 +122,12 @@ final class RegistrarAutoConfiguration implements SmartLifecycle {
 
   @Override
   public void stop() {
-    WriteGate gate = context.getBeanProvider(WriteGate.class).getIfAvailable();
-    if (gate == null) {
-      elector().standDown();
-    } else {
-      gate.closeAround(elector()::standDown);
-    }
+    ForwardingBeans.afterWrites(context, elector()::standDown);
   }
 
   @Override
   public boolean isRunning() {
-    return address.isDone() && ElectorView.of(elector()).standing().phase() != Standing.Phase.ENDED;
+    return address.isDone() && elector().health().state() != LeaderHealth.State.ENDED;
   }
 
   @Override // from Spring 7 on

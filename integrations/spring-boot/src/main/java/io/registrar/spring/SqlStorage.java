@@ -5,6 +5,7 @@ import io.registrar.jdbc.JdbcStorageProvider;
 import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.spi.OptionSpelling;
+import io.registrar.spring.internal.RegistrarProperties;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.registrar.spi.Candidate;
 import io.registrar.spi.internal.MasterIds;
+import io.registrar.spring.internal.OwnApplication;
+import io.registrar.spring.internal.RegistrarProperties;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

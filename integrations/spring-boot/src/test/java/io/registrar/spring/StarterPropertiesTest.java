@@ -10,6 +10,8 @@ import io.registrar.leader.ElectorBuilder;
 import io.registrar.leader.LeaderElector;
 import io.registrar.leader.internal.ElectorView;
 import io.registrar.spi.RecordKey;
+import io.registrar.spring.internal.RegistrarProperties;
+import io.registrar.spring.internal.WebAddress;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.registrar.internal.expiry;
 
 import io.registrar.internal.Sha256;
-import io.registrar.spi.internal.MalformedTextException;
+import io.registrar.spi.MalformedTextException;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;

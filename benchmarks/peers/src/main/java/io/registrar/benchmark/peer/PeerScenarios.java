@@ -6,9 +6,9 @@ import io.registrar.benchmark.compare.Row;
 import io.registrar.benchmark.harness.BenchmarkOptions;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Trial;
+import io.registrar.benchmark.turns.ComparedWork;
 import io.registrar.benchmark.turns.Side;
 import io.registrar.benchmark.turns.Turns;
-import io.registrar.benchmark.turns.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class PeerScenarios {
             Map.entry("turns", PeerScenarios::chart),
             Map.entry(
                 Comparison.ETCD_SCENARIO, trial -> Row.HTTP.run(trial, side(Row.OTHER, "etcd"))),
-            Map.entry("side-etcd", trial -> Workload.of(EtcdScenario.start(trial)).serve()),
+            Map.entry("side-etcd", trial -> ComparedWork.of(EtcdScenario.start(trial)).serve()),
             Map.entry("side-jraft", PeerScenarios::serveJraft)),
         arguments);
   }
@@ -50,7 +50,7 @@ public final class PeerScenarios {
   }
 
   private static void serveJraft(Trial trial) throws Exception {
-    Workload.of(JraftScenario.start(trial, Loopback.freePorts(3), trial.options().records, 0))
+    ComparedWork.of(JraftScenario.start(trial, Loopback.freePorts(3), trial.options().records, 0))
         .serve();
   }
 

@@ -1,0 +1,303 @@
+package io.registrar.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Which package may use which, over all modules; {@code docs/architecture.md} says why. */
+@AnalyzeClasses(
+    packages = "io.registrar",
+    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+class ArchitectureTest {
+  static final class NoTestJars implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("-tests.jar");
+    }
+  }
+
+  private static final String[] BACKENDS = {
+    "io.registrar.leveldb..",
+    "io.registrar.jdbc..",
+    "io.registrar.zookeeper..",
+    "io.registrar.log.."
+  };
+
+  @ArchTest
+  static final ArchRule theContractStandsAlone =
+      classes()
+          .that()
+          .resideInAnyPackage("io.registrar.spi", "io.registrar.spi.internal")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "io.registrar.spi", "io.registrar.spi.internal", "java..", "org.jspecify..");
+
+  @ArchTest
+  static final ArchRule filesOnADiskKnowNothingOfRegistries =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.disk..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.registrar..")
+                  .and(resideOutsideOfPackage("io.registrar.disk..")));
+
+  @ArchTest
+  static final ArchRule recordsKnowNoRegistrar =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.record")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.registrar", "io.registrar.operation..", "io.registrar.failover..")
+                  .and(not(simpleName("Operation")))); // a type may carry one for its expiry
+
+  @ArchTest
+  static final ArchRule theRegistrarKnowsNoOperation =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.registrar", "io.registrar.internal..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.registrar.operation..", "io.registrar.failover..");
+
+  @ArchTest
+  static final ArchRule nobodyKnowsABackend =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(BACKENDS)
+          .and()
+          .resideOutsideOfPackages("io.registrar.cli.log", "io.registrar.spring")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(BACKENDS)
+          .because("a storage is chosen by its name; only the starter also hands SQL a login");
+
+  @ArchTest
+  static final ArchRule aBackendKnowsTheContractAlone =
+      noClasses()
+          .that()
+          .resideInAnyPackage(BACKENDS)
+          .or()
+          .resideInAPackage("io.registrar.memory")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.registrar",
+              "io.registrar.internal.*..",
+              "io.registrar.record..",
+              "io.registrar.operation..",
+              "io.registrar.failover..",
+              "io.registrar.tck..",
+              "io.registrar.example..");
+
+  @ArchTest
+  static final ArchRule theLibraryWorksWithoutGuice =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.registrar.guice", "io.registrar.example..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("com.google.inject..", "io.registrar.guice..");
+
+  @ArchTest
+  static final ArchRule theLibraryWorksWithoutMicrometer =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.registrar.micrometer..",
+              "io.registrar.admin..",
+              "io.registrar.example..",
+              "io.registrar.spring")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.micrometer..", "io.registrar.micrometer..");
+
+  @ArchTest
+  static final ArchRule noBackendKnowsAnother =
+      slices()
+          .matching("io.registrar.(leveldb|jdbc|zookeeper|log)..")
+          .should()
+          .notDependOnEachOther();
+
+  @ArchTest
+  static final ArchRule noCycles = slices().assignedFrom(new Rooms()).should().beFreeOfCycles();
+
+  /** The packages below {@code io.registrar}, and each of those below its {@code internal}. */
+  private static final class Rooms implements SliceAssignment {
+    private static final Pattern ROOM = Pattern.compile("io\\.registrar\\.((internal\\.)?\\w+)");
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      Matcher room = ROOM.matcher(type.getPackageName());
+      return room.lookingAt() ? SliceIdentifier.of(room.group(1)) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "rooms";
+    }
+  }
+
+  /**
+   * They use the promised values and exceptions, but not the classes that stand in front of them.
+   */
+  @ArchTest
+  static final ArchRule theRoomsDoNotKnowTheirDoors =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.internal..")
+          .and()
+          .doNotHaveSimpleName("TopPackage")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io\\.registrar\\.(leader\\..*|Registrar|Registry(Edit|Reader|Move)|WarmRegistry)");
+
+  @ArchTest
+  static void theTopPackageStaysSmall(JavaClasses classes) {
+    assertThat(classes.getPackage("io.registrar").getClasses())
+        .filteredOn(it -> it.isTopLevelClass() && !it.getModifiers().contains(JavaModifier.PUBLIC))
+        .hasSizeLessThanOrEqualTo(5);
+  }
+
+  @ArchTest
+  static final ArchRule theLibraryKnowsNoKitAndNoProgram =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "io.registrar.tck..",
+              "io.registrar.cli..",
+              "io.registrar.example..",
+              "io.registrar.benchmark..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.registrar.tck..", "io.registrar.cli..", "io.registrar.example..");
+
+  @ArchTest
+  static final ArchRule theLogIsUsedThroughItsPort =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.registrar.log", "io.registrar.log.internal..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "..log.internal.consensus..",
+              "..log.internal.runtime..",
+              "..log.internal.storage..",
+              "..log.internal.transport..");
+
+  /** {@code Patience} is a spin-wait whose package is promised. */
+  @ArchTest
+  static final ArchRule theInsideOfTheLogKnowsNoRegistry =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.log.internal..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "io.registrar.log", "io.registrar.log.registry", "io.registrar.spi")
+                  .and(not(simpleName("Patience"))));
+
+  @ArchTest
+  static final ArchRule theLogsStorageAndTransportAreIndependent =
+      slices()
+          .matching("io.registrar.log.internal.(storage|transport)..")
+          .should()
+          .notDependOnEachOther();
+
+  @ArchTest
+  static final ArchRule noCyclesInTheLog =
+      slices().matching("io.registrar.log.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule noCyclesInTheAdminPort =
+      slices().matching("io.registrar.admin.(**)").should().beFreeOfCycles();
+
+  /** They show that the public API is enough for an embedder, and for a backend's author. */
+  @ArchTest
+  static final ArchRule examplesAndIntegrationsUseNoInternalType =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "io.registrar.example.flags..",
+              "io.registrar.example.scheduler..",
+              "io.registrar.example.mvstore..",
+              "io.registrar.shedlock..",
+              "io.registrar.spark..",
+              "io.registrar.spring..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("io.registrar..internal..")
+                  .and(resideOutsideOfPackage("io.registrar.spring..")));
+
+  @ArchTest
+  static final ArchRule theStartersPartsDoNotKnowItsConfigurations =
+      noClasses()
+          .that()
+          .resideInAPackage("io.registrar.spring.internal..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.registrar.spring")
+          .allowEmptyShould(true);
+
+  @ArchTest
+  static void everyModuleIsSeen(JavaClasses classes) {
+    if (Boolean.getBoolean("registrar.integrations")) {
+      assertThat(List.of("shedlock", "spark", "spring"))
+          .allMatch(name -> classes.containPackage("io.registrar." + name));
+    }
+    assertThat(
+            List.of(
+                "spi",
+                "tck",
+                "tck.fault",
+                "admin",
+                "cli",
+                "jdbc",
+                "leveldb",
+                "zookeeper",
+                "log",
+                "benchmark",
+                "example.master",
+                "example.fleet",
+                "example.scheduler",
+                "example.flags",
+                "example.mvstore"))
+        .allMatch(name -> classes.containPackage("io.registrar." + name));
+  }
+
+  /** Both {@code Deadline} classes are promised; the kit's is built on the other. */
+  @ArchTest
+  static void aNameMeansOneThing(JavaClasses classes) {
+    assertThat(
+            classes.stream()
+                .filter(JavaClass::isTopLevelClass)
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !Set.of("package-info", "Main", "Deadline").contains(name)))
+        .doesNotHaveDuplicates();
+  }
+}

@@ -1,0 +1,274 @@
+package io.registrar.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.Principal;
+import io.registrar.Registrar;
+import io.registrar.RegistrarOptions;
+import io.registrar.RegistryHead;
+import io.registrar.jdbc.PostgresServer;
+import io.registrar.record.Agent;
+import io.registrar.record.AgentInfo;
+import io.registrar.record.MasterInfo;
+import io.registrar.release.OpenedRegistry;
+import io.registrar.release.Release;
+import io.registrar.snapshot.SnapshotFile;
+import io.registrar.spi.Snapshot;
+import io.registrar.spi.Storage;
+import io.registrar.spi.StoredRecord;
+import io.registrar.tck.fault.ChildJvm;
+import io.registrar.tck.fault.Deadline;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zookeeper.server.NIOServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A registry with 100,000 agents and records of every kind is saved, restored and migrated from
+ * each storage to the next, by the real programs, while a fleet changes it.
+ */
+@Tag("full")
+@Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MoveAtScaleTest {
+  private static final int AGENTS = Integer.getInteger("registrar.agents", 100_000);
+  private static final int BATCH = 2_000;
+  private static final int MOVED = 8;
+  private static final Duration LIFE = Duration.ofMinutes(15);
+  private static final String LEADS = "reference-master leads at ";
+  private static final Class<?> MASTER = io.registrar.example.master.Main.class;
+  private static final Class<?> FLEET = io.registrar.example.fleet.Main.class;
+  private static final Class<?> COMMAND = io.registrar.cli.Main.class;
+
+  @TempDir private Path home;
+  private final NIOServerCnxnFactory zooKeeper = new NIOServerCnxnFactory();
+
+  private record Place(String provider, Path work, Map<String, String> options) {
+    Storage open() throws Exception {
+      return OpenedRegistry.open(provider, work, options);
+    }
+
+    String[] flagsAfter(String... words) {
+      List<String> all = new ArrayList<>(List.of(words));
+      all.addAll(List.of("--registry=" + provider, "--work_dir=" + work));
+      options.forEach((name, value) -> all.add("--" + name + "=" + value));
+      return all.toArray(String[]::new);
+    }
+  }
+
+  @AfterEach
+  void stopZooKeeper() {
+    zooKeeper.shutdown();
+  }
+
+  @BeforeEach
+  void startZooKeeper() throws Exception {
+    Path data = Files.createDirectory(home.resolve("zookeeper"));
+    zooKeeper.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
+    zooKeeper.startup(new ZooKeeperServer(data.toFile(), data.toFile(), 2_000));
+  }
+
+  @Test
+  void aroundAllStorages() throws Exception {
+    Place from = filled();
+    for (String provider : List.of("jdbc", "zookeeper", "replicated_log", "leveldb")) {
+      Place to = empty(provider);
+      Path file = home.resolve(provider + ".snapshot");
+      saveAndMigrate(from, file, to);
+      try (Storage old = from.open()) {
+        assertSameRecords(old.read(LIFE), to);
+      }
+      Place copy = empty(provider);
+      run(COMMAND, copy.flagsAfter("snapshot", "restore", file.toString()));
+      assertSameRecords(SnapshotFile.open(file), copy);
+      from = to;
+    }
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      awaitLeadAndCheck(master, from);
+    }
+  }
+
+  @Test
+  void oneMasterKeepsLeading() throws Exception {
+    Place from = filled();
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      String at = awaitLeadAndCheck(master, from);
+      try (ChildJvm fleet = startFleet(at);
+          WriteGapProbe probe = new WriteGapProbe(at.substring("--master=".length()))) {
+        for (String provider : List.of("jdbc", "zookeeper", "replicated_log", "leveldb")) {
+          Place to = emptyIn(from.work(), provider);
+          probe.takeLongestGap();
+          List<String> printed = run(COMMAND, to.flagsAfter("migrate", at, "--keep_leading"));
+          System.out.printf(
+              Locale.ROOT,
+              "%s to %s: longest gap between writes %d ms %s%n",
+              from.provider(),
+              provider,
+              probe.takeLongestGap().toMillis(),
+              printed.stream().filter(line -> line.endsWith(" ms")).toList());
+          from = to;
+        }
+        assertThat(fleet.isAlive()).as(fleet.errorText()).isTrue();
+      }
+    }
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      awaitLeadAndCheck(master, from);
+    }
+    try (Storage storage = from.open();
+        Snapshot last = storage.read(LIFE)) {
+      assertThat(records(last).size()).isGreaterThan(AGENTS);
+    }
+  }
+
+  private void saveAndMigrate(Place from, Path file, Place to) throws Exception {
+    try (ChildJvm master = ChildJvm.start(MASTER, LIFE, from.flagsAfter("--port=0"))) {
+      String at = awaitLeadAndCheck(master, from);
+      long before = journal().toFile().length();
+      try (ChildJvm fleet = startFleet(at)) {
+        Deadline.after(LIFE)
+            .await("the fleet is at work", () -> journal().toFile().length() > before + 10_000);
+        run(COMMAND, "snapshot", "save", file.toString(), at);
+        List<String> printed = run(COMMAND, to.flagsAfter("migrate", at));
+        assertThat(master.awaitExit()).isEqualTo(MOVED);
+        assertThat(fleet.isAlive()).as(fleet.errorText()).isTrue();
+        String held =
+            printed.stream().filter(line -> line.contains("held")).findFirst().orElseThrow();
+        System.out.println(from.provider() + " to " + to.provider() + ": " + held);
+      }
+    }
+  }
+
+  /** Checks that all that was acknowledged is there, and returns the master's address as a flag. */
+  private String awaitLeadAndCheck(ChildJvm master, Place place) throws Exception {
+    long began = System.nanoTime();
+    String at = "--master=" + master.await(LEADS).substring(LEADS.length()).split("[ ,]")[0];
+    System.out.printf(
+        Locale.ROOT,
+        "%s: a new master leads after %.1f s%n",
+        place.provider(),
+        (System.nanoTime() - began) / 1e9);
+    if (Files.exists(journal())) {
+      run(FLEET, at, "--file=" + journal(), "--check");
+    }
+    return at;
+  }
+
+  private ChildJvm startFleet(String master) throws Exception {
+    return ChildJvm.start(
+        FLEET,
+        LIFE,
+        master,
+        "--file=" + journal(),
+        "--agents=500",
+        "--churn=2000000000",
+        "--concurrency=2");
+  }
+
+  private Path journal() {
+    return home.resolve("fleet.log");
+  }
+
+  private static void assertSameRecords(Snapshot expected, Place place) throws Exception {
+    try (expected;
+        Storage storage = place.open();
+        Snapshot found = storage.read(LIFE)) {
+      assertThat(RegistryHead.of(found).digest()).isEqualTo(RegistryHead.of(expected).digest());
+      Set<StoredRecord> records = records(found);
+      assertThat(records.size()).isGreaterThan(AGENTS);
+      assertThat(records.equals(records(expected))).as("the same bytes in %s", place).isTrue();
+      assertThat(records.stream().map(stored -> stored.key().kind()).distinct())
+          .containsAll(
+              Release.FIRST.records().stream().map(stored -> stored.key().kind()).toList());
+    }
+  }
+
+  private static Set<StoredRecord> records(Snapshot snapshot) throws Exception {
+    Set<StoredRecord> records = new HashSet<>();
+    for (Optional<StoredRecord> next = snapshot.next(); next.isPresent(); next = snapshot.next()) {
+      records.add(next.get());
+    }
+    return records;
+  }
+
+  private static List<String> run(Class<?> main, String... arguments) throws Exception {
+    try (ChildJvm child = ChildJvm.start(main, LIFE, arguments)) {
+      Deadline.after(LIFE).await("the command ends", () -> !child.isAlive());
+      int status = child.awaitExit();
+      List<String> printed = child.drain();
+      assertThat(status).as("%s %s", printed, child.errorText()).isZero();
+      return printed;
+    }
+  }
+
+  /** The first release's store has records of every kind, including an embedder's own. */
+  private Place filled() throws Exception {
+    Place first =
+        new Place(
+            "leveldb", Release.FIRST.unpack("leveldb-native", home.resolve("first")), Map.of());
+    RegistrarOptions options = RegistrarOptions.leading(new MasterInfo("m", "", "", "")).build();
+    try (Storage storage = first.open();
+        Registrar registrar = Registrar.recover(storage, options)) {
+      for (int batch = 0; batch < AGENTS / BATCH; batch++) {
+        String rack = "rack-" + batch;
+        registrar.applyAndWait(
+            edit -> {
+              for (int i = 0; i < BATCH; i++) {
+                String id = rack + "-" + i;
+                edit.put(
+                    Agent.TYPE,
+                    Agent.registered(id, new AgentInfo(id, 5051, Map.of("rack", rack), Map.of())));
+              }
+              return BATCH;
+            },
+            Principal.MASTER);
+      }
+    }
+    return first;
+  }
+
+  /** The default LevelDB directory there holds the registry that has moved away. */
+  private Place emptyIn(Path work, String provider) throws Exception {
+    Place fresh = empty(provider);
+    return new Place(
+        provider,
+        work,
+        provider.equals("leveldb")
+            ? Map.of("leveldb_path", fresh.work().toString())
+            : fresh.options());
+  }
+
+  private Place empty(String provider) throws Exception {
+    Path work = Files.createTempDirectory(home, provider);
+    PostgresServer postgres = PostgresServer.shared();
+    Map<String, String> options =
+        switch (provider) {
+          case "jdbc" ->
+              Map.of(
+                  "jdbc_url",
+                  postgres.url(postgres.createDatabase()),
+                  "jdbc_user",
+                  PostgresServer.USER,
+                  "jdbc_password_file",
+                  postgres.passwordFile().toString());
+          case "zookeeper" ->
+              Map.of("zk", "zk://127.0.0.1:" + zooKeeper.getLocalPort() + "/" + work.getFileName());
+          default -> Map.of();
+        };
+    return new Place(provider, work, options);
+  }
+}

@@ -1,0 +1,199 @@
+package io.registrar.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.registrar.release.BuiltRelease;
+import io.registrar.release.RunningProgram;
+import io.registrar.tck.fault.Deadline;
+import io.registrar.tck.fault.internal.FreePorts;
+import io.registrar.zookeeper.Quorum;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three masters on ZooKeeper move to a log of three while agents come and go. The commands are read
+ * from the runbook; only addresses, directories and {@code systemctl} are this test's own.
+ */
+@Tag("full")
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MoveToLogOfThreeTest {
+  private static final Pattern SCRIPT = Pattern.compile("(?ms)^( *)```sh[^\\n]*\\n(.*?)^ *```");
+  private static final Duration SOON = Duration.ofMinutes(3);
+  private static final List<Integer> MACHINES = List.of(1, 2, 3);
+  private static final int MOVED = 8;
+
+  @TempDir private Path home;
+  private final Map<Integer, Integer> httpPorts = new TreeMap<>();
+  private final Map<Integer, Integer> logPorts = new TreeMap<>();
+  private final Map<Integer, RunningProgram> masters = new TreeMap<>();
+
+  @AfterEach
+  void stopMasters() throws InterruptedException {
+    for (RunningProgram master : masters.values()) {
+      master.close();
+    }
+  }
+
+  @Test
+  void fromZooKeeperByTheRunbook() throws Exception {
+    List<String> steps = scripts("runbook.md", "Move to a log of three");
+    assertThat(steps).hasSize(4);
+    try (Quorum zooKeeper = Quorum.start(40)) {
+      install("zk://" + zooKeeper.addresses() + "/registrar");
+      for (int machine : MACHINES) {
+        restart(machine).await(machine == 1 ? "leads at" : " at http://");
+      }
+      try (RunningProgram fleet = fleet("--agents=200", "--churn=2000000000", "--concurrency=2")) {
+        awaitChanges();
+        run(1, steps.get(0));
+        for (int machine : MACHINES) {
+          run(machine, steps.get(1).replace("N=1", "N=" + machine));
+        }
+        for (int machine : List.of(2, 3)) {
+          assertThat(master(machine).awaitEnd()).isEqualTo(MOVED);
+          run(machine, steps.get(2));
+          assertThat(Files.deleteIfExists(home.resolve("restart"))).isTrue();
+          restart(machine);
+        }
+        run(1, steps.get(3));
+        awaitHealthy();
+        awaitChanges();
+        assertThat(fleet.isAlive()).as(fleet.text()).isTrue();
+      }
+    }
+    restart(1); // with its new flags, and without ZooKeeper
+    awaitHealthy();
+    assertThat(run(1, "registrar member list --master=$M")).doesNotContain("learner");
+    try (RunningProgram check = fleet("--check")) {
+      assertThat(check.awaitEnd()).as(check.text()).isZero();
+    }
+  }
+
+  private void install(String zooKeeper) throws Exception {
+    for (int machine : MACHINES) {
+      httpPorts.put(machine, FreePorts.next());
+      logPorts.put(machine, FreePorts.next());
+      Files.createDirectory(etc(machine));
+      Files.write(
+          etc(machine).resolve("reference-master.flags"),
+          List.of(
+              "work_dir=" + home.resolve("work" + machine),
+              "port=" + httpPorts.get(machine),
+              "after_lost_lead=standby",
+              "registry=zookeeper",
+              "zk=" + zooKeeper,
+              "zk_session_timeout=20secs"));
+    }
+    run(1, scripts("security.md", "Certificates").get(0));
+    for (int machine : MACHINES) {
+      run(machine, "cp member-" + machine + ".* log-authority.pem /etc/registrar");
+    }
+  }
+
+  private static List<String> scripts(String page, String heading) throws IOException {
+    String text = Files.readString(BuiltRelease.today().checkout().resolve("docs").resolve(page));
+    String section = text.split("(?m)^## " + heading + "\n", 2)[1].split("(?m)^## ", 2)[0];
+    return SCRIPT
+        .matcher(section)
+        .results()
+        .map(found -> found.group(2).replaceAll("(?m)^" + found.group(1), ""))
+        .toList();
+  }
+
+  /** Runs a script in a machine's shell, and returns what it has printed. */
+  private String run(int machine, String script) throws Exception {
+    String local =
+        script
+            .replace("/etc/registrar", etc(machine).toString())
+            .replace("$IP:5051", "10.0.0." + machine + ":5051");
+    for (int each : MACHINES) {
+      local = local.replace("10.0.0." + each + ":5051", "127.0.0.1:" + logPorts.get(each));
+    }
+    String shell =
+        String.join(
+            "\n",
+            "set -eu; cd '" + home + "'; M=" + url(machine),
+            "registrar() { '"
+                + String.join("' '", java(io.registrar.cli.Main.class, List.of()))
+                + "' \"$@\"; }",
+            "systemctl() { [ \"$*\" = 'restart reference-master' ] && touch restart; }",
+            local);
+    Path file = Files.writeString(home.resolve("step.sh"), shell);
+    try (RunningProgram bash =
+        RunningProgram.start(List.of("bash", file.toString()), home.resolve("step.out"))) {
+      assertThat(bash.awaitEnd()).as("%s%n%s", local, bash.text()).isZero();
+      return bash.text();
+    }
+  }
+
+  private void awaitHealthy() throws Exception {
+    run(
+        1,
+        "for _ in $(seq 60); do registrar member list --check --master=$M && exit; sleep 2; done; exit 1");
+  }
+
+  private void awaitChanges() {
+    long before = journal().toFile().length();
+    Deadline.after(SOON)
+        .await("the fleet is at work", () -> journal().toFile().length() > before + 10_000);
+  }
+
+  private RunningProgram restart(int machine) throws Exception {
+    if (masters.containsKey(machine)) {
+      master(machine).close();
+    }
+    String flags = "--flags_file=" + etc(machine).resolve("reference-master.flags");
+    masters.put(
+        machine,
+        RunningProgram.start(
+            java(io.registrar.example.master.Main.class, List.of(flags)),
+            home.resolve("master" + machine + ".out")));
+    return master(machine);
+  }
+
+  private RunningProgram master(int machine) {
+    return Objects.requireNonNull(masters.get(machine));
+  }
+
+  private RunningProgram fleet(String... more) throws IOException {
+    List<String> flags = new ArrayList<>(List.of(more));
+    flags.add("--master=" + String.join(",", MACHINES.stream().map(this::url).toList()));
+    flags.add("--file=" + journal());
+    return RunningProgram.start(
+        java(io.registrar.example.fleet.Main.class, flags), home.resolve("fleet.out"));
+  }
+
+  private static List<String> java(Class<?> main, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx200m"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(arguments);
+    return command;
+  }
+
+  private String url(int machine) {
+    return "http://127.0.0.1:" + httpPorts.get(machine);
+  }
+
+  private Path etc(int machine) {
+    return home.resolve("etc" + machine);
+  }
+
+  private Path journal() {
+    return home.resolve("fleet.log");
+  }
+}

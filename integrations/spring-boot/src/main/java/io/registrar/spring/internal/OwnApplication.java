@@ -1,0 +1,54 @@
+package io.registrar.spring.internal;
+
+import io.registrar.leader.ElectorBuilder;
+import io.registrar.spi.Candidate;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * The application that this instance names.
+ *
+ * @param name empty if it names none
+ * @param sharesByDefault whether another application gets the same registry without asking for it
+ */
+public record OwnApplication(String name, boolean sharesByDefault) {
+  public static OwnApplication of(RegistrarProperties given, Environment settings) {
+    String name =
+        Objects.requireNonNullElseGet(
+            given.application(), () -> settings.getProperty("spring.application.name", ""));
+    boolean named = Binder.get(settings).bind("registrar.name", String.class).isBound();
+    return new OwnApplication(
+        name, !named && Set.of("jdbc", "zookeeper").contains(given.storage()));
+  }
+
+  /** A name that was fine for Boot must not stop the start. */
+  public void tell(ElectorBuilder builder) {
+    try {
+      builder.application(name);
+    } catch (IllegalArgumentException e) {
+      LoggerFactory.getLogger(OwnApplication.class)
+          .warn(
+              "this instance names no application: {}; set registrar.application", e.getMessage());
+    }
+  }
+
+  /** Why no request may go to this leader; empty if they may. */
+  public Optional<String> objectionTo(Candidate leader) {
+    return leader
+        .application()
+        .filter(other -> sharesByDefault && !name.isEmpty() && !other.equals(name))
+        .map(
+            other ->
+                "This instance belongs to the application '"
+                    + name
+                    + "', but the leader of its registry belongs to '"
+                    + other
+                    + "'. Give each application a registrar.name of its own. A new name is an empty"
+                    + " registry; 'registrar snapshot save' and 'restore' take records along. To share"
+                    + " the registry on purpose, or after a renaming, set registrar.name=registry.");
+  }
+}

@@ -1,0 +1,146 @@
+package io.registrar.spring.internal.forward;
+
+import io.registrar.leader.LeaderElector;
+import io.registrar.spring.internal.OwnApplication;
+import io.registrar.spring.internal.RegistrarProperties;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.MultipartConfigElement;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.http.MediaType;
+
+/**
+ * The entrance of this package. It sets up forwarding if {@code registrar.forward.enabled} asks.
+ */
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@ConditionalOnClass(name = "org.springframework.web.servlet.DispatcherServlet")
+@Conditional(ForwardingBeans.Asked.class)
+public final class ForwardingBeans {
+  /** Reads the property as its binding does, which also takes {@code yes} and {@code on}. */
+  static final class Asked implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return Binder.get(context.getEnvironment())
+          .bind("registrar.forward.enabled", Boolean.class)
+          .orElseGet(() -> false);
+    }
+  }
+
+  /** Comes before every filter that has only an order, even the highest. */
+  static final class First extends FilterRegistrationBean<Filter> implements PriorityOrdered {
+    First(Filter filter, int place) {
+      super(filter);
+      setOrder(Ordered.HIGHEST_PRECEDENCE + place);
+      setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ERROR);
+    }
+  }
+
+  /** Takes this step once the writes in progress have ended, and admits no new ones meanwhile. */
+  public static void afterWrites(ApplicationContext context, Runnable step) {
+    WriteGate gate = context.getBeanProvider(WriteGate.class).getIfAvailable();
+    if (gate == null) {
+      step.run();
+    } else {
+      gate.closeAround(step);
+    }
+  }
+
+  @Bean
+  WriteGate registrarWriteGate(
+      ObjectProvider<LeaderElector> elector, RegistrarProperties given, Environment settings) {
+    Duration drain =
+        Binder.get(settings)
+            .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+            .orElseGet(() -> Duration.ofSeconds(30));
+    return new WriteGate(
+        () -> elector.getObject().registrar().isPresent(), drain, given.forward().linger());
+  }
+
+  @Bean
+  LeaderConnections registrarLeaderConnections(
+      RegistrarProperties given, ObjectProvider<SslBundles> bundles, Environment settings) {
+    return new LeaderConnections(new LeaderTls(given.forward().sslBundle(), bundles, settings));
+  }
+
+  @Bean
+  @Lazy(false) // no bean asks for it
+  ReachMonitor registrarReachMonitor(
+      LeaderElector elector, LeaderConnections connections, RegistrarProperties given) {
+    return new ReachMonitor(elector, connections, ReachMonitor.patienceWith(given)).start();
+  }
+
+  @Bean
+  @Lazy(false) // no bean asks for it
+  SilenceMonitor registrarSilenceWatch(
+      LeaderConnections connections,
+      ObjectProvider<LeaderElector> elector,
+      RegistrarProperties given) {
+    return new SilenceMonitor(connections, new LeaderAddress(elector), given.forward().timeout())
+        .start();
+  }
+
+  /** Before security, because the question carries no login. */
+  @Bean
+  FilterRegistrationBean<Filter> registrarLeadQuestionFilter(WriteGate gate) {
+    return new First(new LeadQuestion(gate), 0);
+  }
+
+  @Bean
+  FilterRegistrationBean<Filter> registrarArrivalFilter(
+      ApplicationContext context, WriteGate gate, RegistrarProperties given) {
+    Set<MediaType> formats =
+        context.getBeanNamesForType(MultipartConfigElement.class).length > 0
+            ? Set.of(MediaType.APPLICATION_FORM_URLENCODED, MediaType.MULTIPART_FORM_DATA)
+            : Set.of(MediaType.APPLICATION_FORM_URLENCODED);
+    var exempt = new ExemptPaths(given.forward().exempt(), context);
+    var budget =
+        new BodyBudget(
+            Objects.requireNonNullElseGet(given.forward().maxKept(), BodyBudget::defaultLimit));
+    return new First(new ArrivalFilter(gate, exempt, budget, formats), 1);
+  }
+
+  /** After security, wherever the application has put that. */
+  @Bean
+  FilterRegistrationBean<Filter> registrarForwardingFilter(
+      ApplicationContext context,
+      WriteGate gate,
+      LeaderConnections connections,
+      RegistrarProperties given) {
+    Environment settings = context.getEnvironment();
+    RegistrarProperties.Forward forward = given.forward();
+    int mostWaiting =
+        Objects.requireNonNullElse(forward.maxWaiting(), WaitingWrites.defaultLimit(settings));
+    var forwarder =
+        new Forwarder(
+            new LeaderAddress(context.getBeanProvider(LeaderElector.class)),
+            connections,
+            new WaitingWrites(mostWaiting),
+            forward.hold(),
+            OwnApplication.of(given, settings));
+    var exempt = new ExemptPaths(forward.exempt(), context);
+    var registration =
+        new FilterRegistrationBean<Filter>(
+            new ForwardingFilter(gate, exempt, forwarder, new ProxyHeaders(settings)));
+    registration.setOrder(Ordered.LOWEST_PRECEDENCE);
+    registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
+    return registration;
+  }
+}

@@ -1,0 +1,43 @@
+package io.registrar.spring.internal.forward;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Tells a standby whether to send its request here. Asking first, on the same connection, finds a
+ * dead connection and a paused, deposed or stopping leader while nothing has been sent.
+ *
+ * <p>Instances of different versions talk to each other, so the header and its values must stay.
+ */
+final class LeadQuestion extends OncePerRequestFilter {
+  static final String HEADER = "Registrar-Forward";
+  static final String ASK = "ask";
+  static final String SEND = "send";
+  static final String FORWARDED = "forwarded";
+
+  private final WriteGate gate;
+
+  LeadQuestion(WriteGate gate) {
+    this.gate = gate;
+  }
+
+  static boolean wasForwarded(HttpServletRequest request) {
+    return FORWARDED.equals(request.getHeader(HEADER));
+  }
+
+  @Override
+  protected void doFilterInternal(
+      HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+      throws ServletException, IOException {
+    if (request.getMethod().equals("OPTIONS") && ASK.equals(request.getHeader(HEADER))) {
+      response.setStatus(HttpServletResponse.SC_NO_CONTENT);
+      response.setHeader(HEADER, gate.invite() ? SEND : "wait");
+    } else {
+      chain.doFilter(request, response);
+    }
+  }
+}

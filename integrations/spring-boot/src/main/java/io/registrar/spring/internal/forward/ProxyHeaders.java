@@ -1,0 +1,114 @@
+package io.registrar.spring.internal.forward;
+
+import io.registrar.spring.internal.WebAddress;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpMessage;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Keeps the headers of proxies from gaining trust, since a leader may trust a standby's address
+ * more than a client's. Where Tomcat judges addresses, the standby removes what that has ignored.
+ * For any other judge, it says what it has believed, and the leader refuses a request if it
+ * believes more. That header can only get a request refused, so it needs no trust itself.
+ */
+final class ProxyHeaders {
+  private static final String BELIEVED = "Registrar-Origin";
+  private static final String SOURCES = "X-Forwarded-For";
+  private static final String ANY_CLIENT = "*";
+
+  // Attributes from RemoteIpValve and RemoteIpFilter
+  private static final String JUDGED = "org.apache.catalina.AccessLog.RemoteAddr";
+  private static final String TRUSTED = "org.apache.tomcat.request.forwarded";
+
+  private final boolean servesTls;
+  private final String tomcatSources;
+  private final List<String> tomcatOthers;
+
+  ProxyHeaders(Environment settings) {
+    servesTls = WebAddress.isTls(settings);
+    tomcatSources = tomcatName(settings, "remote-ip").orElse(SOURCES);
+    tomcatOthers =
+        Stream.of("protocol", "host", "port")
+            .flatMap(header -> tomcatName(settings, header).stream())
+            .toList();
+  }
+
+  private static Optional<String> tomcatName(Environment settings, String header) {
+    return Optional.ofNullable(settings.getProperty("server.tomcat.remoteip." + header + "-header"))
+        .filter(StringUtils::hasText);
+  }
+
+  /** Not {@code isSecure}, which is also true behind a proxy that has ended TLS. */
+  boolean cameOverTls(HttpServletRequest request) {
+    return servesTls || request.getAttribute("jakarta.servlet.request.cipher_suite") != null;
+  }
+
+  /** On the standby. */
+  void adjust(HttpMessage toSend, HttpServletRequest original, HttpServletRequest filtered) {
+    Origin believed = Origin.of(filtered);
+    List<String> names =
+        Arrays.stream(toSend.getHeaders()).map(Header::getName).filter(this::isOfProxy).toList();
+    if (filtered.getAttribute(JUDGED) != null && filtered.getAttribute(TRUSTED) == null) {
+      boolean filtersBelieve = !believed.equals(Origin.of(original));
+      for (String name : names) {
+        // Spring's ForwardedHeaderFilter believes everybody, and hides what it has believed.
+        if (!isOfSources(name) && !(filtersBelieve && filtered.getHeader(name) == null)) {
+          toSend.removeHeaders(name);
+        }
+      }
+    }
+    append(toSend, SOURCES, original.getRemoteAddr());
+    if (!tomcatSources.equalsIgnoreCase(SOURCES)) {
+      append(toSend, tomcatSources, original.getRemoteAddr());
+    }
+    toSend.removeHeaders(BELIEVED);
+    if (!names.isEmpty()) {
+      // A filter that counts the hops finds one more on the leader, and so another client.
+      boolean counted = !believed.client().equals(original.getRemoteAddr());
+      Origin told = counted ? believed.withClient(ANY_CLIENT) : believed;
+      toSend.addHeader(BELIEVED, String.join(",", told.words()));
+    }
+  }
+
+  /** On the leader: whether it has believed something that the standby has not. */
+  boolean gainedTrust(HttpServletRequest filtered) {
+    HttpServletRequest original = Arrival.unwrapped(filtered);
+    String told = original.getHeader(BELIEVED);
+    if (told == null) {
+      return false;
+    }
+    List<String> there = List.of(told.split(",", -1));
+    List<String> here = Origin.of(filtered).words();
+    List<String> plain = Origin.plain(original, cameOverTls(original) ? "https" : "http").words();
+    return IntStream.range(0, Math.min(here.size(), there.size()))
+        .filter(at -> !there.get(at).equals(ANY_CLIENT))
+        .anyMatch(at -> !here.get(at).equals(there.get(at)) && !here.get(at).equals(plain.get(at)));
+  }
+
+  private boolean isOfProxy(String name) {
+    return name.equalsIgnoreCase("Forwarded")
+        || StringUtils.startsWithIgnoreCase(name, "X-Forwarded-")
+        || isOfSources(name)
+        || tomcatOthers.stream().anyMatch(name::equalsIgnoreCase);
+  }
+
+  private boolean isOfSources(String name) {
+    return name.equalsIgnoreCase(SOURCES) || name.equalsIgnoreCase(tomcatSources);
+  }
+
+  /** A leader that trusts this instance then stops at the client, whatever that wrote there. */
+  private static void append(HttpMessage toSend, String name, String client) {
+    Stream<String> earlier = Arrays.stream(toSend.getHeaders(name)).map(Header::getValue);
+    String all = Stream.concat(earlier, Stream.of(client)).collect(Collectors.joining(", "));
+    toSend.removeHeaders(name);
+    toSend.addHeader(name, all);
+  }
+}

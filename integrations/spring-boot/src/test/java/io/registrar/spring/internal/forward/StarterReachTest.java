@@ -1,0 +1,54 @@
+package io.registrar.spring.internal.forward;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.registrar.leader.LeaderElector;
+import io.registrar.memory.SharedMemory;
+import io.registrar.tck.fault.internal.FreePorts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** A standby that cannot connect to the address of its leader. */
+class StarterReachTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  @TempDir Path work;
+
+  @Test
+  void itIsOutOfOrderAndNamesTheAddressUntilThatAnswers() throws Exception {
+    int port = FreePorts.next();
+    String closed = "http://127.0.0.1:" + port;
+    SharedMemory memory = new SharedMemory();
+    try (LeaderElector leader =
+        LeaderElector.on("memory", work.resolve("a"), memory::open).address(closed).start()) {
+      leader.awaitLead(LONG);
+      try (LeaderElector standby =
+              LeaderElector.on("memory", work.resolve("b"), memory::open).start();
+          var context = new GenericApplicationContext();
+          var connections =
+              new LeaderConnections(
+                  new LeaderTls(
+                      "", context.getBeanProvider(SslBundles.class), context.getEnvironment()));
+          var monitor = new ReachMonitor(standby, connections, Duration.ofHours(1))) {
+        await().atMost(LONG).until(() -> standby.health().isInOrder());
+        monitor.start();
+        await().atMost(LONG).until(() -> standby.health().explanation().contains(closed));
+        assertThat(standby.health().isInOrder()).isFalse();
+
+        try (var server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
+          await().atMost(LONG).until(() -> standby.health().isInOrder());
+          server.accept().close();
+        }
+        // As when a leader dies, which its lease outlasts.
+        await().during(Duration.ofSeconds(5)).until(() -> standby.health().isInOrder());
+      }
+    }
+  }
+}
