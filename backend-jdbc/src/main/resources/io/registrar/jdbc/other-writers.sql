@@ -71,7 +71,11 @@ select rolname as writer, nspname as schema, relname as relation, attname as "co
   membership,
   -- Whose rights it takes to revoke it. Before version 16, the grantor of a membership may have been dropped.
   (select r.rolname from pg_roles r where r.oid = case when membership then admitted_by else grantor end) as revoker,
-  pg_get_userbyid(relowner) as relation_owner, pg_get_userbyid(nspowner) as schema_owner,
+  pg_get_userbyid(relowner) as relation_owner,
+  -- From version 15 on, the schema public belongs to a role that stands for the database's owner.
+  pg_get_userbyid(
+    case when pg_get_userbyid(nspowner) = 'pg_database_owner'
+      then (select datdba from pg_database where datname = current_database()) else nspowner end) as schema_owner,
   current_user as us,
   relkind <> 'v' and has_table_privilege(rel, 'UPDATE') and not pg_has_role(relowner, 'USAGE')
     and not exists (
