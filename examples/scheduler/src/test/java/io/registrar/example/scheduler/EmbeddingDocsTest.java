@@ -25,7 +25,6 @@ class EmbeddingDocsTest {
           "request-keys.md",
           "reading.md",
           "elector.md",
-          "testing-your-program.md",
           "packaging.md");
   private static final Path README = Path.of("../../README.md");
   private static final Path SOURCE = Path.of("src/main/java");
