@@ -24,7 +24,7 @@ final class Database implements AutoCloseable {
   private final ReadPool pool;
   private final HeadTable heads;
   private final SqlRecords records;
-  private final Optional<Dialect.HeadWatch> headWatch;
+  private final Optional<Dialect.HeadLockMonitor> headLockMonitor;
 
   Database(RegistryName registry, JdbcSettings settings) {
     this.registry = registry;
@@ -37,7 +37,7 @@ final class Database implements AutoCloseable {
     pool = new ReadPool(registry, primary, watchdog, settings);
     heads = new HeadTable(dialect(), registry);
     records = dialect().records(registry);
-    headWatch = dialect().headWatch(pool::borrow, watchdog);
+    headLockMonitor = dialect().headLockMonitor(pool::borrow, watchdog);
   }
 
   RegistryName registry() {
@@ -78,12 +78,14 @@ final class Database implements AutoCloseable {
 
   /** Frees the head for a takeover or commit resolution, until the guard is closed. */
   Watchdog.Guard watchHead(BoundedConnection waiting, Deadline deadline) throws SQLException {
-    return headWatch.isPresent() ? headWatch.get().watch(waiting, deadline) : () -> {};
+    return headLockMonitor.isPresent() ? headLockMonitor.get().watch(waiting, deadline) : () -> {};
   }
 
   /** Frees the head for a commit, until the guard is closed. */
   Watchdog.Guard watchCommit(BoundedConnection waiting, Deadline deadline) throws SQLException {
-    return headWatch.isPresent() ? headWatch.get().watchCommit(waiting, deadline) : () -> {};
+    return headLockMonitor.isPresent()
+        ? headLockMonitor.get().watchCommit(waiting, deadline)
+        : () -> {};
   }
 
   BoundedConnection bound(HostConnector.Login login) {

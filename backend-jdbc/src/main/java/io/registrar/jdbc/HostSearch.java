@@ -67,9 +67,9 @@ final class HostSearch {
 
   private void probeHosts(Deadline deadline) throws SQLException {
     hosts.forEach(host -> startProbe(host, deadline));
-    Deadline patience = deadline;
+    Deadline waitUntil = deadline;
     for (int left = hosts.size(); left > 0; left--) {
-      ProbeResult answer = await(patience.left());
+      ProbeResult answer = await(waitUntil.left());
       if (answer == null) {
         return;
       }
@@ -77,9 +77,9 @@ final class HostSearch {
       HostConnector.Login primary = answer.primary();
       if (primary != null && system.isGuarding()) {
         if (primary.server().unclaimed()) {
-          patience = patience.atMost(PRIMARY_GRACE).atMost(deadline.left().dividedBy(2));
+          waitUntil = waitUntil.atMost(PRIMARY_GRACE).atMost(deadline.left().dividedBy(2));
         } else if (system.isKnown(primary.server())) {
-          patience = patience.atMost(SUCCESSOR_GRACE).atMost(deadline.left().dividedBy(2));
+          waitUntil = waitUntil.atMost(SUCCESSOR_GRACE).atMost(deadline.left().dividedBy(2));
         }
       }
     }

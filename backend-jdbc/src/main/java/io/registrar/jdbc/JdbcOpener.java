@@ -37,7 +37,7 @@ final class JdbcOpener {
 
   JdbcStorage open() throws StorageException {
     Database database = new Database(registry, settings);
-    RightsWatch rights = new RightsWatch(database);
+    RightsMonitor rights = new RightsMonitor(database);
     try {
       DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
       GrowingPause pause = new GrowingPause();
@@ -79,7 +79,7 @@ final class JdbcOpener {
     return SqlFailures.isOutage(settings.address().dialect(), e) && !mistaken;
   }
 
-  private ServerState prepare(Database database, RightsWatch rights)
+  private ServerState prepare(Database database, RightsMonitor rights)
       throws SQLException, StorageException {
     HostConnector.Login login = database.logIn(deadline);
     Dialect dialect = database.dialect();
@@ -95,7 +95,7 @@ final class JdbcOpener {
               handle -> dialect.ensureTables(handle, login.server(), settings.spelling()));
       HeadRow head = connection.query(deadline, handle -> head(database.heads(), handle, server));
       database.system().expect(head, server);
-      rights.lookAtOpening(connection, deadline);
+      rights.checkAtOpening(connection, deadline);
       return server;
     } catch (SQLException e) {
       if (dialect.kindOf(e) == Dialect.FailureKind.NOT_PERMITTED) {

@@ -45,14 +45,14 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
 
   private final Database database;
   private final Limits limits;
-  private final RightsWatch rights;
+  private final RightsMonitor rights;
   private final HighWaterMark highWater;
   private final LeaseElection election;
   private final Set<Resource> resources = ConcurrentHashMap.newKeySet();
   private volatile @Nullable StorageException refusal;
   private volatile boolean closed;
 
-  JdbcStorage(Database database, Limits limits, RightsWatch rights) {
+  JdbcStorage(Database database, Limits limits, RightsMonitor rights) {
     this.rights = rights;
     this.limits = limits;
     this.database = database;
@@ -74,7 +74,7 @@ final class JdbcStorage implements Storage, MergedChanges, HeadLookup {
         database.hosts().survey(host).ifPresent(database.system()::notice);
       }
     }
-    rights.lookAgain();
+    rights.checkAgain();
     return SURVEY_PERIOD;
   }
 

@@ -19,13 +19,13 @@ final class LeaseTable {
   private final Dialect dialect;
   private final String name;
   private final long millis;
-  private final LeaseWatch watch;
+  private final LeaseMonitor monitor;
 
   LeaseTable(Dialect dialect, RegistryName registry, Duration lease) {
     this.dialect = dialect;
     name = registry.text();
     millis = lease.toMillis();
-    watch = new LeaseWatch(lease);
+    monitor = new LeaseMonitor(lease);
   }
 
   /**
@@ -52,7 +52,7 @@ final class LeaseTable {
 
   /** Whether the lease lasts only because the server's clock was set back. */
   boolean isAbandoned(Held held) {
-    return watch.isAbandoned(held.end());
+    return monitor.isAbandoned(held.end());
   }
 
   /** Takes the lease if it is free, or still the one to be replaced. Returns the new term. */

@@ -21,11 +21,11 @@ public final class LogReader {
   private static final int READ_BYTES = 1 << 20;
 
   private final ReplicaLoop loop;
-  private final EntryWatch watch;
+  private final EntryMonitor monitor;
 
-  LogReader(ReplicaLoop loop, EntryWatch watch) {
+  LogReader(ReplicaLoop loop, EntryMonitor monitor) {
     this.loop = loop;
-    this.watch = watch;
+    this.monitor = monitor;
   }
 
   /** The first position that is kept; 0 while this member has no log. */
@@ -73,9 +73,9 @@ public final class LogReader {
   public List<LogEntry> read(long from, long through, Duration timeout) throws LogException {
     Deadline deadline = Deadline.after(timeout);
     await(through - 1, deadline);
-    if (watch.last() < through) {
+    if (monitor.last() < through) {
       throw new LogUnavailableException(
-          "this member knows the log through " + watch.last() + ", not " + through, null);
+          "this member knows the log through " + monitor.last() + ", not " + through, null);
     }
     long at = from == 0 ? begin() : from;
     List<LogEntry> found = new ArrayList<>();
@@ -101,12 +101,12 @@ public final class LogReader {
     long before;
     boolean over;
     do {
-      over = watch.isOver();
+      over = monitor.isOver();
       await(at, deadline);
       before = at;
       long next = at == 0 ? begin() : at + 1;
-      if (next > 0 && watch.last() >= next) {
-        long last = watch.last();
+      if (next > 0 && monitor.last() >= next) {
+        long last = monitor.last();
         at = (after == 0 ? readKept(next, last, found) : readBatch(next, last, found)) - 1;
       }
     } while (found.isEmpty() && (at > before || !over && !deadline.hasPassed()));
@@ -119,7 +119,7 @@ public final class LogReader {
 
   private void await(long beyond, Deadline deadline) throws LogUnavailableException {
     try {
-      watch.awaitBeyond(beyond, deadline.leftNanos());
+      monitor.awaitBeyond(beyond, deadline.leftNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LogUnavailableException("interrupted while waiting for the log to grow", e);
@@ -152,7 +152,7 @@ public final class LogReader {
     }
     long at = from;
     for (Entry entry : entries) {
-      if (entry.content() instanceof Content.Append append && watch.counts(at)) {
+      if (entry.content() instanceof Content.Append append && monitor.counts(at)) {
         found.add(new LogEntry(at, append.payload().toArray()));
       }
       at++;

@@ -34,10 +34,10 @@ public final class LogWriter {
   private @Nullable LogBase lastCut;
   private @Nullable LogException terminalFailure;
 
-  LogWriter(ReplicaLoop loop, EntryWatch watch, long epoch) {
+  LogWriter(ReplicaLoop loop, EntryMonitor monitor, long epoch) {
     this.loop = loop;
     this.epoch = epoch;
-    this.version = watch.version();
+    this.version = monitor.version();
   }
 
   /**

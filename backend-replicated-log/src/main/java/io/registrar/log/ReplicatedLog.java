@@ -31,11 +31,11 @@ import java.time.Duration;
  */
 public final class ReplicatedLog implements AutoCloseable {
   private final LogNode node;
-  private final EntryWatch watch;
+  private final EntryMonitor monitor;
 
-  private ReplicatedLog(LogNode node, EntryWatch watch) {
+  private ReplicatedLog(LogNode node, EntryMonitor monitor) {
     this.node = node;
-    this.watch = watch;
+    this.monitor = monitor;
   }
 
   /**
@@ -44,8 +44,8 @@ public final class ReplicatedLog implements AutoCloseable {
    * @throws IOException the directory is in use or cannot be written, or the address is taken
    */
   public static ReplicatedLog open(LogOptions options) throws IOException {
-    EntryWatch watch = new EntryWatch();
-    return new ReplicatedLog(LogNode.open(options, watch), watch);
+    EntryMonitor monitor = new EntryMonitor();
+    return new ReplicatedLog(LogNode.open(options, monitor), monitor);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class ReplicatedLog implements AutoCloseable {
       throw new LogUnavailableException(String.valueOf(e.getMessage()), e);
     }
     if (end instanceof Delivery.Acquired acquired) {
-      return new LogWriter(node.loop(), watch, acquired.epoch());
+      return new LogWriter(node.loop(), monitor, acquired.epoch());
     }
     throw new LogUnavailableException(
         "no writer could be started within " + deadline + ": " + end, null);
@@ -77,7 +77,7 @@ public final class ReplicatedLog implements AutoCloseable {
 
   /** A reader for the entries of all writers. */
   public LogReader reader() {
-    return new LogReader(node.loop(), watch);
+    return new LogReader(node.loop(), monitor);
   }
 
   /** This member's current status. */

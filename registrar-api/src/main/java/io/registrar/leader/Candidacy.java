@@ -129,7 +129,7 @@ final class Candidacy {
 
   /** Waits while this master could only fence the others and fail, unless it is to repair that. */
   void awaitChance() throws UnfitRegistryException, InterruptedException {
-    while (!look().mayCampaign() && !state.repair().isAsked()) {
+    while (!restartThreads().mayCampaign() && !state.repair().isAsked()) {
       state.copy().refresh(Duration.ZERO);
       stepDownSignal.pause(POLL_MILLIS);
     }
@@ -151,7 +151,7 @@ final class Candidacy {
    *
    * @throws UnfitRegistryException if the registry is known to have moved; it names the target
    */
-  private Standing look() throws UnfitRegistryException {
+  private Standing restartThreads() throws UnfitRegistryException {
     Standing now = state.standing();
     if (now.move().isPresent()) {
       throw now.move().get();

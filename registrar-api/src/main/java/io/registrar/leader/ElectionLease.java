@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectionLease {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionLease.class);
-  private static final Duration WATCH = Duration.ofHours(1);
+  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
   /** A campaign's last call to the storage may end a little after its timeout. */
   private static final Duration LATE_ANSWER = Duration.ofMillis(250);
@@ -50,7 +50,7 @@ final class ElectionLease {
   }
 
   /** Starts the thread that monitors the lease. */
-  void watch() {
+  void startMonitoring() {
     try {
       Daemons.start("leader-lease", this::keep);
     } catch (Error e) { // the storage would go on renewing a lease that nobody uses
@@ -74,7 +74,7 @@ final class ElectionLease {
     try {
       boolean holds = true;
       while (holds) {
-        holds = !held().awaitEnd(WATCH) || reacquire();
+        holds = !held().awaitEnd(LONGEST_WAIT) || reacquire();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

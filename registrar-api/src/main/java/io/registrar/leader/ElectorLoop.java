@@ -268,7 +268,7 @@ final class ElectorLoop {
             within -> candidacy.campaignOnce(election, within).map(it -> offered(election, it)),
             options.maxGracePeriod(),
             pauseDetector);
-    lease.watch();
+    lease.startMonitoring();
     return Optional.of(lease);
   }
 
@@ -311,7 +311,7 @@ final class ElectorLoop {
   private TermEnd lead(Term now) {
     term = Optional.of(now);
     state.standing.report(StandingEvent.Step.TERM_BEGUN);
-    now.watch(); // before anything that may wait for a disk, as the log does
+    now.startMonitoring(); // before anything that may wait for a disk, as the log does
     if (stepDownSignal.isSet()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
     } else if (now.isOver()) { // it was told to end before the standing knew of it

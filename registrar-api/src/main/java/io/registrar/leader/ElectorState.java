@@ -221,7 +221,7 @@ final class ElectorState implements ElectorView {
   private Standing withCopy(Standing reported) {
     return reported.phase() == Standing.Phase.LEADING
         ? reported
-        : copy.look(placement.options().master()).map(reported::after).orElse(reported);
+        : copy.inspect(placement.options().master()).map(reported::after).orElse(reported);
   }
 
   LeaderHealth health() {

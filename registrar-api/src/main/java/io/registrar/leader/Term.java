@@ -147,7 +147,7 @@ final class Term {
   }
 
   /** From now on, the term ends with its registrar or its lease. Does not block. */
-  void watch() {
+  void startMonitoring() {
     registrar.terminated().thenAccept(this::registrarEnded);
     lease.ifPresent(
         held -> {

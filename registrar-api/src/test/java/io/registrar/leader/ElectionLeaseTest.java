@@ -49,7 +49,7 @@ class ElectionLeaseTest {
     CountDownLatch returned = new CountDownLatch(1);
     ElectionLease lease = hold(after(90));
     lease.onRegained(returned::countDown);
-    lease.watch();
+    lease.startMonitoring();
     memory.letLeaseRunOut();
     assertThat(returned.await(30, TimeUnit.SECONDS)).isTrue();
     assertThat(election().leader(MOST)).contains(SELF);
@@ -64,7 +64,7 @@ class ElectionLeaseTest {
     ElectionLease lease = hold(after(10));
     memory.depose();
     election().campaign(new Candidate("m2", ""), MOST).orElseThrow();
-    lease.watch();
+    lease.startMonitoring();
     lease.lost().get(30, TimeUnit.SECONDS);
     assertThat(election().leader(MOST)).contains(new Candidate("m2", ""));
   }
@@ -79,7 +79,7 @@ class ElectionLeaseTest {
             within -> Optional.of(late.join()),
             MOST,
             after(10));
-    lease.watch();
+    lease.startMonitoring();
     memory.letLeaseRunOut();
     assertThat(lease.lost()).succeedsWithin(LONG);
 
@@ -104,7 +104,7 @@ class ElectionLeaseTest {
           confirming.complete(null);
           confirmed.join();
         });
-    lease.watch();
+    lease.startMonitoring();
     assertThat(confirming).succeedsWithin(LONG);
 
     memory.letLeaseRunOut();

@@ -104,7 +104,7 @@ public interface Dialect {
   SqlRecords records(RegistryName registry);
 
   /** Empty where the server frees the head from a suspended holder by itself (rule 3.4). */
-  default Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {
+  default Optional<HeadLockMonitor> headLockMonitor(Connections pool, Watchdog watchdog) {
     return Optional.empty();
   }
 
@@ -147,7 +147,7 @@ public interface Dialect {
   }
 
   /** Ends what blocks a connection's access to the head, until the guard is closed. */
-  interface HeadWatch {
+  interface HeadLockMonitor {
     /** For a takeover, or the resolution of a commit. */
     Watchdog.Guard watch(BoundedConnection waiting, Deadline deadline) throws SQLException;
 

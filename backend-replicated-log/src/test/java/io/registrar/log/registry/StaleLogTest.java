@@ -120,7 +120,7 @@ class StaleLogTest {
   }
 
   @Test
-  void soDoesASelfFoundedLogEvenAfterAMoveWasTakenBack() throws Exception {
+  void aSelfFoundedLogStopsAndCanBeKeptEvenAfterAMoveWasTakenBack() throws Exception {
     LogStorage own = alone();
     LogStorage away = open("away", Map.of());
     move(withAgent(own), away);

@@ -28,7 +28,7 @@ final class ClusterProbe {
   private static final int MAX_MASTERS = 64;
 
   private static final String PROBE = "/health/in-order";
-  private static final int SECOND_LOOKS = 2;
+  private static final int RETRIES = 2;
   private static final long PAUSE_MILLIS = 500;
 
   private final MasterClient client;
@@ -41,9 +41,9 @@ final class ClusterProbe {
    * Answers come at different moments, so a failover or a move may look like a split. Only one that
    * lasts is returned.
    */
-  Cluster look(List<URI> given) throws InterruptedException {
+  Cluster probe(List<URI> given) throws InterruptedException {
     Cluster cluster = new Cluster(ask(given));
-    for (int again = 0; again < SECOND_LOOKS && !cluster.splits().isEmpty(); again++) {
+    for (int again = 0; again < RETRIES && !cluster.splits().isEmpty(); again++) {
       Thread.sleep(PAUSE_MILLIS);
       cluster = new Cluster(ask(given));
     }

@@ -26,7 +26,7 @@ abstract class MasterVerb extends VerbGroup {
 
   /** The given masters and all they know of. */
   final Cluster cluster(Duration timeLimit) throws CannotRunException, InterruptedException {
-    return new ClusterProbe(client(timeLimit)).look(master.given());
+    return new ClusterProbe(client(timeLimit)).probe(master.given());
   }
 
   /** A client with the given response timeout. */

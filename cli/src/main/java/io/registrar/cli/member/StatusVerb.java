@@ -69,7 +69,7 @@ public final class StatusVerb implements Callable<Integer> {
         new ClusterProbe(master.client(spec.commandLine(), "registrar status", RESPONSE_TIMEOUT));
     Optional<RolloutGate> gate =
         expected == null ? Optional.empty() : Optional.of(await(probe, expected));
-    Cluster cluster = gate.isPresent() ? gate.get().cluster() : probe.look(master.given());
+    Cluster cluster = gate.isPresent() ? gate.get().cluster() : probe.probe(master.given());
     if (cluster.masters().stream().noneMatch(MasterReport::responded)) {
       throw new CannotRunException(cluster.masters().get(0).failure(), null);
     }
@@ -102,14 +102,14 @@ public final class StatusVerb implements Callable<Integer> {
   private RolloutGate await(ClusterProbe probe, int masters) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     Set<String> told = new HashSet<>();
-    RolloutGate gate = new RolloutGate(probe.look(master.given()), masters);
+    RolloutGate gate = new RolloutGate(probe.probe(master.given()), masters);
     while (!gate.objections().isEmpty() && System.nanoTime() - end < 0) {
       Stream<String> failures = gate.cluster().masters().stream().map(MasterReport::failure);
       Stream.concat(failures, gate.objections().stream())
           .filter(reason -> !reason.isEmpty() && told.add(reason))
           .forEach(reason -> spec.commandLine().getErr().println("waiting: " + reason));
       Thread.sleep(POLL_MILLIS);
-      gate = new RolloutGate(probe.look(master.given()), masters);
+      gate = new RolloutGate(probe.probe(master.given()), masters);
     }
     return gate;
   }

@@ -18,18 +18,21 @@ final class BatchFiller {
   private final CommittedState state;
   private final PendingOperations pending;
   private final WatchedSession session;
-  private final WriterWatch watch;
+  private final WriterMonitor monitor;
 
   // Its operations are still the first pending ones, so a failure needs no care for it.
   private @Nullable PendingBatch ahead;
   private int lastSize;
 
   BatchFiller(
-      CommittedState state, PendingOperations pending, WatchedSession session, WriterWatch watch) {
+      CommittedState state,
+      PendingOperations pending,
+      WatchedSession session,
+      WriterMonitor monitor) {
     this.state = state;
     this.pending = pending;
     this.session = session;
-    this.watch = watch;
+    this.monitor = monitor;
   }
 
   /**
@@ -66,7 +69,7 @@ final class BatchFiller {
       if (open && pending.operations() == 0 && isQuick(batch)) {
         pending.dequeue(batch.taken().size());
       }
-      room = pending.moveFirst(batch, clock, watch);
+      room = pending.moveFirst(batch, clock, monitor);
     }
     pending.filled();
     lastSize = batch.taken().size();
@@ -81,7 +84,7 @@ final class BatchFiller {
     boolean room = true;
     while (room && commit.isRunning()) {
       if (pending.operations() > 0) {
-        room = pending.moveFirst(next, clock, watch);
+        room = pending.moveFirst(next, clock, monitor);
       } else if (!pending.dequeueOperation(inFlight.taken().size() + next.taken().size())) {
         commit.pause();
       }

@@ -22,7 +22,7 @@ final class CommitLoop implements Runnable {
   private final Committer committer;
   private final WatchedSession session;
   private final PendingOperations pending;
-  private final WriterWatch watch;
+  private final WriterMonitor monitor;
   private final Clock clock;
   private final ReentrantLock lock;
 
@@ -41,13 +41,13 @@ final class CommitLoop implements Runnable {
       Committer committer,
       WatchedSession session,
       PendingOperations pending,
-      WriterWatch watch,
+      WriterMonitor monitor,
       Clock clock,
       ReentrantLock lock) {
     this.committer = committer;
     this.session = session;
     this.pending = pending;
-    this.watch = watch;
+    this.monitor = monitor;
     this.clock = clock;
     this.lock = lock;
   }
@@ -84,7 +84,7 @@ final class CommitLoop implements Runnable {
    */
   boolean tryCommitOnCallerThread(Submission.OfOperation<?> operation) {
     if (!session.ignoresInterrupts()
-        || watch.hasLimit()
+        || monitor.hasLimit()
         || pending.queue().size() > 0
         || !lock.tryLock()) {
       return false;
@@ -117,7 +117,7 @@ final class CommitLoop implements Runnable {
 
   /** Once the registrar has ended, waits for whichever thread closes the session. */
   void awaitSessionClosed(Thread writer, long millis) throws InterruptedException {
-    if (watch.isGivenUp()) {
+    if (monitor.isGivenUp()) {
       session.awaitBackground(millis);
     } else {
       writer.join(millis);
@@ -148,7 +148,7 @@ final class CommitLoop implements Runnable {
   }
 
   private boolean isTakenOver() {
-    return session.isAbandoned() || watch.isGivenUp();
+    return session.isAbandoned() || monitor.isGivenUp();
   }
 
   /** The writer thread's last act, whatever has stopped it. */
@@ -164,7 +164,7 @@ final class CommitLoop implements Runnable {
       } else {
         committer.endAfter(thrown);
       }
-    } catch (WriterWatch.GivenUp e) {
+    } catch (WriterMonitor.GivenUp e) {
       LOG.debug("the observer has returned after the timer ended the registrar", e);
     } finally {
       lock.unlock();
@@ -173,8 +173,8 @@ final class CommitLoop implements Runnable {
 
   private void checkStuck() {
     if (stuck == null) {
-      Termination reason = watch.check().map(SessionFailure::stuck).orElse(null);
-      if (reason == null || committer.isCommitting() || !watch.giveUp()) {
+      Termination reason = monitor.check().map(SessionFailure::stuck).orElse(null);
+      if (reason == null || committer.isCommitting() || !monitor.giveUp()) {
         return;
       }
       stuck = reason;

@@ -51,7 +51,7 @@ final class Committer {
   private final BatchFiller filler;
   private final OutcomeNotifier notifier;
   private final Owner owner;
-  private final WriterWatch watch;
+  private final WriterMonitor monitor;
   private final Stalls stalls;
   private final DeduplicatedWarning outage = new DeduplicatedWarning(LOG);
 
@@ -78,15 +78,15 @@ final class Committer {
       PendingOperations pending,
       OutcomeNotifier notifier,
       Owner owner,
-      WriterWatch watch,
+      WriterMonitor monitor,
       Stalls stalls) {
     this.state = state;
     this.session = session;
     this.pending = pending;
-    this.filler = new BatchFiller(state, pending, session, watch);
+    this.filler = new BatchFiller(state, pending, session, monitor);
     this.notifier = notifier;
     this.owner = owner;
-    this.watch = watch;
+    this.monitor = monitor;
     this.stalls = stalls;
   }
 
@@ -160,7 +160,7 @@ final class Committer {
     try {
       filler.decideDuring(now.commit(), batch, next, clock);
     } finally { // an error in a later operation does not make this commit's outcome unknown
-      if (!watch.isGivenUp()) {
+      if (!monitor.isGivenUp()) {
         stopDeciding(now);
         awaitCommit(now);
       }

@@ -102,12 +102,12 @@ public final class LeadingRegistrar {
     pending = new PendingOperations(queue, options.queueCapacity());
     session =
         new WatchedSession(
-            recovered.session(), options.storeTimeout(), waiting.patience(), setup.calls());
-    var watch = new WriterWatch(options, setup.reports(), setup.calls());
-    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), watch);
-    var committer = new Committer(state, session, pending, notifier, status, watch, stalls);
+            recovered.session(), options.storeTimeout(), waiting.spinner(), setup.calls());
+    var monitor = new WriterMonitor(options, setup.reports(), setup.calls());
+    var notifier = new OutcomeNotifier(waiting.callbacks(), setup.observer(), monitor);
+    var committer = new Committer(state, session, pending, notifier, status, monitor, stalls);
     loop =
-        new CommitLoop(committer, session, pending, watch, options.clock(), waiting.writerLock());
+        new CommitLoop(committer, session, pending, monitor, options.clock(), waiting.writerLock());
     writer = Daemons.start("registrar-writer", loop);
     status.timer.scheduleWithFixedDelay(loop::endIfOverdue, 1, 1, TimeUnit.SECONDS);
     status.timer.scheduleWithFixedDelay(loop::endIfStuck, 1, 1, TimeUnit.SECONDS);

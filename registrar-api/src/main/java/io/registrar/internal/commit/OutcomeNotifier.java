@@ -24,16 +24,16 @@ final class OutcomeNotifier {
 
   private final Callbacks callbacks;
   private final RegistrarObserver observer;
-  private final WriterWatch watch;
+  private final WriterMonitor monitor;
 
   // Written under the writer lock.
   private volatile boolean inline;
   private boolean aside;
 
-  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer, WriterWatch watch) {
+  OutcomeNotifier(Callbacks callbacks, RegistrarObserver observer, WriterMonitor monitor) {
     this.callbacks = callbacks;
     this.observer = observer;
-    this.watch = watch;
+    this.monitor = monitor;
   }
 
   /** Completes operations inline from now on, because the current thread is the only caller. */
@@ -117,11 +117,11 @@ final class OutcomeNotifier {
           });
       return;
     }
-    watch.enter();
+    monitor.enter();
     try {
       call.run();
     } finally {
-      watch.leave();
+      monitor.leave();
     }
   }
 

@@ -81,7 +81,7 @@ final class PendingBatch {
    * Decides an operation on the state so far, and takes it into the batch if it fits. {@link
    * #taken} changes only outside the watched call, because the timer may be reading it by then.
    */
-  Fit offer(Submission.OfOperation<?> submission, Clock clock, WriterWatch watch) {
+  Fit offer(Submission.OfOperation<?> submission, Clock clock, WriterMonitor monitor) {
     if (closed || !tokens.hasRoom() || (submission.isSole() && (ahead || !taken.isEmpty()))) {
       return Fit.FULL;
     }
@@ -91,11 +91,11 @@ final class PendingBatch {
     if (submission.isSole()) { // a move's last copy may be long, and has timeouts of its own
       fit = decide(submission, clock.instant());
     } else {
-      watch.enter();
+      monitor.enter();
       try {
         fit = decide(submission, clock.instant());
       } finally {
-        watch.leave();
+        monitor.leave();
       }
     }
     if (fit == Fit.TAKEN) {

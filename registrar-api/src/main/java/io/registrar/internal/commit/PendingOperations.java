@@ -82,10 +82,10 @@ final class PendingOperations {
    * Moves the first operation into a batch. Returns false if there is none or it does not fit;
    * after {@link #putBack}, only one fits.
    */
-  boolean moveFirst(PendingBatch batch, Clock clock, WriterWatch watch) {
+  boolean moveFirst(PendingBatch batch, Clock clock, WriterMonitor monitor) {
     if (operations.isEmpty()
         || (oneByOne > 0 && !batch.taken().isEmpty())
-        || batch.offer(operations.getFirst(), clock, watch) == PendingBatch.Fit.FULL) {
+        || batch.offer(operations.getFirst(), clock, monitor) == PendingBatch.Fit.FULL) {
       return false;
     }
     operations.removeFirst();

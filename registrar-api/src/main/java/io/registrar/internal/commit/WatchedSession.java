@@ -32,7 +32,7 @@ final class WatchedSession implements AutoCloseable {
   private final StorageSession session;
   private final Duration timeout;
   private final Duration overdueAfter;
-  private final Patience patience;
+  private final Patience spinner;
   private final ForeignCalls calls;
   private final AtomicReference<@Nullable Call> inFlight = new AtomicReference<>();
   private final ExecutorService background =
@@ -56,15 +56,15 @@ final class WatchedSession implements AutoCloseable {
   }
 
   /**
-   * @param patience is told how long commits take
+   * @param spinner is told how long commits take
    */
-  WatchedSession(StorageSession session, Duration timeout, Patience patience, ForeignCalls calls) {
+  WatchedSession(StorageSession session, Duration timeout, Patience spinner, ForeignCalls calls) {
     this.calls = calls;
     this.session = session;
     this.timeout = timeout;
     this.commitTimeout = timeout;
     this.overdueAfter = timeout.plus(GRACE);
-    this.patience = patience;
+    this.spinner = spinner;
     background.execute(() -> {}); // starts it now: later the system may have no thread to give
   }
 
@@ -105,7 +105,7 @@ final class WatchedSession implements AutoCloseable {
         calls.make(
             Place.STORAGE, timeout, () -> SharedArrays.commit(session, batch, commitTimeout));
     long took = System.nanoTime() - start;
-    patience.took(took);
+    spinner.took(took);
     lastCommitNanos = took;
     return new Durable(version, Duration.ofNanos(took));
   }
@@ -148,7 +148,7 @@ final class WatchedSession implements AutoCloseable {
 
   /** A wait that is short compared with a commit, in nanoseconds. */
   long shortWait() {
-    return patience.moment();
+    return spinner.moment();
   }
 
   /** How long the latest successful commit took; 0 before the first. */

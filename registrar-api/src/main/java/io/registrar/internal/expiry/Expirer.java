@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes what has expired, each second of a term, on a thread of its own.
  *
- * <p>It works in trips through the writer's queue. Each trip serves every kind, so that none waits
+ * <p>It works in passes through the writer's queue. Each pass serves every kind, so that none waits
  * for another, and takes twice as many records as were written during the last, so that it keeps up
- * with any load. A backlog makes the trips grow too, but only so far that no caller waits long
+ * with any load. A backlog makes the passes grow too, but only so far that no caller waits long
  * behind one.
  */
 public final class Expirer {
@@ -47,7 +47,7 @@ public final class Expirer {
   /** Few enough that callers' operations do not wait long behind one removal. */
   private static final int MOST_AT_ONCE = 500;
 
-  /** How many such removals a backlog alone can put into one trip. */
+  /** How many such removals a backlog alone can put into one pass. */
   private static final int MOST_REMOVALS = 32;
 
   /** Operations on expiry may make each other's records due without end. */
@@ -143,19 +143,19 @@ public final class Expirer {
     return overdue;
   }
 
-  /** Makes trips until one has had room for all that was due. */
+  /** Makes passes until one has had room for all that was due. */
   void round() {
-    look();
+    scan();
     Map<String, Integer> arrived = Map.of();
     try {
       probeIfFailing();
       for (int removals = 1;
-          trip(removals, arrived);
+          pass(removals, arrived);
           removals = Math.min(4 * removals, MOST_REMOVALS)) {
-        arrived = look();
+        arrived = scan();
         count();
       }
-      look();
+      scan();
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof RegistrarException)) {
         throw e;
@@ -180,7 +180,7 @@ public final class Expirer {
   }
 
   /** Catches up with the records, and returns how many of each kind have arrived. */
-  private Map<String, Integer> look() {
+  private Map<String, Integer> scan() {
     Records records = writer.records();
     if (records.count(Receipt.KIND) > 0) {
       queues.computeIfAbsent(
@@ -193,7 +193,7 @@ public final class Expirer {
   }
 
   /** Returns whether more may be due. */
-  private boolean trip(int removals, Map<String, Integer> arrived) {
+  private boolean pass(int removals, Map<String, Integer> arrived) {
     SortedSet<Duration> retentions = new TreeSet<>();
     queues.values().forEach(queue -> retentions.addAll(queue.ageing()));
     var note = clock.tick(writer.records(), retentions).map(writer::submit);
@@ -229,7 +229,7 @@ public final class Expirer {
     return due.size() == room;
   }
 
-  /** Returns whether the next trip would be another one. */
+  /** Returns whether the next pass would be another one. */
   private boolean settle(Sent sent) {
     Removal<?> removal = sent.removal;
     try {

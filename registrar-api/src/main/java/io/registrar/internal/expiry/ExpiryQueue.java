@@ -46,7 +46,7 @@ final class ExpiryQueue<V> {
   private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
   /** A million records take seconds to read, and removal must not wait for that. */
-  private static final int FIRST_LOOK_AT_ONCE = 20_000;
+  private static final int FIRST_SCAN_AT_ONCE = 20_000;
 
   private static final long LONGEST_RETRY_MILLIS = 60_000;
 
@@ -93,7 +93,7 @@ final class ExpiryQueue<V> {
     }
     int arrived = 0;
     if (isReading()) {
-      for (int i = 0; i < FIRST_LOOK_AT_ONCE && unseen.hasNext(); i++) {
+      for (int i = 0; i < FIRST_SCAN_AT_ONCE && unseen.hasNext(); i++) {
         arrived += add(seen, unseen.next().id()) ? 1 : 0;
       }
     } else {
@@ -140,11 +140,11 @@ final class ExpiryQueue<V> {
     if (!ahead.isZero()) {
       entry.heldUntil = clock.led() + Millis.of(ahead) + Millis.of(one.retention);
     }
-    lineOf(one).add(entry);
+    queueOf(one).add(entry);
   }
 
   private void drop(Stamped one) {
-    lineOf(one).remove(new Entry(one.id, one.stamp));
+    queueOf(one).remove(new Entry(one.id, one.stamp));
   }
 
   /** The oldest of those that are due, taken in turns from each retention. */
@@ -155,19 +155,19 @@ final class ExpiryQueue<V> {
     }
     long led = clock.led();
     boolean secondClock = clock.ages().ahead().isPresent();
-    Deque<Iterator<Stamped>> lines = new ArrayDeque<>();
+    Deque<Iterator<Stamped>> queues = new ArrayDeque<>();
     byRetention.forEach(
-        (kept, line) ->
-            lines.add(
-                before(clock.cutoff(kept).before(), line).stream()
+        (kept, queue) ->
+            queues.add(
+                before(clock.cutoff(kept).before(), queue).stream()
                     .filter(it -> !isHeld(it, led, secondClock))
                     .map(it -> new Stamped(it.id, it.stamp, kept))
                     .iterator()));
-    while (due.size() < most && !lines.isEmpty()) {
-      Iterator<Stamped> line = lines.remove();
-      if (line.hasNext()) {
-        due.add(line.next());
-        lines.add(line);
+    while (due.size() < most && !queues.isEmpty()) {
+      Iterator<Stamped> queue = queues.remove();
+      if (queue.hasNext()) {
+        due.add(queue.next());
+        queues.add(queue);
       }
     }
     return due;
@@ -189,7 +189,7 @@ final class ExpiryQueue<V> {
   /** Leaves a record alone for a while, and longer after each failure, unless it changes. */
   void failed(Stamped one) {
     Entry wanted = new Entry(one.id, one.stamp);
-    for (Entry entry : lineOf(one).subSet(wanted, true, wanted, true)) {
+    for (Entry entry : queueOf(one).subSet(wanted, true, wanted, true)) {
       long pause = 1_000L << Math.min(entry.failures++, Byte.SIZE);
       entry.heldUntil = clock.led() + Math.min(pause, LONGEST_RETRY_MILLIS);
     }
@@ -200,8 +200,8 @@ final class ExpiryQueue<V> {
     Instant now = clock.latest();
     List<Duration> ageing = new ArrayList<>();
     byRetention.forEach(
-        (kept, line) -> {
-          Entry next = line.ceiling(new Entry("", clock.cutoff(kept).before()));
+        (kept, queue) -> {
+          Entry next = queue.ceiling(new Entry("", clock.cutoff(kept).before()));
           if (next != null && !next.stamp.isAfter(now)) {
             ageing.add(kept);
           }
@@ -217,11 +217,11 @@ final class ExpiryQueue<V> {
     boolean secondClock = clock.ages().ahead().isPresent();
     Why ifDue = isInGrace() ? Why.GRACE : Why.BACKLOG;
     byRetention.forEach(
-        (kept, line) -> {
+        (kept, queue) -> {
           Cutoff cutoff = clock.cutoff(kept);
           Instant past = Millis.shift(now, kept.negated());
           Instant late = Millis.shift(past, USUAL_DELAY.negated());
-          for (Entry entry : before(past, line)) {
+          for (Entry entry : before(past, queue)) {
             if (entry.failures > 0 || entry.stamp.isBefore(late)) {
               Why why = ifDue;
               if (entry.failures > 0) {
@@ -289,11 +289,11 @@ final class ExpiryQueue<V> {
     return entry.heldUntil > led && (entry.failures > 0 || !secondClock);
   }
 
-  private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> line) {
-    return line.headSet(new Entry("", cutoff), false);
+  private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> queue) {
+    return queue.headSet(new Entry("", cutoff), false);
   }
 
-  private NavigableSet<Entry> lineOf(Stamped one) {
+  private NavigableSet<Entry> queueOf(Stamped one) {
     return byRetention.computeIfAbsent(one.retention, any -> new TreeSet<>(OLDEST_FIRST));
   }
 }

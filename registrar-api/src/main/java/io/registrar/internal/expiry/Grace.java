@@ -9,19 +9,19 @@ import java.time.Duration;
  */
 final class Grace {
   /** Below this, ordinary commits on a slow disk would keep every record for ever. */
-  private static final long SHORTEST_LINE_MILLIS = 1_000;
+  private static final long LOWEST_THRESHOLD_MILLIS = 1_000;
 
   /** A worker that renews four times in each retention outlasts a stall of a quarter of it. */
   private static final int PARTS = 4;
 
   private final long length;
-  private final long line;
+  private final long threshold;
   private long begun;
   private double failing;
 
   Grace(Duration grace, Duration retention) {
     length = Millis.of(grace);
-    line = Math.max(SHORTEST_LINE_MILLIS, Math.min(length, Millis.of(retention)) / PARTS);
+    threshold = Math.max(LOWEST_THRESHOLD_MILLIS, Math.min(length, Millis.of(retention)) / PARTS);
   }
 
   boolean holds(long now) {
@@ -30,7 +30,7 @@ final class Grace {
 
   /** Writes have waited so long without a break. Several short waits only delay a renewal. */
   void waited(long millis, long now) {
-    if (millis > line) {
+    if (millis > threshold) {
       begun = now;
     }
   }
@@ -38,8 +38,8 @@ final class Grace {
   /** Writes have failed for so much longer. Short failures add up, because each can lose one. */
   void failed(long millis, long now) {
     failing += millis;
-    if (failing >= line) {
-      failing = line;
+    if (failing >= threshold) {
+      failing = threshold;
       begun = now;
     }
   }

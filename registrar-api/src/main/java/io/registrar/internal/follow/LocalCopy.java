@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
  * its witness. It outlives terms and the reopening of the storage. Thread-safe.
  *
  * <p>A leader's commits advance the copy. On a standby, a {@link FeedFollower} does so if the
- * storage has a feed, and a {@link HeadWatch} confirms the age and the witness each second. A copy
- * that is too old all the same is read again, but only when somebody asks for it.
+ * storage has a feed, and a {@link HeadMonitor} confirms the age and the witness each second. A
+ * copy that is too old all the same is read again, but only when somebody asks for it.
  */
 public final class LocalCopy {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCopy.class);
@@ -58,10 +58,10 @@ public final class LocalCopy {
   private volatile Optional<Source> source = Optional.empty();
   private volatile Optional<Standby> standby = Optional.empty();
   private volatile Optional<RefusedRead> lastRefusal = Optional.empty();
-  private Optional<HeadWatch> lastWatch = Optional.empty(); // guarded by this
+  private Optional<HeadMonitor> lastMonitor = Optional.empty(); // guarded by this
 
   /** The threads of a standby, as far as its storage gives them work. */
-  private record Standby(Optional<FeedFollower> follower, Optional<HeadWatch> watch) {}
+  private record Standby(Optional<FeedFollower> follower, Optional<HeadMonitor> monitor) {}
 
   private record RefusedRead(UnfitRegistryException why, Deadline readAgain) {}
 
@@ -107,42 +107,42 @@ public final class LocalCopy {
     standing.report(StandingEvent.Step.THREADS_RESTARTED);
     Storage storage = from.storage();
     boolean feeds = feeds(storage);
-    boolean watched =
+    boolean monitored =
         feeds || storage instanceof MembershipAdmin || from.setup().options().witness().isPresent();
-    if (watched && lastWatch.filter(HeadWatch::isWorking).isEmpty()) {
-      lastWatch.ifPresent(HeadWatch::stop);
-      lastWatch = Optional.of(new HeadWatch(from.reader(), votes, standing));
+    if (monitored && lastMonitor.filter(HeadMonitor::isWorking).isEmpty()) {
+      lastMonitor.ifPresent(HeadMonitor::stop);
+      lastMonitor = Optional.of(new HeadMonitor(from.reader(), votes, standing));
     }
     Optional<FeedFollower> follower = follower();
     if (feeds && follower.filter(FeedFollower::isWorking).isEmpty()) {
       follower.ifPresent(FeedFollower::close);
       follower = Optional.of(new FeedFollower(storage, from.setup(), standing));
     }
-    standby = Optional.of(new Standby(follower, lastWatch.filter(running -> watched)));
+    standby = Optional.of(new Standby(follower, lastMonitor.filter(running -> monitored)));
   }
 
   /** Ends the standby. The caller recovers with the follower, if there is one, and closes it. */
   public synchronized Optional<FeedFollower> takeOver() {
     Optional<FeedFollower> last = follower();
     standby = Optional.empty();
-    lastWatch.ifPresent(HeadWatch::stop);
+    lastMonitor.ifPresent(HeadMonitor::stop);
     return last;
   }
 
   /** Leaves the storage, and runs its closing. The witness is not written after this returns. */
   public void detach(Runnable closeStorage) {
-    Optional<HeadWatch> last;
+    Optional<HeadMonitor> last;
     Optional<FeedFollower> followed;
     synchronized (this) {
       source = Optional.empty();
       followed = takeOver();
-      last = lastWatch;
-      lastWatch = Optional.empty();
+      last = lastMonitor;
+      lastMonitor = Optional.empty();
     }
     followed.ifPresent(FeedFollower::close);
     standing.report(StandingEvent.Step.STORAGE_CLOSED);
     closeStorage.run();
-    last.ifPresent(HeadWatch::awaitEnd);
+    last.ifPresent(HeadMonitor::awaitEnd);
   }
 
   /** For those who wait for the copy's changes on a thread of their own. */
@@ -189,7 +189,7 @@ public final class LocalCopy {
   }
 
   /** A look at the copy, for the standing; empty if there is no copy. Does not block. */
-  public Optional<StandingEvent> look(MasterInfo self) {
+  public Optional<StandingEvent> inspect(MasterInfo self) {
     boolean readsWork =
         standby.filter(it -> it.follower().isEmpty()).isPresent()
             && versionRead.isWorking(Standing.CONFIRMED_WITHIN);
@@ -217,9 +217,9 @@ public final class LocalCopy {
 
   /** Waits for a followed copy, and briefly for the first check; false if no copy has come. */
   public boolean await(Duration timeout) throws InterruptedException {
-    Optional<HeadWatch> watched = standby.flatMap(Standby::watch);
-    if (watched.isPresent()) {
-      watched.get().awaitReading();
+    Optional<HeadMonitor> monitored = standby.flatMap(Standby::monitor);
+    if (monitored.isPresent()) {
+      monitored.get().awaitReading();
     }
     Optional<FeedFollower> followed = follower();
     return followed.isEmpty() || followed.get().awaitCopy(timeout);

@@ -185,7 +185,7 @@ public final class OutcomeFuture<T> extends CompletableFuture<T> {
     if (super.isDone()) {
       return null;
     }
-    waiting.patience().await(() -> isDone() || Thread.currentThread().isInterrupted());
+    waiting.spinner().await(() -> isDone() || Thread.currentThread().isInterrupted());
     return Thread.currentThread().isInterrupted() ? null : earlyValue();
   }
 

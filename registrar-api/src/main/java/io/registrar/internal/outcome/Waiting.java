@@ -6,11 +6,11 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * What decides how a thread may wait for one registrar.
  *
- * @param patience for an ordinary caller
+ * @param spinner for an ordinary caller
  * @param callbacks whose thread must not wait for its own queue
  * @param writerLock whose holder cannot wait at all
  */
-public record Waiting(Patience patience, Callbacks callbacks, ReentrantLock writerLock) {
+public record Waiting(Patience spinner, Callbacks callbacks, ReentrantLock writerLock) {
   public Waiting() {
     this(new Patience(), new Callbacks(), new ReentrantLock());
   }

@@ -162,7 +162,7 @@ public record Standing(
     } else if (event instanceof StandingEvent.VoteChecked vote) {
       return set(Kind.NO_VOTE, !vote.votes());
     } else if (event instanceof CopySeen copy) {
-      return afterLookAt(copy);
+      return afterCopySeen(copy);
     } else if (event instanceof StandingEvent.ElectionNotReached election) {
       return with(Kind.ELECTION_UNREACHABLE.of(election.why()));
     } else if (event instanceof StandingEvent.AttemptEnded attempt) {
@@ -183,7 +183,7 @@ public record Standing(
     return unreadable().filter(known -> known.version() > version).isPresent() ? this : with(found);
   }
 
-  private Standing afterLookAt(CopySeen copy) {
+  private Standing afterCopySeen(CopySeen copy) {
     // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
     boolean stale =
         !copy.readsWork() && copy.age().compareTo(rules.copyAge.plus(CONFIRMED_WITHIN)) >= 0;

@@ -1,6 +1,6 @@
 package io.registrar.internal.time;
 
-import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.internal.time.Interval.Trust;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -12,90 +12,90 @@ import java.util.function.BiPredicate;
  *
  * <p>Immutable. Its methods take {@code at} in milliseconds since this term began.
  *
- * @param stretches from the oldest to the one that is open, whose length is not known yet
+ * @param intervals from the oldest to the one that is open, whose length is not known yet
  * @param earlier how many milliseconds earlier terms have measured
- * @param openedAt when the open stretch began
+ * @param openedAt when the open interval began
  */
-record MeasuredTime(List<Kept> stretches, long earlier, long openedAt) {
-  /** Few enough for a small record. Merging two stretches can only delay an expiry. */
-  private static final int MOST_STRETCHES = 64;
+record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
+  /** Few enough for a small record. Merging two intervals can only delay an expiry. */
+  private static final int MOST_INTERVALS = 64;
 
   private static final long NEGLIGIBLE_MILLIS = 100;
 
   /**
-   * A stretch, which may be several merged ones.
+   * A interval, which may be several merged ones.
    *
    * @param highestFrom what {@code from} would be if it had to hold only for the part with the
    *     highest stamps. The difference from the real one is the most that merging has lost
    */
-  record Kept(Stretch stretch, long highestFrom) {
-    Kept(Stretch stretch) {
-      this(stretch, stretch.from());
+  record Kept(Interval interval, long highestFrom) {
+    Kept(Interval interval) {
+      this(interval, interval.from());
     }
 
     Kept and(Kept next) {
       return new Kept(
-          stretch.and(next.stretch), Math.max(highestFrom, next.highestFrom - stretch.millis()));
+          interval.and(next.interval), Math.max(highestFrom, next.highestFrom - interval.millis()));
     }
 
-    /** By how much an expiry may come later if this stretch and the next become one. */
+    /** By how much an expiry may come later if this interval and the next become one. */
     long lossWith(Kept next) {
       Kept both = and(next);
-      return stretch.trust() == next.stretch.trust()
-          ? Math.min(both.stretch.millis(), both.highestFrom - both.stretch.from())
-          : both.stretch.millis();
+      return interval.trust() == next.interval.trust()
+          ? Math.min(both.interval.millis(), both.highestFrom - both.interval.from())
+          : both.interval.millis();
     }
   }
 
   /**
    * @param now the time of day at which this term begins
    */
-  static MeasuredTime after(List<Stretch> earlier, long now) {
+  static MeasuredTime after(List<Interval> earlier, long now) {
     List<Kept> all = new ArrayList<>(earlier.stream().map(Kept::new).toList());
-    all.add(new Kept(new Stretch(0, now, Trust.SURE)));
-    return new MeasuredTime(all, earlier.stream().mapToLong(Stretch::millis).sum(), 0);
+    all.add(new Kept(new Interval(0, now, Trust.SURE)));
+    return new MeasuredTime(all, earlier.stream().mapToLong(Interval::millis).sum(), 0);
   }
 
   MeasuredTime stamped(long at, long stamp, Trust trust) {
-    Stretch open = open();
+    Interval open = open();
     long from = stamp - (at - openedAt);
     if (from >= open.from() && trust.compareTo(open.trust()) <= 0) {
       return this;
     }
-    Stretch lowered = new Stretch(0, Math.min(from, open.from()), open.trust().or(trust));
+    Interval lowered = new Interval(0, Math.min(from, open.from()), open.trust().or(trust));
     return new MeasuredTime(withLast(lowered), earlier, openedAt);
   }
 
   /**
-   * Begins a new stretch, and merges old ones.
+   * Begins a new interval, and merges old ones.
    *
    * @param trust the least that the new one gets, even if it issues no stamp
    * @param shortest the shortest retention; a loss counts by its share of that, or of its age
    */
   MeasuredTime ticked(long at, long now, Trust trust, long shortest) {
-    List<Kept> all = withLast(get(stretches.size() - 1, at));
+    List<Kept> all = withLast(get(intervals.size() - 1, at));
     int last = all.size() - 1;
     if (last > 0 && all.get(last - 1).lossWith(all.get(last)) <= NEGLIGIBLE_MILLIS) {
       mergeWithNext(all, last - 1);
     }
-    while (all.size() >= MOST_STRETCHES) {
+    while (all.size() >= MOST_INTERVALS) {
       mergeWithNext(all, cheapestToMerge(all, shortest));
     }
-    all.add(new Kept(new Stretch(0, now, trust)));
+    all.add(new Kept(new Interval(0, now, trust)));
     return new MeasuredTime(all, earlier, at);
   }
 
   /**
-   * The lowest stamp that the chosen stretches may have issued in the last {@code kept} measured
+   * The lowest stamp that the chosen intervals may have issued in the last {@code kept} measured
    * milliseconds; {@link Long#MAX_VALUE} if there is none.
    *
-   * @param chosen is given each stretch, and whether some of it lies in this term
+   * @param chosen is given each interval, and whether some of it lies in this term
    */
-  long lowestStamp(long at, long kept, BiPredicate<Stretch, Boolean> chosen) {
+  long lowestStamp(long at, long kept, BiPredicate<Interval, Boolean> chosen) {
     long lowest = Long.MAX_VALUE;
     long age = 0;
-    for (int i = stretches.size() - 1; i >= 0 && (age < kept || age == 0); i--) {
-      Stretch one = get(i, at);
+    for (int i = intervals.size() - 1; i >= 0 && (age < kept || age == 0); i--) {
+      Interval one = get(i, at);
       if (chosen.test(one, age <= at)) {
         lowest = Math.min(lowest, one.from() + Math.max(0, age + one.millis() - kept));
       }
@@ -109,31 +109,31 @@ record MeasuredTime(List<Kept> stretches, long earlier, long openedAt) {
   }
 
   /**
-   * Trusts each stretch whose stamps are shown not to have been behind. A stretch that began {@code
-   * age} ago was right if its first stamp, plus that age, is the time now. Unmeasured time makes it
-   * look behind, and so leaves it in doubt.
+   * Trusts each interval whose stamps are shown not to have been behind. A interval that began
+   * {@code age} ago was right if its first stamp, plus that age, is the time now. Unmeasured time
+   * makes it look behind, and so leaves it in doubt.
    *
    * @param leastNow the highest stamp that would count as behind if it were issued now
    */
   MeasuredTime vouchedFor(long at, long leastNow) {
-    List<Kept> all = new ArrayList<>(stretches);
+    List<Kept> all = new ArrayList<>(intervals);
     long age = 0;
     for (int i = all.size() - 1; i >= 0; i--) {
       Kept one = all.get(i);
       age += get(i, at).millis();
-      if (one.stretch.from() + age > leastNow) {
-        all.set(i, new Kept(one.stretch.with(Trust.SURE), one.highestFrom));
+      if (one.interval.from() + age > leastNow) {
+        all.set(i, new Kept(one.interval.with(Trust.SURE), one.highestFrom));
       }
     }
     return new MeasuredTime(all, earlier, openedAt);
   }
 
-  /** What to store. This term's unchecked stretches are marked if they imply less than that now. */
-  List<Stretch> toStore(long at, long leastNow) {
-    List<Stretch> all = new ArrayList<>();
+  /** What to store. This term's unchecked intervals are marked if they imply less than that now. */
+  List<Interval> toStore(long at, long leastNow) {
+    List<Interval> all = new ArrayList<>();
     long age = 0;
-    for (int i = stretches.size() - 1; i >= 0; i--) {
-      Stretch one = get(i, at);
+    for (int i = intervals.size() - 1; i >= 0; i--) {
+      Interval one = get(i, at);
       age += one.millis();
       boolean behind = age <= at && one.trust() == Trust.UNCHECKED && one.from() + age <= leastNow;
       all.add(0, behind ? one.with(Trust.BEHIND) : one);
@@ -151,7 +151,7 @@ record MeasuredTime(List<Kept> stretches, long earlier, long openedAt) {
         least = share;
         cheapest = i;
       }
-      age += all.get(i + 1).stretch.millis();
+      age += all.get(i + 1).interval.millis();
     }
     return cheapest;
   }
@@ -160,20 +160,20 @@ record MeasuredTime(List<Kept> stretches, long earlier, long openedAt) {
     all.set(first, all.get(first).and(all.remove(first + 1)));
   }
 
-  /** The open stretch gets the length that it has reached. */
-  private Stretch get(int index, long at) {
-    Stretch one = stretches.get(index).stretch;
-    return index == stretches.size() - 1
-        ? new Stretch(at - openedAt, one.from(), one.trust())
+  /** The open interval gets the length that it has reached. */
+  private Interval get(int index, long at) {
+    Interval one = intervals.get(index).interval;
+    return index == intervals.size() - 1
+        ? new Interval(at - openedAt, one.from(), one.trust())
         : one;
   }
 
-  private Stretch open() {
-    return stretches.get(stretches.size() - 1).stretch;
+  private Interval open() {
+    return intervals.get(intervals.size() - 1).interval;
   }
 
-  private List<Kept> withLast(Stretch last) {
-    List<Kept> all = new ArrayList<>(stretches);
+  private List<Kept> withLast(Interval last) {
+    List<Kept> all = new ArrayList<>(intervals);
     all.set(all.size() - 1, new Kept(last));
     return all;
   }

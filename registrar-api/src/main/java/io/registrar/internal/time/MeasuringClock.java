@@ -4,7 +4,7 @@ import io.registrar.Refusal;
 import io.registrar.RegistrarOptions;
 import io.registrar.internal.edit.Draft;
 import io.registrar.internal.edit.DraftOperation;
-import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.internal.time.Interval.Trust;
 import io.registrar.record.Records;
 import java.time.Clock;
 import java.time.Duration;
@@ -155,11 +155,11 @@ public final class MeasuringClock implements TermClock {
   }
 
   private boolean save(Draft edit) throws Refusal {
-    List<Stretch> stretches = clocks.toStore(edit.now());
+    List<Interval> intervals = clocks.toStore(edit.now());
     savedAt = led();
     busy = false;
     remove(edit); // one that cannot be read must not get the operation refused
-    edit.put(TimeLedger.Stored.TYPE, new TimeLedger(term, stretches, savedAt, ledBefore));
+    edit.put(TimeLedger.Stored.TYPE, new TimeLedger(term, intervals, savedAt, ledBefore));
     return true;
   }
 

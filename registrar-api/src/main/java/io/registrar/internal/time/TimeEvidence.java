@@ -1,7 +1,7 @@
 package io.registrar.internal.time;
 
 import io.registrar.internal.time.Cutoff.Bound;
-import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.internal.time.Interval.Trust;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +78,7 @@ record TimeEvidence(
   }
 
   /**
-   * Leaders note the lowest stamp that they issue in each stretch of their terms. A stamp that is
+   * Leaders note the lowest stamp that they issue in each interval of their terms. A stamp that is
    * lower than all those of the last {@code kept} of leading was therefore issued before that time.
    * This needs only a right monotonic clock, whatever the wall clocks have done. Time that no
    * leader has measured counts as none, which can only delay. Until leaders have measured a whole
@@ -89,7 +89,7 @@ record TimeEvidence(
     Instant lowest =
         measured.total(led) < millis
             ? Instant.MIN
-            : Millis.toInstant(measured.lowestStamp(led, millis, (stretch, ofThisTerm) -> true));
+            : Millis.toInstant(measured.lowestStamp(led, millis, (interval, ofThisTerm) -> true));
     return new Cutoff(lowest, Bound.MEASURED_TIME);
   }
 
@@ -126,8 +126,8 @@ record TimeEvidence(
 
   /**
    * Some stamps may be behind by any amount: no reference had been read when they were issued, or
-   * one has shown that they were behind. The measured time marks their stretches. A stamp that is
-   * lower than all that such stretches issued in the last {@code kept} of leading is either trusted
+   * one has shown that they were behind. The measured time marks their intervals. A stamp that is
+   * lower than all that such intervals issued in the last {@code kept} of leading is either trusted
    * or old, so only higher ones must wait.
    *
    * <p>An operator who confirms the time vouches for the unchecked stamps of earlier terms. The
@@ -141,9 +141,9 @@ record TimeEvidence(
         measured.lowestStamp(
             led,
             Millis.of(kept),
-            (stretch, ofThisTerm) ->
-                stretch.trust() == Trust.BEHIND
-                    || (stretch.trust() == Trust.UNCHECKED && (ofThisTerm || !confirmed)));
+            (interval, ofThisTerm) ->
+                interval.trust() == Trust.BEHIND
+                    || (interval.trust() == Trust.UNCHECKED && (ofThisTerm || !confirmed)));
     Cutoff belowAll = new Cutoff(Millis.toInstant(lowest), Bound.DOUBTED_STAMPS);
     return confirmed
         ? belowAll.or(withLags.earlierBy(ClockLags.UNNOTED, Bound.DOUBTED_STAMPS))

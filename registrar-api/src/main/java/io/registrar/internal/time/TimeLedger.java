@@ -1,6 +1,6 @@
 package io.registrar.internal.time;
 
-import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.internal.time.Interval.Trust;
 import io.registrar.record.MasterInfo;
 import io.registrar.record.RecordType;
 import io.registrar.record.Records;
@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
  * @param ledBeforeMillis the same of the term before
  */
 public record TimeLedger(
-    String term, List<Stretch> stretches, long ledMillis, long ledBeforeMillis) {
+    String term, List<Interval> stretches, long ledMillis, long ledBeforeMillis) {
   private static final Logger LOG = LoggerFactory.getLogger(TimeLedger.class);
 
   /** Stands for terms that kept no ledger. They may have issued any stamp, however low. */
-  private static final Stretch UNMEASURED = new Stretch(0, Millis.of(Instant.MIN), Trust.SURE);
+  private static final Interval UNMEASURED = new Interval(0, Millis.of(Instant.MIN), Trust.SURE);
 
   /** Naming it loads no codec. */
   public static final RecordKey KEY = new RecordKey("registrar-measured-time", "1");
@@ -82,8 +82,8 @@ public record TimeLedger(
         : without.with(Stored.TYPE, found.handedTo(next.get(), List.of(UNMEASURED)));
   }
 
-  private TimeLedger handedTo(String next, List<Stretch> between) {
-    List<Stretch> all = new ArrayList<>(stretches);
+  private TimeLedger handedTo(String next, List<Interval> between) {
+    List<Interval> all = new ArrayList<>(stretches);
     all.addAll(between);
     return new TimeLedger(next, all, 0, ledMillis);
   }
@@ -108,7 +108,7 @@ public record TimeLedger(
 
   /** Whether it stays true if this stamp is issued. */
   boolean allows(Instant stamp, Trust trust) {
-    Stretch since = stretches.get(stretches.size() - 1);
+    Interval since = stretches.get(stretches.size() - 1);
     return Millis.of(stamp) >= since.from() && trust.compareTo(since.trust()) <= 0;
   }
 }

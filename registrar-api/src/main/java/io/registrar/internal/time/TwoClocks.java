@@ -1,7 +1,7 @@
 package io.registrar.internal.time;
 
 import io.registrar.Ages;
-import io.registrar.internal.time.Stretch.Trust;
+import io.registrar.internal.time.Interval.Trust;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public final class TwoClocks implements Ages {
   /**
    * @param earlier what earlier terms have measured
    */
-  TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags, List<Stretch> earlier) {
+  TwoClocks(Clock local, LongSupplier nanoTime, ClockLags lags, List<Interval> earlier) {
     this.lags = lags;
     this.local = local;
     this.nanoTime = nanoTime;
@@ -185,10 +185,10 @@ public final class TwoClocks implements Ages {
             != Long.MAX_VALUE;
   }
 
-  /** The stretches until now, and one that promises no later stamp below this. */
-  synchronized List<Stretch> toStore(Instant stamp) {
-    List<Stretch> all = measured.toStore(led(), leastStamp());
-    all.add(new Stretch(0, Millis.of(stamp), trustOf(Millis.of(stamp))));
+  /** The intervals until now, and one that promises no later stamp below this. */
+  synchronized List<Interval> toStore(Instant stamp) {
+    List<Interval> all = measured.toStore(led(), leastStamp());
+    all.add(new Interval(0, Millis.of(stamp), trustOf(Millis.of(stamp))));
     return all;
   }
 

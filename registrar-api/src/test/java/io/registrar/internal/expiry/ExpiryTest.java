@@ -101,7 +101,7 @@ class ExpiryTest {
   }
 
   @Test
-  void aBacklogTakesFewTripsThroughTheQueue() {
+  void aBacklogTakesFewPassesThroughTheQueue() {
     Records[] records = {Records.EMPTY};
     for (int i = 0; i < 1000; i++) {
       records[0] = with(records[0], "n" + i, START);
@@ -169,7 +169,7 @@ class ExpiryTest {
   }
 
   @Test
-  void onlyTheFirstLookReadsAllRecords() {
+  void onlyTheFirstScanReadsAllRecords() {
     Records records = Records.EMPTY;
     for (int i = 0; i < 1000; i++) {
       records = with(records, "n" + i, START);
@@ -183,7 +183,7 @@ class ExpiryTest {
   }
 
   @Test
-  void removalBeginsBeforeTheFirstLookHasReadAllRecords() {
+  void removalBeginsBeforeTheFirstScanHasReadAllRecords() {
     Records records = Records.EMPTY;
     for (int i = 0; i < 25_000; i++) {
       records = with(records, "n" + i, START);

@@ -79,7 +79,7 @@ class MeasuringClockTest {
   }
 
   @Test
-  void norDoesOneWhoseStampsAnotherMachineVouchesFor() throws Refusal {
+  void aRegistryWhoseStampsAnotherMachineVouchesForWritesNoLedger() throws Refusal {
     clock.ages().read(wall.instant());
     write(EXPIRING);
     lead(3_600);

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>May be used by any thread.
  */
-final class HeadLock implements Dialect.HeadWatch {
+final class HeadLock implements Dialect.HeadLockMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HeadLock.class);
 
   /** The grace period for a backend that waits for its client, and the polling interval. */

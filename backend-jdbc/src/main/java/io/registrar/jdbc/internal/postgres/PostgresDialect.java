@@ -169,7 +169,7 @@ public final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public Optional<HeadWatch> headWatch(Connections pool, Watchdog watchdog) {
+  public Optional<HeadLockMonitor> headLockMonitor(Connections pool, Watchdog watchdog) {
     return Optional.of(new HeadLock(pool, watchdog));
   }
 

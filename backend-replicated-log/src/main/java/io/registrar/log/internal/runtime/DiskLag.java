@@ -18,7 +18,7 @@ final class DiskLag {
   private record Outrun(long sequence, long at, long round) {}
 
   private final long lateNanos;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final Deque<Outrun> unsynced = new ArrayDeque<>();
   private long lateSyncs;
   private long firstLateAt;
@@ -26,7 +26,7 @@ final class DiskLag {
 
   DiskLag(Timing timing, Duration tick) {
     this.lateNanos = tick.toNanos() * (timing.lease() + timing.grace()) / 2;
-    this.patienceNanos = tick.toNanos() * timing.silence();
+    this.timeoutNanos = tick.toNanos() * timing.silence();
   }
 
   /**
@@ -58,7 +58,7 @@ final class DiskLag {
   /** Whether every sync has been late for the silence timeout, or one has hung for that long. */
   boolean staysBehind(long now) {
     Outrun oldest = unsynced.peek();
-    return lateSyncs >= LEAST_LATE_SYNCS && lastLateAt - firstLateAt >= patienceNanos
-        || oldest != null && now - oldest.at() >= patienceNanos;
+    return lateSyncs >= LEAST_LATE_SYNCS && lastLateAt - firstLateAt >= timeoutNanos
+        || oldest != null && now - oldest.at() >= timeoutNanos;
   }
 }

@@ -140,7 +140,8 @@ public final class LogNode implements Peers, AutoCloseable {
               spelling);
       if (network instanceof SocketPeerNetwork sockets) {
         periodicTasks.add(slowParts);
-        periodicTasks.add(new MajorityWatch(loop, sockets, members, MajorityWatch.FIRST, spelling));
+        periodicTasks.add(
+            new MajorityMonitor(loop, sockets, members, MajorityMonitor.FIRST, spelling));
         periodicTasks.start();
       }
       boolean noneKnownAtStart = memory.ensemble().isEmpty() && members.size() == 1;

@@ -49,7 +49,7 @@ public final class ReplicaLoop implements AutoCloseable {
   private final PendingRequests requests = new PendingRequests();
   private final Mailbox mailbox = new Mailbox();
   private final LastHeard lastHeard = new LastHeard();
-  private final Patience patience = new Patience();
+  private final Patience spinner = new Patience();
   private final StatusPublisher published;
   private final ReplicaThreads threads;
 
@@ -105,14 +105,14 @@ public final class ReplicaLoop implements AutoCloseable {
     long began = System.nanoTime();
     PendingRequest pending = ask(request -> new Input.Propose(request, entry));
     if (nanos > Patience.MOST_NANOS) {
-      patience.await(pending::isDone);
+      spinner.await(pending::isDone);
     }
     boolean interrupted = false;
     try {
       while (true) {
         try {
           Delivery end = pending.await(nanos - (System.nanoTime() - began));
-          patience.took(System.nanoTime() - began);
+          spinner.took(System.nanoTime() - began);
           return end;
         } catch (InterruptedException e) {
           interrupted = true;

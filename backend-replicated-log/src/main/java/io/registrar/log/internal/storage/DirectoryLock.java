@@ -38,7 +38,7 @@ final class DirectoryLock implements AutoCloseable {
    *
    * @throws StoreInUseException if a process has it open
    */
-  static DirectoryLock look(Path directory) throws IOException {
+  static DirectoryLock takeShared(Path directory) throws IOException {
     try {
       return new DirectoryLock(OwnerFile.look(directory.resolve(NAME)));
     } catch (HeldException e) {

@@ -39,7 +39,7 @@ public final class LogInspector implements AutoCloseable {
                 + " it");
       }
     }
-    return new LogInspector(current, DirectoryLock.look(home));
+    return new LogInspector(current, DirectoryLock.takeShared(home));
   }
 
   /**

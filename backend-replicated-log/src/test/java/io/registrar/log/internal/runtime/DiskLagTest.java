@@ -7,7 +7,7 @@ import java.util.Random;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** With the default pace, a sync is late after 0.5 s, and patience ends after 4 s. */
+/** With the default pace, a sync is late after 0.5 s, and the timeout is 4 s. */
 class DiskLagTest {
   private static final long MILLIS = 1_000_000;
   private static final int SEEDS = 200;

@@ -22,17 +22,20 @@ public final class CrashDetection implements AutoCloseable {
 
   private final LeaderPort port;
   private final PortRecord own;
-  private final CrashWatch watch;
+  private final CrashMonitor monitor;
   private final Supplier<Optional<Election>> election;
 
   /** Where the leadership that the port tells was won. */
   private volatile Optional<Election> offeredIn = Optional.empty();
 
   private CrashDetection(
-      LeaderPort port, PortRecord own, CrashWatch watch, Supplier<Optional<Election>> election) {
+      LeaderPort port,
+      PortRecord own,
+      CrashMonitor monitor,
+      Supplier<Optional<Election>> election) {
     this.port = port;
     this.own = own;
-    this.watch = watch;
+    this.monitor = monitor;
     this.election = election;
   }
 
@@ -56,16 +59,16 @@ public final class CrashDetection implements AutoCloseable {
         HostAndPort.of(port.address()),
         advertised);
     PortRecord own = new PortRecord(PortRecord.FORMAT, master, advertised);
-    CrashWatch watch =
-        new CrashWatch(
+    CrashMonitor monitor =
+        new CrashMonitor(
             () -> copy.get().flatMap(PortRecord::ofLeader).filter(it -> !it.equals(own)), election);
     Daemons.start(
         "leader-crash-watch",
         () -> {
           own.rehearse();
-          watch.run();
+          monitor.run();
         });
-    return new CrashDetection(port, own, watch, election);
+    return new CrashDetection(port, own, monitor, election);
   }
 
   private static LeaderPort listen(HostAndPort address) {
@@ -118,7 +121,7 @@ public final class CrashDetection implements AutoCloseable {
   /** Call this only when every leadership has ended. */
   @Override
   public void close() {
-    watch.stop();
+    monitor.stop();
     port.close();
   }
 }

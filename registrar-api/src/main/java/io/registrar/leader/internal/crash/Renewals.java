@@ -16,7 +16,7 @@ final class Renewals {
   static final Duration APART = NOTICE.dividedBy(3);
 
   /** Outlasts the standby's last look. */
-  static final Duration KEPT_UP_FOR = Suspicion.FRESH_FOR.plus(Suspicion.LOOK_WITHIN);
+  static final Duration KEPT_UP_FOR = Suspicion.FRESH_FOR.plus(Suspicion.ATTEMPT_TIMEOUT);
 
   /** Anybody can connect and hang up. In the long run that costs no more than a standby's polls. */
   static final Duration APART_IN_THE_LONG_RUN = Duration.ofMillis(200);

@@ -23,10 +23,10 @@ record Suspicion(Step step, Optional<Reached> leader, long lostAt, int calledOff
   static final Duration FRESH_FOR = Duration.ofSeconds(1);
 
   /** The time limit of one attempt to depose. */
-  static final Duration LOOK_WITHIN = Duration.ofSeconds(2);
+  static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
   /** One renewal may have been under way when the leader died. A second shows that it lives. */
-  static final int LOOKS = 2;
+  static final int DEPOSE_ATTEMPTS = 2;
 
   static final Suspicion NONE = new Suspicion(Step.SEEK, Optional.empty(), 0, 0);
 
@@ -78,7 +78,7 @@ record Suspicion(Step step, Optional<Reached> leader, long lostAt, int calledOff
       boolean refused = finding.equals(new Refused(leader.orElseThrow().address()));
       return refused ? new Suspicion(Step.DEPOSE, leader, lostAt, 0) : this;
     }
-    return finding == Plain.RENEWED && calledOff + 1 < LOOKS
+    return finding == Plain.RENEWED && calledOff + 1 < DEPOSE_ATTEMPTS
         ? new Suspicion(Step.DEPOSE, leader, lostAt, calledOff + 1)
         : NONE;
   }

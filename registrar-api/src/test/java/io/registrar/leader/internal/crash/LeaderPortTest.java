@@ -20,12 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The port, as a standby's line finds it. */
+/** The port, as a standby's connection finds it. */
 class LeaderPortTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   private final AtomicInteger renewals = new AtomicInteger();
-  private final LeaderLine line = new LeaderLine();
+  private final PortConnection standby = new PortConnection();
   private final List<Socket> others = new ArrayList<>();
   private LeaderPort port;
 
@@ -36,7 +36,7 @@ class LeaderPortTest {
 
   @AfterEach
   void close() throws IOException {
-    line.close();
+    standby.close();
     port.close();
     for (Socket other : others) {
       other.close();
@@ -45,14 +45,14 @@ class LeaderPortTest {
 
   @Test
   void onlyAClosedPortRefuses() throws IOException {
-    assertThat(line.dial(port.address(), "ann")).isEqualTo(Plain.INCONCLUSIVE);
+    assertThat(standby.dial(port.address(), "ann")).isEqualTo(Plain.INCONCLUSIVE);
     offer("1");
-    assertThat(line.dial(port.address(), "another master")).isEqualTo(Plain.INCONCLUSIVE);
+    assertThat(standby.dial(port.address(), "another master")).isEqualTo(Plain.INCONCLUSIVE);
     reach("1");
 
     port.close();
-    assertThat(line.awaitEnd(LONG)).isTrue();
-    assertThat(line.dial(port.address(), "ann")).isEqualTo(new Refused(port.address()));
+    assertThat(standby.awaitEnd(LONG)).isTrue();
+    assertThat(standby.dial(port.address(), "ann")).isEqualTo(new Refused(port.address()));
     LeaderPort.open(port.address()).close();
   }
 
@@ -61,10 +61,10 @@ class LeaderPortTest {
     offer("1");
     reach("1");
     try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      assertThat(line.dial((InetSocketAddress) paused.getLocalSocketAddress(), "ann"))
+      assertThat(standby.dial((InetSocketAddress) paused.getLocalSocketAddress(), "ann"))
           .isEqualTo(Plain.INCONCLUSIVE);
     }
-    assertThat(line.awaitEnd(Duration.ofMillis(1))).isFalse();
+    assertThat(standby.awaitEnd(Duration.ofMillis(1))).isFalse();
   }
 
   @Test
@@ -72,7 +72,7 @@ class LeaderPortTest {
     offer("1");
     reach("1");
     offer("2");
-    assertThat(line.awaitEnd(LONG)).isTrue();
+    assertThat(standby.awaitEnd(LONG)).isTrue();
     reach("2");
   }
 
@@ -83,7 +83,7 @@ class LeaderPortTest {
     assertThat(watcher.getInputStream().read()).isPositive();
     assertThat(renewals).hasValue(0);
     watcher.close();
-    await().atMost(LONG).until(() -> renewals.get() > Suspicion.LOOKS);
+    await().atMost(LONG).until(() -> renewals.get() > Suspicion.DEPOSE_ATTEMPTS);
   }
 
   @Test
@@ -108,7 +108,7 @@ class LeaderPortTest {
     await()
         .pollInSameThread()
         .atMost(LONG)
-        .until(() -> line.dial(port.address(), "ann").equals(expected));
+        .until(() -> standby.dial(port.address(), "ann").equals(expected));
   }
 
   private Socket connect() throws IOException {

@@ -13,7 +13,7 @@ class RenewalsTest {
 
   @Test
   void aLossIsAnsweredAtOnceAndInEveryNoticeThatAStandbyCanGive() {
-    long lastLookEnds = Suspicion.FRESH_FOR.plus(Suspicion.LOOK_WITHIN).toMillis();
+    long lastAttemptEnds = Suspicion.FRESH_FOR.plus(Suspicion.ATTEMPT_TIMEOUT).toMillis();
     long notice = Renewals.NOTICE.toMillis();
     for (int seed = 0; seed < 20; seed++) {
       Random random = new Random(seed);
@@ -21,9 +21,9 @@ class RenewalsTest {
       List<Long> renewals = renewals(random.nextLong(), 20_000, losses::contains);
 
       assertThat(renewals.get(0)).isEqualTo(losses.get(0));
-      assertThat(renewals).allMatch(at -> at <= losses.get(2) + lastLookEnds);
+      assertThat(renewals).allMatch(at -> at <= losses.get(2) + lastAttemptEnds);
       for (long loss : losses) {
-        for (long read = loss; read + notice <= loss + lastLookEnds; read += 7) {
+        for (long read = loss; read + notice <= loss + lastAttemptEnds; read += 7) {
           long from = read;
           assertThat(renewals.stream().filter(at -> at > from && at <= from + notice).count())
               .as("seed %d, renewals in the notice from %d ms", seed, from)

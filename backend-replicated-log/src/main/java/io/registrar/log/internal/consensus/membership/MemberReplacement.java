@@ -63,12 +63,12 @@ public final class MemberReplacement {
     }
   }
 
-  private record Watch(AcceptPhase under, long round, long since) {}
+  private record Probe(AcceptPhase under, long round, long since) {}
 
   private final ReplicaContext context;
   private final Coordinator coordinator;
   private final Map<Member, Learner> learners = new TreeMap<>();
-  private final Map<Member, Watch> watches = new TreeMap<>();
+  private final Map<Member, Probe> probes = new TreeMap<>();
   private final Map<Member, Long> emptyReplicas = new TreeMap<>();
   private Optional<Member> justHeard = Optional.empty();
   private long retryAt;
@@ -102,7 +102,7 @@ public final class MemberReplacement {
    */
   public void onMessage(Envelope e) {
     boolean claimed =
-        watches.keySet().stream()
+        probes.keySet().stream()
             .anyMatch(it -> it.id().equals(e.from().id()) && !it.equals(e.from()));
     if (claimed && context.now() >= retryAt) {
       retryAt = context.now() + context.timing().retry();
@@ -157,11 +157,11 @@ public final class MemberReplacement {
     long cutoff = context.now() - 4L * context.timing().status();
     emptyReplicas.values().removeIf(lastHeard -> lastHeard < cutoff);
     if (learners.isEmpty()) {
-      watches.clear();
+      probes.clear();
       return;
     }
     learners.values().removeIf(learner -> learner.lastHeard < cutoff);
-    watches.keySet().retainAll(learners.keySet());
+    probes.keySet().retainAll(learners.keySet());
     coordinator
         .leading()
         .ifPresent(
@@ -175,19 +175,19 @@ public final class MemberReplacement {
     if (before.isEmpty() || before.get().equals(joining)) {
       return;
     }
-    Watch watch = watches.get(joining);
-    if (watch == null || watch.under != leading) {
-      watch = new Watch(leading, leading.round(), context.now());
-      watches.put(joining, watch);
+    Probe probe = probes.get(joining);
+    if (probe == null || probe.under != leading) {
+      probe = new Probe(leading, leading.round(), context.now());
+      probes.put(joining, probe);
     }
-    boolean answers = leading.lastAckedRound(before.get()) > watch.round;
+    boolean answers = leading.lastAckedRound(before.get()) > probe.round;
     if (answers && heardNow.filter(joining::equals).isPresent()) {
       refuse(joining, before.get());
-      watches.put(joining, new Watch(leading, leading.round(), context.now()));
+      probes.put(joining, new Probe(leading, leading.round(), context.now()));
     } else if (!answers
-        && context.now() - watch.since >= context.timing().silence()
+        && context.now() - probe.since >= context.timing().silence()
         && isCaughtUp(learner)
-        && wasHeardAgain(learner, watch.since)
+        && wasHeardAgain(learner, probe.since)
         && leading.hasQuorumWithout(before.get())
         && !coordinator.proposals.changesMembership()) {
       coordinator.proposals.add(replace(before.get(), joining));

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * Reads the header every second while a master stands by. So its witness knows the registry and any
  * move, its health any refusal, and its copy its age, even if nobody asks this master for records.
  */
-final class HeadWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(HeadWatch.class);
+final class HeadMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(HeadMonitor.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final VerifyingReader reader;
@@ -35,7 +35,7 @@ final class HeadWatch {
   /**
    * @param votes whether this master's member does; empty if the storage has no members
    */
-  HeadWatch(VerifyingReader reader, Supplier<Optional<Boolean>> votes, StandingCell standing) {
+  HeadMonitor(VerifyingReader reader, Supplier<Optional<Boolean>> votes, StandingCell standing) {
     this.reader = reader;
     this.votes = votes;
     this.thread = new StandbyThread("registrar-head-watch", standing, this::run);

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * While too few members are reachable, periodically logs which are connected, which are missing,
  * and their addresses. Nothing else would explain why there is no leader. Used by one thread.
  */
-final class MajorityWatch implements Runnable {
-  private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
+final class MajorityMonitor implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
 
   /** A grace period, so that masters started one after another log no warning. */
   static final Duration FIRST = Duration.ofSeconds(10);
@@ -39,7 +39,7 @@ final class MajorityWatch implements Runnable {
    * @param configured the members known on opening; used until the replica has a log
    * @param first the delay before the first warning
    */
-  MajorityWatch(
+  MajorityMonitor(
       ReplicaLoop loop,
       SocketPeerNetwork network,
       SortedSet<MemberId> configured,

@@ -11,13 +11,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>May be used by any thread.
  */
-final class LeaseWatch {
+final class LeaseMonitor {
   /**
    * In our own lease periods: a leader whose lease is up to thirty times as long renews in time.
    */
   private static final int ABANDONED_AFTER_LEASES = 10;
 
-  private static final Logger LOG = LoggerFactory.getLogger(LeaseWatch.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LeaseMonitor.class);
 
   private final Duration timeout;
   private String seen = "";
@@ -26,7 +26,7 @@ final class LeaseWatch {
   /**
    * @param lease this master's lease period
    */
-  LeaseWatch(Duration lease) {
+  LeaseMonitor(Duration lease) {
     timeout = lease.multipliedBy(ABANDONED_AFTER_LEASES);
   }
 

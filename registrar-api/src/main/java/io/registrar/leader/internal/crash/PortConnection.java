@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A standby's connection to the leader's port. It never sends a byte. Not thread-safe. */
-final class LeaderLine implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderLine.class);
+final class PortConnection implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PortConnection.class);
 
   /** Java reports the system's own timeout as it does a refusal. This one ends long before. */
   private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);

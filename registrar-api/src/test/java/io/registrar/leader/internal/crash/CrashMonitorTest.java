@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A standby's thread, against a port that the test plays. */
-class CrashWatchTest implements Election {
+class CrashMonitorTest implements Election {
   private static final int LONG_MILLIS = 30_000;
   private static final Candidate ANN = new Candidate("ann", "");
 
@@ -36,7 +36,7 @@ class CrashWatchTest implements Election {
   private final Semaphore asked = new Semaphore(0);
   private volatile Optional<Candidate> elected = Optional.of(ANN);
   private volatile Optional<PortRecord> published = Optional.empty();
-  private final CrashWatch watch = new CrashWatch(() -> published, () -> Optional.of(this));
+  private final CrashMonitor monitor = new CrashMonitor(() -> published, () -> Optional.of(this));
   private ServerSocket port;
   private Thread thread;
 
@@ -44,7 +44,7 @@ class CrashWatchTest implements Election {
   void start() throws IOException {
     port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
     port.setSoTimeout(LONG_MILLIS);
-    thread = Daemons.start("leader-crash-watch", watch);
+    thread = Daemons.start("leader-crash-watch", monitor);
   }
 
   private void publish() {
@@ -53,7 +53,7 @@ class CrashWatchTest implements Election {
 
   @AfterEach
   void stop() throws Exception {
-    watch.stop();
+    monitor.stop();
     port.close();
     thread.join(LONG_MILLIS);
     assertThat(thread.isAlive()).isFalse();

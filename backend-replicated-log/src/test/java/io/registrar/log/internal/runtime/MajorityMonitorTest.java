@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /** A member that finds too few others says whom it seeks where. */
 @Timeout(60)
-class MajorityWatchTest {
+class MajorityMonitorTest {
   @TempDir private Path directory;
 
   @Test
@@ -51,11 +51,11 @@ class MajorityWatchTest {
             Pace.DEFAULT,
             LogOptions.Beginning.ALLOWED);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    Logger log = (Logger) LoggerFactory.getLogger(MajorityWatch.class);
+    Logger log = (Logger) LoggerFactory.getLogger(MajorityMonitor.class);
     lines.start();
     log.addAppender(lines);
     try (LogNode node = LogNode.open(options, new Nobody())) {
-      new MajorityWatch(
+      new MajorityMonitor(
               node.loop(),
               (SocketPeerNetwork) node.network(),
               new TreeSet<>(members.keySet()),

@@ -1,14 +1,14 @@
 package io.registrar.internal.time;
 
 /**
- * A stretch of time for which a master has led, as its monotonic clock measured it. Every stamp
+ * A interval of time for which a master has led, as its monotonic clock measured it. Every stamp
  * that was issued {@code n} milliseconds into it is {@code from + n} or later. A stored format:
  * never rename a component.
  *
  * @param millis its length
  * @param from in milliseconds since 1970
  */
-record Stretch(long millis, long from, Trust trust) {
+record Interval(long millis, long from, Trust trust) {
   /** What is known of the clock that stamped, from the best to the worst. */
   enum Trust {
     /** Another machine's clock agreed with it, or it issued no stamp. */
@@ -22,19 +22,19 @@ record Stretch(long millis, long from, Trust trust) {
     }
   }
 
-  Stretch {
+  Interval {
     if (millis < 0 || trust == null) {
       throw new IllegalArgumentException("a stretch needs a length and a trust");
     }
   }
 
-  /** One stretch that says no more than this one and the next do. */
-  Stretch and(Stretch next) {
-    return new Stretch(
+  /** One interval that says no more than this one and the next do. */
+  Interval and(Interval next) {
+    return new Interval(
         millis + next.millis, Math.min(from, next.from - millis), trust.or(next.trust));
   }
 
-  Stretch with(Trust other) {
-    return new Stretch(millis, from, other);
+  Interval with(Trust other) {
+    return new Interval(millis, from, other);
   }
 }

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A standby's thread: it takes the steps that its {@link Suspicion} asks for, until stopped. */
-final class CrashWatch implements Runnable {
-  private static final Logger LOG = LoggerFactory.getLogger(CrashWatch.class);
+final class CrashMonitor implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(CrashMonitor.class);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration SEEK_AGAIN = Duration.ofSeconds(1);
   private static final Duration WARN_AFTER = Duration.ofSeconds(5);
@@ -35,7 +35,7 @@ final class CrashWatch implements Runnable {
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   // Confined to the thread.
-  private final LeaderLine line = new LeaderLine();
+  private final PortConnection connection = new PortConnection();
   private final DeduplicatedWarning warning = new DeduplicatedWarning(LOG);
   private Suspicion suspicion = Suspicion.NONE;
   private Optional<PortRecord> target = Optional.empty();
@@ -46,7 +46,7 @@ final class CrashWatch implements Runnable {
    * @param published the record of the leader, if that is another master; does not block
    * @param election that of the storage which is open now
    */
-  CrashWatch(Supplier<Optional<PortRecord>> published, Supplier<Optional<Election>> election) {
+  CrashMonitor(Supplier<Optional<PortRecord>> published, Supplier<Optional<Election>> election) {
     this.published = published;
     this.election = election;
   }
@@ -58,13 +58,13 @@ final class CrashWatch implements Runnable {
 
   @Override
   public void run() {
-    try (line) {
+    try (connection) {
       while (stopped.getCount() > 0) {
         try {
           note(step());
         } catch (RuntimeException e) {
           warning.warn("crash detection has failed, and begins again", e);
-          line.close();
+          connection.close();
           suspicion = Suspicion.NONE;
           pause(SEEK_AGAIN);
         }
@@ -106,7 +106,7 @@ final class CrashWatch implements Runnable {
       return false;
     }
     target = now;
-    line.close();
+    connection.close();
     nextDial = Deadline.after(Duration.ZERO);
     quiet = Deadline.after(WARN_AFTER);
     return true;
@@ -125,8 +125,10 @@ final class CrashWatch implements Runnable {
     Finding found = Plain.INCONCLUSIVE;
     String failure;
     try {
-      found = line.dial(HostAndPort.parse(target.get().address()).lookUp(), target.get().master());
-      failure = line.lastFailure();
+      found =
+          connection.dial(
+              HostAndPort.parse(target.get().address()).lookUp(), target.get().master());
+      failure = connection.lastFailure();
     } catch (UnknownHostException | IllegalArgumentException e) {
       failure = e.toString();
     }
@@ -149,7 +151,7 @@ final class CrashWatch implements Runnable {
     try {
       return open.isPresent()
           && open.get()
-              .leader(Suspicion.LOOK_WITHIN)
+              .leader(Suspicion.ATTEMPT_TIMEOUT)
               .filter(it -> it.id().equals(master))
               .isPresent();
     } catch (StorageException e) { // the campaign warns of it
@@ -163,7 +165,7 @@ final class CrashWatch implements Runnable {
       nextDial = Deadline.after(REPLACE_AFTER);
       return dialSameAddress();
     }
-    return line.awaitEnd(POLL) ? Plain.LOST : Plain.INCONCLUSIVE;
+    return connection.awaitEnd(POLL) ? Plain.LOST : Plain.INCONCLUSIVE;
   }
 
   /** Each pause is as long as all before it. */
@@ -174,7 +176,8 @@ final class CrashWatch implements Runnable {
   }
 
   private Finding dialSameAddress() {
-    return line.dial(suspicion.leader().orElseThrow().address(), target.orElseThrow().master());
+    return connection.dial(
+        suspicion.leader().orElseThrow().address(), target.orElseThrow().master());
   }
 
   private Finding depose(Reached leader) {
@@ -182,7 +185,7 @@ final class CrashWatch implements Runnable {
     HostAndPort address = HostAndPort.of(leader.address());
     try {
       if (open.isPresent()) {
-        if (!open.get().depose(leader.identity(), Renewals.NOTICE, Suspicion.LOOK_WITHIN)) {
+        if (!open.get().depose(leader.identity(), Renewals.NOTICE, Suspicion.ATTEMPT_TIMEOUT)) {
           return Plain.RENEWED;
         }
         LOG.info("the leader's port at {} has closed, and its leadership is over", address);

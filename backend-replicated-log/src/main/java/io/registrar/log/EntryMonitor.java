@@ -17,7 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Tracks the end of the log for readers, and the few entries that are void because their writer had
  * been fenced.
  */
-final class EntryWatch implements ReplicaListener {
+final class EntryMonitor implements ReplicaListener {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
   private final Set<Long> withoutEffect = ConcurrentHashMap.newKeySet();

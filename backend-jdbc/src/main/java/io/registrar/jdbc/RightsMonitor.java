@@ -10,41 +10,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the warning about other roles that may write the tables. A look that fails leaves the last
+ * Keeps the warning about other roles that may write the tables. A check that fails leaves the last
  * finding in place, and fails nothing else. Thread-safe.
  */
-final class RightsWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(RightsWatch.class);
+final class RightsMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(RightsMonitor.class);
 
-  /** The most that a look may add to an opening. */
+  /** The most that a check may add to an opening. */
   private static final Duration AT_OPENING = Duration.ofSeconds(1);
 
   private final Database database;
   private final ServerWarnings warnings = new ServerWarnings();
 
-  RightsWatch(Database database) {
+  RightsMonitor(Database database) {
     this.database = database;
   }
 
-  /** A command that opens the storage cannot wait for the next look. May close the connection. */
-  void lookAtOpening(BoundedConnection connection, Deadline opening) {
-    look(connection, opening.atMost(AT_OPENING).atMost(opening.left().dividedBy(2)));
+  /** A command that opens the storage cannot wait for the next check. May close the connection. */
+  void checkAtOpening(BoundedConnection connection, Deadline opening) {
+    check(connection, opening.atMost(AT_OPENING).atMost(opening.left().dividedBy(2)));
   }
 
   /** Uses a connection of its own, so that no read, commit or renewal waits for it. */
-  void lookAgain() {
+  void checkAgain() {
     if (!database.dialect().showsRights()) {
       return;
     }
     Deadline deadline = Deadline.after(database.settings().connectTimeout().multipliedBy(2));
     try (BoundedConnection connection = database.bound(database.logIn(deadline))) {
-      look(connection, deadline);
+      check(connection, deadline);
     } catch (SQLException | RuntimeException e) {
       failed(e);
     }
   }
 
-  private void look(BoundedConnection connection, Deadline deadline) {
+  private void check(BoundedConnection connection, Deadline deadline) {
     if (!database.dialect().showsRights()) {
       return;
     }

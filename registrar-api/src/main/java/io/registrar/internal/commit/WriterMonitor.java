@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * <p>Each such call has exactly one ending. Either it returns to the writer, or the timer gives it
  * up first; then the writer gets {@link GivenUp} if it ever returns, and must touch nothing more.
  */
-final class WriterWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(WriterWatch.class);
+final class WriterMonitor {
+  private static final Logger LOG = LoggerFactory.getLogger(WriterMonitor.class);
   private static final Duration LOGGED_AFTER = Duration.ofSeconds(5);
   private static final int REMINDER_SECONDS = 60;
   private static final long IDLE = 0;
@@ -47,7 +47,7 @@ final class WriterWatch {
     private static final long serialVersionUID = 1;
   }
 
-  WriterWatch(RegistrarOptions options, Consumer<StandingEvent> reports, ForeignCalls foreign) {
+  WriterMonitor(RegistrarOptions options, Consumer<StandingEvent> reports, ForeignCalls foreign) {
     this.foreign = foreign;
     this.storeTimeout = options.storeTimeout();
     this.limit = options.operationLimit().orElse(null);
