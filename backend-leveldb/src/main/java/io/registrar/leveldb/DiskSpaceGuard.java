@@ -138,7 +138,7 @@ final class DiskSpaceGuard {
   /** Bytes of data, in tables and in logs that become tables. */
   private long measure(GuardedDatabase database)
       throws IOException, ClosedException, EngineException {
-    // In this order: a log that becomes a table meanwhile counts twice, and is not left out.
+    // Measure logs first: one that becomes a table meanwhile is then counted twice, and not missed.
     return disk.bytesInLogs() + database.tableBytes();
   }
 }

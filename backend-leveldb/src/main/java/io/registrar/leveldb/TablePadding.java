@@ -9,8 +9,8 @@ import java.nio.file.Path;
 /**
  * Repairs tables compacted by LevelDB's Java port, which records {@value #BYTES} bytes more in the
  * manifest than it has written. The native library looks for a table's footer where the manifest
- * says that the table ends, and so could not read the store. With as many zeros before the footer,
- * both can.
+ * says that the table ends, and so could not read the store. With that many zeros inserted before
+ * the footer, both implementations can read it.
  */
 final class TablePadding {
   /** The port's overcount: the size of an empty block. */

@@ -26,7 +26,7 @@ final class AwaitedLead {
   static Registrar within(Duration timeout, ElectorLoop loop, ElectorState state)
       throws UnavailableException, InterruptedException {
     Deadline deadline = Deadline.after(timeout);
-    // An elector that ends on an unreadable record has a cause to give then.
+    // If the elector will end on an unreadable record, wait for that end, which has the cause.
     boolean givesUp =
         state.standing().rules().awaitsRepair() || state.standing().unreadable().isPresent();
     long repairedBy = -1;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class Backoff {
   private static final long FIRST_MILLIS = 250;
 
-  /** Short, because the cluster may have no leader meanwhile. */
+  /** The longest pause is short, because the cluster may have no leader meanwhile. */
   private static final long MAX_MILLIS = 2_000;
 
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(30);

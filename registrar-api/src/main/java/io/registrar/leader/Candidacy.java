@@ -127,7 +127,7 @@ final class Candidacy {
     }
   }
 
-  /** Waits while this master could only fence the others and fail, unless it is to repair that. */
+  /** Waits while a takeover would only fence the others and fail, unless a repair is pending. */
   void awaitChance() throws UnfitRegistryException, InterruptedException {
     while (!restartThreads().mayCampaign() && !state.repair().isAsked()) {
       state.copy().refresh(Duration.ZERO);
@@ -147,7 +147,7 @@ final class Candidacy {
   }
 
   /**
-   * The standing, after replacing any thread that has ended.
+   * Restarts any standby thread that has ended, and returns the standing from before that.
    *
    * @throws UnfitRegistryException if the registry is known to have moved; it names the target
    */
@@ -166,8 +166,8 @@ final class Candidacy {
   }
 
   /**
-   * The round after one that left nobody leading. Its end may have withdrawn an attempt that only
-   * needed more time, as on slow disks.
+   * Doubles a duration, up to a limit. A round that left nobody leading is doubled, because its
+   * timeout may have cancelled an attempt that only needed more time, as on slow disks.
    */
   private static Duration longer(Duration round) {
     Duration twice = round.multipliedBy(2);

@@ -69,7 +69,7 @@ final class ElectionLease {
     onRegained = task;
   }
 
-  /** Waits only for the clock and the lease: even a line of the log may wait for a hung disk. */
+  /** Waits until the lease is lost. It logs nothing, because logging may block on a hung disk. */
   private void keep() {
     try {
       boolean holds = true;
@@ -130,7 +130,7 @@ final class ElectionLease {
     return released;
   }
 
-  /** Gives back what was won too late. */
+  /** Keeps the regained lease, or resigns it if the grace period or the term has ended. */
   private void keep(Leadership won, CompletableFuture<Boolean> regained) {
     synchronized (this) {
       if (!released && regained.complete(true)) {

@@ -132,7 +132,7 @@ public final class ElectorBuilder {
     return this;
   }
 
-  /** Has messages name the storage's options as the application's users write them. */
+  /** Sets how messages spell the storage's options, to match what the application's users type. */
   public ElectorBuilder spelling(OptionSpelling ofUsers) {
     spelling = ofUsers;
     return this;
@@ -225,7 +225,7 @@ public final class ElectorBuilder {
     return LeaderElector.begin(source.apply(this), settings, listener);
   }
 
-  /** It cannot be taken over, because it may be that of another registry in the same directory. */
+  /** A witness under the default name is not adopted, because it may be another registry's. */
   private static void warnOfOtherWitness(Path own) {
     Path other = own.resolveSibling(Witness.FILE_NAME);
     if (Files.notExists(own) && Files.exists(other)) {

@@ -81,7 +81,7 @@ final class ElectorLoop {
     thread.start();
   }
 
-  /** The registrar, until the current term is told to end. */
+  /** Returns the registrar, or empty once the current term has been told to end. */
   Optional<Registrar> registrar() {
     return state.standing().phase() == Standing.Phase.LEADING
         ? term.filter(now -> !now.isOver()).map(Term::registrar)
@@ -150,7 +150,7 @@ final class ElectorLoop {
     TermEnd end = TermEnd.CLOSED;
     try {
       end = loop();
-      if (!closing && STILL_READABLE.contains(end.remedy())) { // it still answers reads
+      if (!closing && STILL_READABLE.contains(end.remedy())) { // this master still answers reads
         state.keepWarm();
       }
     } catch (InterruptedException e) {
@@ -162,9 +162,10 @@ final class ElectorLoop {
     } finally {
       try {
         state.standing.report(new StandingEvent.ElectorEnded(end.explanation(), end.cause()));
-        crashDetection.ifPresent(CrashDetection::close); // only now: every lease is given up
+        crashDetection.ifPresent(CrashDetection::close); // safe now that no lease is held
       } finally {
-        stopped.countDown(); // first: a callback may exit the process, whose shutdown awaits this
+        // This comes first: a callback may exit the process, and a shutdown hook awaits this.
+        stopped.countDown();
         ended.complete(end.end(AfterLostLead.EXIT));
       }
     }
@@ -190,7 +191,7 @@ final class ElectorLoop {
         state.closeStorage();
         reopens = true;
       }
-      // Before the pause, so that listeners see the next leader's changes at once.
+      // Follow the storage before pausing, so that listeners see the next leader's changes at once.
       state.keepWarm();
       standBy();
       stepDownSignal.pause(backoff.nextMillis());
@@ -219,7 +220,7 @@ final class ElectorLoop {
     } catch (StorageException e) {
       return TermEnd.notElected(e);
     } finally {
-      lease.ifPresent(ElectionLease::resign); // whatever failed before a term could own it
+      lease.ifPresent(ElectionLease::resign); // in case no term came to own the lease
     }
   }
 
@@ -311,7 +312,7 @@ final class ElectorLoop {
   private TermEnd lead(Term now) {
     term = Optional.of(now);
     state.standing.report(StandingEvent.Step.TERM_BEGUN);
-    now.startMonitoring(); // before anything that may wait for a disk, as the log does
+    now.startMonitoring(); // before logging, which may block on a hung disk
     if (stepDownSignal.isSet()) { // standDown may have missed this term
       now.end(TermEnd.CLOSED);
     } else if (now.isOver()) { // it was told to end before the standing knew of it
@@ -344,7 +345,7 @@ final class ElectorLoop {
     justMoved = Optional.of(records);
   }
 
-  /** The end of an attempt that the registry or the witness has stopped. */
+  /** Decides how an attempt ends when the registry is unfit or the witness cannot be written. */
   private TermEnd refused(UnfitRegistryException why) {
     RecoveryException e = TopPackage.access().notRecovered(why);
     Standing now = state.standing();

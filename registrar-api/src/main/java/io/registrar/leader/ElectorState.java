@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What an elector's threads share: who this master is, its storage and its copy. Thread-safe. */
 final class ElectorState implements ElectorView {
-  /** Lets concurrent callers share one query. */
+  /** The leader is cached for this long, so that concurrent callers share one query. */
   private static final Duration LEADER_AGE = Duration.ofMillis(250);
 
   private static final Duration LEADER_WITHIN = Duration.ofSeconds(5);
 
-  /** The contract gives a storage no limit for closing; this is more than ours take. */
+  /** The contract sets no time limit for closing a storage. The built-in ones need less. */
   private static final Duration CLOSES_WITHIN = Duration.ofSeconds(10);
 
   final ForeignCalls calls = new ForeignCalls();
@@ -108,7 +108,7 @@ final class ElectorState implements ElectorView {
   /**
    * Takes ownership of a storage, in place of any other.
    *
-   * @return the one to close: that other, or this one after shutdown
+   * @return the storage that the caller must close: the former one, or the new one after shutdown
    */
   Optional<OpenStorage> use(StorageSource source, OpenStorage next) {
     Optional<OpenStorage> unused;
@@ -151,7 +151,7 @@ final class ElectorState implements ElectorView {
       last = storage();
       storage = null;
     }
-    // Outside the lock: this takes seconds if the engine hangs.
+    // Close outside the lock, because closing takes seconds if the engine hangs.
     last.ifPresent(open -> copy.detach(() -> calls.run(Place.STORAGE, CLOSES_WITHIN, open::close)));
   }
 
@@ -217,7 +217,7 @@ final class ElectorState implements ElectorView {
     return standing.get();
   }
 
-  /** The copy changes with each commit and its age all the time, so they are not reported. */
+  /** Adds the copy's version and age on demand, because they change too often to be reported. */
   private Standing withCopy(Standing reported) {
     return reported.phase() == Standing.Phase.LEADING
         ? reported
@@ -240,7 +240,7 @@ final class ElectorState implements ElectorView {
     return askedStanding().againstFollowing().map(Trouble::words).orElse("");
   }
 
-  /** A storage without a feed is read only because somebody asks. */
+  /** Also refreshes the copy, because a storage without a feed is read only on demand. */
   private Standing askedStanding() {
     Standing now = standing();
     if (now.againstServing().isEmpty()) {

@@ -34,11 +34,11 @@ import org.slf4j.LoggerFactory;
 final class HealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
 
-  /** A standby makes no such calls, so one that is left from a term does it no harm. */
+  /** A standby makes no such calls, so it is not harmed by one that is stuck since a term. */
   private static final Set<Place> ONLY_IN_A_TERM =
       Set.of(Place.OPERATION, Place.CALLBACK, Place.STAMP, Place.FAILOVER_LISTENER);
 
-  /** The registrar gives up its own writer at the limit, and has the better words for that. */
+  /** This delay lets the registrar end a stuck writer first, since its message is more precise. */
   private static final Duration AFTER_THE_REGISTRAR = Duration.ofSeconds(2);
 
   private final ScheduledExecutorService timer = Daemons.scheduler("leader-monitor");
@@ -91,7 +91,7 @@ final class HealthMonitor implements AutoCloseable {
                 + "; the log shows where it is stuck");
   }
 
-  /** On a thread of its own, because a hung disk may block it. */
+  /** Runs on a thread of its own, because a hung disk may block it. */
   private void checkFiles(ElectorState state) {
     Optional<OpenStorage> open = state.storage();
     Optional<Path> found =
@@ -119,7 +119,7 @@ final class HealthMonitor implements AutoCloseable {
     };
   }
 
-  /** Adds what is wrong now. Does not block. */
+  /** Adds blocked calls, declared troubles and deleted files to the standing. Does not block. */
   Standing complete(Standing reported) {
     Standing now = reported;
     for (ForeignCall call : calls.blocked()) {
@@ -136,8 +136,8 @@ final class HealthMonitor implements AutoCloseable {
   }
 
   /**
-   * A call that is left from before the last takeover or opening holds up no thread that is still
-   * needed. But each takeover calls the observers, so one that is stuck would probably stop it.
+   * A call that began before the last takeover or opening blocks no thread that is still needed.
+   * Observers are the exception: each takeover calls them, so a stuck one would probably block it.
    */
   private boolean keepsFromServing(ForeignCall call, Standing.Phase phase) {
     if (phase == Standing.Phase.LEADING) {

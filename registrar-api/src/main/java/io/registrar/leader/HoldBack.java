@@ -7,13 +7,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides whether a standby leaves the election to a better candidate. It never does for more than
- * a few seconds without a leader. For one candidacy; not thread-safe.
+ * Decides whether a standby leaves the election to a better candidate. It waits only a few seconds
+ * while nobody leads. An instance serves one candidacy, and is not thread-safe.
  */
 final class HoldBack {
   private static final Duration BUSY = Duration.ofSeconds(1);
 
-  /** A master that would refuse still campaigns in the end, so that it stops with its reason. */
+  /** A master whose takeover would fail campaigns after this delay, so that it can report why. */
   static final Duration IF_REFUSING = Duration.ofSeconds(5);
 
   private final Election election;
@@ -49,8 +49,8 @@ final class HoldBack {
   }
 
   /**
-   * On an overloaded machine, masters would keep deposing each other after short pauses. Waiting is
-   * worthwhile only where the election tells such a lapse from a resignation.
+   * On an overloaded machine, masters would keep deposing each other after short pauses. A standby
+   * therefore waits, but only if the election can tell a lapsed lease from a resignation.
    */
   private Duration leadersGracePeriod(long now) {
     Duration grace = pauseDetector.gracePeriod(maxGracePeriod, now);

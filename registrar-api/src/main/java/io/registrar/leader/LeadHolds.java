@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Counts the work for which a term delays a voluntary end. Thread-safe. */
 final class LeadHolds {
-  /** It leaves a few of a shutdown's 20 seconds for the rest. */
+  /** A shutdown has 20 seconds in all, and needs a few of them to end the term and close. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
   private final Set<Object> held = new HashSet<>();
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private boolean ending;
 
-  /** Empty once the term is to end. */
+  /** Takes a hold; returns empty once the term has been asked to end. */
   synchronized Optional<Watch> take() {
     if (ending) {
       return Optional.empty();
@@ -28,7 +28,8 @@ final class LeadHolds {
   }
 
   /**
-   * Gives out no more, and runs the task once all are released or the time is up. Does not block.
+   * Refuses new holds, and runs the task once all holds are released or the time is up. Does not
+   * block.
    */
   void thenEnd(Runnable end) {
     synchronized (this) {

@@ -114,7 +114,7 @@ public class LeaderElector implements AutoCloseable {
     return new Viewable(state, loop);
   }
 
-  /** Keeps the view of our own modules out of the promised methods. */
+  /** Gives our own modules the {@link ElectorView} without adding a public method for it. */
   private static final class Viewable extends LeaderElector implements ElectorView.Source {
     Viewable(ElectorState state, ElectorLoop loop) {
       super(state, loop);
@@ -196,7 +196,7 @@ public class LeaderElector implements AutoCloseable {
    * The records with every write that was acknowledged anywhere before this call began. That holds
    * on a standby and on a deposed leader too, provided that a database has one primary.
    *
-   * <p>It costs one question to the storage, which concurrent callers share. If a third party's
+   * <p>It costs one request to the storage, which concurrent callers share. If a third party's
    * storage cannot be followed, a standby reads all records whenever they have changed.
    *
    * @param timeout more than zero; it includes any failover that the call must wait for
@@ -207,8 +207,8 @@ public class LeaderElector implements AutoCloseable {
   }
 
   /**
-   * The records without a question to the storage, and so possibly stale. A standby refreshes a
-   * copy that is too old, and returns the stale copy with its age if the storage is unreachable.
+   * Returns this master's copy of the records, which may be stale. A standby refreshes a copy that
+   * is too old, and returns the stale copy with its age if the storage is unreachable.
    *
    * @throws UnavailableException if the read fails and there is no earlier copy
    */

@@ -40,7 +40,7 @@ record NamedStorage(StorageLocation location) implements StorageSource, StorageL
   static void makeWorkDirectory(Path work) {
     try {
       DurableNames.make(work);
-    } catch (IOException e) { // a remote storage without a witness needs none
+    } catch (IOException e) { // a remote storage without a witness needs no directory
       LoggerFactory.getLogger(NamedStorage.class).warn("cannot create the work directory: " + e);
     }
   }

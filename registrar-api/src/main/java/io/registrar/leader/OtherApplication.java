@@ -31,7 +31,7 @@ final class OtherApplication {
                 .map(other -> words(name, other)));
   }
 
-  /** To be called now and then, by one thread. */
+  /** Logs the warning if it has changed. One thread calls this periodically. */
   void logIfNew() {
     Optional<String> now = warning();
     if (!now.equals(logged)) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class PauseDetector {
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Thread wake-ups in a heartbeat's round trip, across all processes. */
+  /** A heartbeat's round trip needs about this many thread wake-ups, and each may be delayed. */
   private static final int STEPS = 10;
 
   /** A longer pause means the process was suspended, and another leader has been elected. */

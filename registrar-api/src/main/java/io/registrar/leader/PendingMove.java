@@ -45,7 +45,7 @@ final class PendingMove {
     }
   }
 
-  /** Finds an unusable election, and waits out its startup, while the source still serves. */
+  /** Tries the target's election first, so that it fails or starts while the source serves. */
   private void tryElection(Candidate self) throws StorageException {
     if (target.election().isPresent()) {
       target

@@ -40,7 +40,7 @@ final class ResumingReceiver<V> implements Receiver<V> {
         || catchingUp.hasPassed();
   }
 
-  /** A listener that has failed in a reset may have dropped its records, and so gets another. */
+  /** A listener that threw during a reset may have dropped its records, so the reset repeats. */
   @Override
   public Optional<List<RecordKey>> missedUntil(State first) throws InterruptedException {
     Resumption how = Resumption.of(elector, seen, first, askedAt);

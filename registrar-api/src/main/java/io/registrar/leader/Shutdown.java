@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
 final class Shutdown {
   private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
-  /** The default store timeout. Platforms kill a process 30 seconds after they ask it to stop. */
+  /** This is the default store timeout, and below the 30 s after which platforms kill. */
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
-  /** Closing the storage is what frees the lease of a term that is stuck. */
+  /** This time is reserved for closing the storage, which frees the lease of a stuck term. */
   private static final Duration KEPT_FOR_CLOSING = Duration.ofSeconds(2);
 
-  /** Without a term nothing is to be finished, and opening or recovering a storage may hang. */
+  /** Without a term the wait is shorter: no work is pending, and an opening may hang. */
   private static final Duration WITHOUT_A_TERM = Duration.ofSeconds(10);
 
   private final Duration limit;

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way from a won election to a registrar. */
+/** Turns a won election into a registrar. */
 final class Takeover {
 
   private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
@@ -22,7 +22,7 @@ final class Takeover {
   private Takeover() {}
 
   /**
-   * Makes any repair that waits, and recovers the registry.
+   * Performs any pending repair, and recovers the registry.
    *
    * @param moved the records, if this master has just moved them here
    * @param reports learns what takes the new leader out of order

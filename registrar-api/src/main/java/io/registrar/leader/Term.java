@@ -171,7 +171,7 @@ final class Term {
               "in the master",
               new IllegalStateException(
                   "it has not stopped leading within " + STOP_TIMEOUT_SECONDS + " seconds"));
-      calls.enter(Place.LEADER_LISTENER, master, Duration.ZERO); // until that thread has ended
+      calls.enter(Place.LEADER_LISTENER, master, Duration.ZERO); // counts until the thread ends
       return stopped
           .completeOnTimeout(Optional.of(stuck), STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .join()

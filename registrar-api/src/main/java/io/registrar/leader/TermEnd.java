@@ -155,9 +155,9 @@ record TermEnd(Reason reason, String explanation, Remedy remedy, Optional<Throwa
   }
 
   /**
-   * This end, for an elector that has not had to reopen its storage yet. If the opening or the
-   * election turns it away, nothing shows that its settings have ever worked, so it must not wait
-   * for ever. A backend has already waited for a read-only server, as long as opening may take.
+   * Makes a rejection final for an elector that has never had to reopen its storage. Nothing shows
+   * that its settings have ever worked, so it must not retry for ever. That includes a read-only
+   * server, for which the backend has already waited as long as opening may take.
    */
   TermEnd atFirstOpening() {
     Throwable why = cause.orElse(null);

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A lease whose calls are watched. One that cannot be given up is left to expire. */
+/** Reports a lease's calls if they block or throw. If resigning fails, the lease just expires. */
 record WatchedLeadership(Leadership inner, ForeignCalls calls) implements Leadership {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedLeadership.class);
   private static final Duration RESIGNS_WITHIN = Duration.ofSeconds(5);

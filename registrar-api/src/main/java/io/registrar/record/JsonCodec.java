@@ -105,7 +105,7 @@ public final class JsonCodec<V> implements Codec<V> {
 
   /** Whether equal values are written as the same bytes, if perhaps in another order. */
   boolean showsEqualityInBytes() {
-    // The fast decoder also vouches for bytes that this codec would have written otherwise.
+    // Built-in types are excluded: the fast decoder accepts several encodings of one value.
     return fast == null && modules.isEmpty() && roundTripCheck.showsEqualityInBytes();
   }
 

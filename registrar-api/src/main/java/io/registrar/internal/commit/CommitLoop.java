@@ -26,8 +26,8 @@ final class CommitLoop implements Runnable {
   private final Clock clock;
   private final ReentrantLock lock;
 
-  // Set without allocating, by whichever thread meets it. The writer thread then terminates: a
-  // caller's thread may have no stack left for that.
+  // The thread that catches a fault stores it here, without allocating. The writer thread then
+  // ends the registrar, because a caller's thread may have no stack left for that.
   private volatile @Nullable Throwable fault;
   private final Runnable terminate = OutOfMemory.retrying(this::terminate);
 
@@ -183,7 +183,7 @@ final class CommitLoop implements Runnable {
     LOG.error("{}; the registrar is terminating", why.explanation());
     try {
       committer.endStuck(why);
-    } catch (Throwable e) { // as on the writer thread, such as from the commit in flight
+    } catch (Throwable e) { // the commit in flight may throw here, as on the writer thread
       LOG.error("unexpected error as the registrar terminated", e);
       committer.endAfter(e);
     }

@@ -11,13 +11,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds content in the own fields of a map or collection, of which only the elements count in a
- * {@link RequestFingerprint}. A field is content if the elements are known to be elsewhere: in a
- * complete superclass of Java's, such as {@code HashMap}, or in another field. In any other class,
- * nothing tells content from the structure that holds the elements.
+ * Finds maps and collections that keep content in fields of their own, which a {@link
+ * RequestFingerprint} would miss, because it hashes only the elements. A field is content if the
+ * elements are known to be elsewhere: in a complete superclass of Java's, such as {@code HashMap},
+ * or in another field. In any other class, nothing tells content from the structure that holds the
+ * elements.
  */
 final class CollectionFields extends ClassValue<CollectionFields.Own> {
-  /** The further fields of their wrappers and views, such as a multimap's key, are no content. */
+  /** The fields of these libraries' wrappers and views, such as a multimap's key, are ignored. */
   private static final List<String> LIBRARIES =
       List.of(
           "com.google.common.", "kotlin.", "scala.", "org.apache.commons.", "org.springframework.");

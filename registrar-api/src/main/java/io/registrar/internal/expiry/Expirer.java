@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
 
-  /** Few enough that callers' operations do not wait long behind one removal. */
+  /** One removal takes at most this many records, so that callers do not wait long behind it. */
   private static final int MOST_AT_ONCE = 500;
 
   /** How many such removals a backlog alone can put into one pass. */
@@ -56,7 +56,7 @@ public final class Expirer {
   private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
 
-  /** Counting may take this part of the thread's time. */
+  /** Counting the overdue records may take a fiftieth of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
 
   private static final long STALEST_COUNT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -138,7 +138,7 @@ public final class Expirer {
     }
   }
 
-  /** As it was last counted. Does not block. */
+  /** Returns the overdue records as they were last counted. Does not block. */
   public List<Overdue> overdue() {
     return overdue;
   }
@@ -192,7 +192,7 @@ public final class Expirer {
     return arrived;
   }
 
-  /** Returns whether more may be due. */
+  /** Submits and awaits one pass of removals, and returns whether more records may be due. */
   private boolean pass(int removals, Map<String, Integer> arrived) {
     SortedSet<Duration> retentions = new TreeSet<>();
     queues.values().forEach(queue -> retentions.addAll(queue.ageing()));
@@ -229,7 +229,7 @@ public final class Expirer {
     return due.size() == room;
   }
 
-  /** Returns whether the next pass would be another one. */
+  /** Awaits a removal, and returns false if it changed nothing, so that a retry is useless. */
   private boolean settle(Sent sent) {
     Removal<?> removal = sent.removal;
     try {
@@ -264,7 +264,7 @@ public final class Expirer {
     }
   }
 
-  /** Once a minute for each kind, however many records fail. */
+  /** Allows one warning a minute for each kind, however many records fail. */
   private boolean mayWarn(String kind) {
     Deadline quiet = quietUntil.get(kind);
     boolean may = quiet == null || quiet.hasPassed();

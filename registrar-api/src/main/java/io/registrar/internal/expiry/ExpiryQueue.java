@@ -42,7 +42,7 @@ final class ExpiryQueue<V> {
   private static final Comparator<Entry> OLDEST_FIRST =
       Comparator.<Entry, Instant>comparing(it -> it.stamp).thenComparing(it -> it.id);
 
-  /** More than a removal takes when nothing is wrong. */
+  /** A record counts as overdue only after this delay, which exceeds a healthy removal's. */
   private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
   /** A million records take seconds to read, and removal must not wait for that. */
@@ -60,9 +60,9 @@ final class ExpiryQueue<V> {
   private final AtomicBoolean warned = new AtomicBoolean();
   private long unreadableSince;
   private Records seen = Records.EMPTY;
-  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // of the first look
+  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // left of the first scan
 
-  /** One for each record, so it is small. */
+  /** There is an entry for each record, so this class must stay small. */
   private static final class Entry {
     final String id;
     final Instant stamp;
@@ -75,7 +75,7 @@ final class ExpiryQueue<V> {
     }
   }
 
-  /** A record as it was when it was looked at. */
+  /** A record's stamp and retention at the time when it was read. */
   record Stamped(String id, Instant stamp, Duration retention) {}
 
   ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls, ForeignCalls calls) {
@@ -97,7 +97,7 @@ final class ExpiryQueue<V> {
         arrived += add(seen, unseen.next().id()) ? 1 : 0;
       }
     } else {
-      unseen = Collections.emptyIterator(); // which held the records of that time
+      unseen = Collections.emptyIterator(); // frees the records that the first scan read
       Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
       while (changed.hasNext()) {
         String id = changed.next().id();
@@ -147,7 +147,7 @@ final class ExpiryQueue<V> {
     queueOf(one).remove(new Entry(one.id, one.stamp));
   }
 
-  /** The oldest of those that are due, taken in turns from each retention. */
+  /** Returns the oldest records that are due, taken in turns from each retention's queue. */
   List<Stamped> due(int most) {
     List<Stamped> due = new ArrayList<>();
     if (isInGrace()) {
@@ -195,7 +195,7 @@ final class ExpiryQueue<V> {
     }
   }
 
-  /** The retentions of which some record is past its stamp, and not yet due. */
+  /** Returns the retentions that have a record whose stamp is past, but which is not yet due. */
   List<Duration> ageing() {
     Instant now = clock.latest();
     List<Duration> ageing = new ArrayList<>();
@@ -284,7 +284,7 @@ final class ExpiryQueue<V> {
     return stalls.isInGrace(rule.type().kind());
   }
 
-  /** Only a failure holds a record whose deadline a second clock can confirm. */
+  /** A record waits after a failed removal, or for a future stamp if there is no second clock. */
   private static boolean isHeld(Entry entry, long led, boolean secondClock) {
     return entry.heldUntil > led && (entry.failures > 0 || !secondClock);
   }

@@ -4,11 +4,11 @@ import io.registrar.internal.time.Millis;
 import java.time.Duration;
 
 /**
- * When the grace of one type holds. It begins with the term, and anew after each stall that a
- * worker could not have outlasted. Times are the term's milliseconds. Not thread-safe.
+ * Decides whether one type is in its grace. The grace begins with the term, and anew after each
+ * stall that a worker could not have outlasted. Times are the term's milliseconds. Not thread-safe.
  */
 final class Grace {
-  /** Below this, ordinary commits on a slow disk would keep every record for ever. */
+  /** With a lower threshold, ordinary commits on a slow disk would renew the grace for ever. */
   private static final long LOWEST_THRESHOLD_MILLIS = 1_000;
 
   /** A worker that renews four times in each retention outlasts a stall of a quarter of it. */
@@ -28,14 +28,14 @@ final class Grace {
     return now - begun < length;
   }
 
-  /** Writes have waited so long without a break. Several short waits only delay a renewal. */
+  /** Notes one unbroken wait of writes. Short waits do not add up: they only delay a renewal. */
   void waited(long millis, long now) {
     if (millis > threshold) {
       begun = now;
     }
   }
 
-  /** Writes have failed for so much longer. Short failures add up, because each can lose one. */
+  /** Notes more time of failing writes. Short failures add up, since each can lose a renewal. */
   void failed(long millis, long now) {
     failing += millis;
     if (failing >= threshold) {
@@ -44,7 +44,7 @@ final class Grace {
     }
   }
 
-  /** Failures are forgotten at such a pace that they add up only above a quarter of the time. */
+  /** Forgets failures, so that they add up only if writes fail over a quarter of the time. */
   void served(long millis) {
     failing = Math.max(0, failing - millis / (PARTS - 1.0));
   }

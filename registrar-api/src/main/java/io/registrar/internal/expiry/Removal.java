@@ -22,8 +22,8 @@ import java.util.function.Function;
 record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> termEnd)
     implements DraftOperation<Integer> {
   /**
-   * Those whose operation is running. One that blocks outlasts its term. It would probably block
-   * for the next record too, and so end each later term of this process.
+   * The removals whose operation is running. An operation that blocks outlasts its term. It would
+   * probably block for the next record too, and so end each later term of this process.
    */
   private static final Set<Removal<?>> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -67,7 +67,7 @@ record Removal<V>(ExpiryQueue<V> queue, List<Stamped> due, CompletableFuture<?> 
     }
   }
 
-  /** An error would end this leader, and then each of its successors at the same record. */
+  /** Wraps errors, which would end this leader, and then each successor at the same record. */
   private void run(Function<V, DraftOperation<?>> operation, V value, Draft edit) throws Refusal {
     try {
       operation.apply(value).perform(edit);

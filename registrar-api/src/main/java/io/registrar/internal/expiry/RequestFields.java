@@ -64,7 +64,7 @@ final class RequestFields extends ClassValue<RequestFields.Layout> {
 
   @Override
   protected Layout computeValue(Class<?> type) {
-    // Such as a tree of JSON, or a queue in the order of its heap: its fields are not its content.
+    // An iterable such as a JSON tree or a heap has fields that do not reflect its content.
     if (Iterable.class.isAssignableFrom(type)) {
       throw unfit(type, "its order may mean nothing; use a List, a Set or a Map");
     }

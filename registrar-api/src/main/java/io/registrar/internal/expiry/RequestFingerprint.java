@@ -99,7 +99,7 @@ public final class RequestFingerprint {
     if (scalar != null) {
       return scalar;
     }
-    // Loops, because a stream would take ten frames of the stack for each level.
+    // These are loops, because a stream would take ten stack frames for each level.
     List<byte[]> parts = new ArrayList<>();
     if (value instanceof Map<?, ?> map) {
       OWN_FIELDS.requireNoContent(map);
@@ -161,7 +161,7 @@ public final class RequestFingerprint {
       return ofNumber(
           value instanceof BigDecimal decimal ? decimal : new BigDecimal(value.toString()));
     } else if (value instanceof Double || value instanceof Float) {
-      // The exact value, because Java 19 changed the digits that Double.toString gives.
+      // Hash the exact value, because Java 19 changed the digits that Double.toString gives.
       double number = ((Number) value).doubleValue();
       return Double.isFinite(number)
           ? ofNumber(new BigDecimal(number))
@@ -170,7 +170,7 @@ public final class RequestFingerprint {
     return null;
   }
 
-  /** Not by {@code stripTrailingZeros}, which overflows on an exponent that a client can send. */
+  /** Avoids {@code stripTrailingZeros}, which overflows on an exponent that a client can send. */
   private static byte[] ofNumber(BigDecimal number) {
     if (number.signum() == 0) {
       return ofText('n', "0");
@@ -184,7 +184,7 @@ public final class RequestFingerprint {
     return ofText('n', digits.substring(0, end) + "e" + exponent);
   }
 
-  /** Of the characters themselves, because UTF-8 would make all broken surrogates equal. */
+  /** Hashes the UTF-16 units, because UTF-8 would make all broken surrogates equal. */
   private static byte[] ofText(char sort, String text) {
     ByteBuffer bytes = ByteBuffer.allocate(text.length() * Character.BYTES);
     bytes.asCharBuffer().put(text);

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
  * their {@link Grace}. Writes either wait or they fail. They wait for a paused process, for a round
  * of the writer that does not end, and for a callback that holds back their answers.
  *
- * <p>Each question measures first. After a pause, the answer therefore does not depend on which
- * thread wakes first. Thread-safe; no method blocks.
+ * <p>Each query first accounts for the time that has passed. After a pause, the answer therefore
+ * does not depend on which thread wakes first. Thread-safe; no method blocks.
  */
 public final class Stalls {
   /** How often {@link #measure} must be called. A longer time between two calls is a pause. */
@@ -30,7 +30,7 @@ public final class Stalls {
   private final LongSupplier nanoTime;
   private final Map<String, Grace> graces = new HashMap<>();
 
-  // Odd during a round. A write pays for no clock and no lock.
+  // The count is odd during a round. Sampling it spares each write a clock reading and a lock.
   private final AtomicLong rounds = new AtomicLong();
   private volatile boolean failing;
 
@@ -114,7 +114,7 @@ public final class Stalls {
     return grace.holds(measure());
   }
 
-  /** For a term whose time passes only when a test says so, however long the test stands still. */
+  /** Stops counting waits, for tests that set the clock and may pause for any real time. */
   public synchronized void ignoreWaits() {
     countsWaits = false;
   }

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * All that a master thinks of itself. Immutable; {@link #after} reads no clock and touches nothing.
+ * A master's phase and troubles, from which its health follows. Immutable; {@link #after} reads no
+ * clock and touches nothing.
  *
  * @param troubles one of each kind at most, in the order of the kinds
  * @param checkFailed whether the last check of the header failed
@@ -61,10 +62,11 @@ public record Standing(
   }
 
   /**
-   * It may unless it could only fence the others and fail, for a reason that can pass. With any
-   * other trouble it takes over, or ends and says why. A witness that has never worked is taken for
-   * a wrong setting. During an outage nothing can show that such a reason has passed, and only a
-   * campaign finds out that the storage must be reopened.
+   * A standby stays out of the election while an unreadable record or an unwritable witness would
+   * make it fence the others and then fail; both troubles can pass. With any other trouble it
+   * campaigns, and either leads or ends and says why. A witness that has never worked counts as a
+   * wrong setting, which will not pass. During an outage the standby always campaigns, because only
+   * a campaign finds out that the storage must be reopened.
    */
   public boolean mayCampaign() {
     boolean wouldFail =
@@ -184,7 +186,7 @@ public record Standing(
   }
 
   private Standing afterCopySeen(CopySeen copy) {
-    // Without a feed nobody reads between two questions, so the last attempt counts, not the age.
+    // Without a feed the copy is read only on demand, so it is not stale while reads succeed.
     boolean stale =
         !copy.readsWork() && copy.age().compareTo(rules.copyAge.plus(CONFIRMED_WITHIN)) >= 0;
     String address = copy.self().address();
@@ -200,7 +202,7 @@ public record Standing(
         .set(Kind.SAME_ADDRESS, shared);
   }
 
-  /** Without what only a running check of the storage can know, or end. */
+  /** Drops the troubles that only the standby's running checks could confirm or clear. */
   private Standing unchecked() {
     return reached()
         .without(
@@ -214,14 +216,14 @@ public record Standing(
     return without(Kind.NOT_REACHED, Kind.OUTAGE).failed(false);
   }
 
-  /** A look that began before the trouble was found says nothing about it. */
+  /** Clears a trouble, but only if the successful read began after the trouble was found. */
   private Standing disproved(Kind kind, long begunAt) {
     return first(kind::equals).filter(it -> begunAt - it.foundAt() > 0).isPresent()
         ? without(kind)
         : this;
   }
 
-  /** A term shows that all that a takeover needs was there, and takes its own troubles with it. */
+  /** Clears all troubles: a term's start disproves the standby's, and its end ends its own. */
   private Standing anew(Phase next) {
     return phase == Phase.ENDED ? this : new Standing(rules, next, List.of(), false, true);
   }

@@ -24,7 +24,7 @@ public final class StandingCell {
     present = facts;
   }
 
-  /** The only way to the standing. Does not block. */
+  /** Returns the standing, including the facts that are not reported. Does not block. */
   public Standing get() {
     return present.apply(now);
   }
@@ -43,7 +43,7 @@ public final class StandingCell {
     return get();
   }
 
-  /** For a thread that may outlive the term or the storage that it reports on. */
+  /** Returns a reporter that can be muted, for a thread that may outlive its term or storage. */
   public Reporter reporter() {
     return new Reporter();
   }

@@ -43,7 +43,7 @@ public sealed interface StandingEvent {
   record VoteChecked(boolean votes) implements StandingEvent {}
 
   /**
-   * A look at the copy of the records.
+   * The state of the copy of the records at the moment when the standing is asked for.
    *
    * @param readsWork whether the storage has no feed, and was read without trouble when last asked
    * @param lastLeader as the copy has it
@@ -79,7 +79,7 @@ public sealed interface StandingEvent {
 
   record FileDeleted(Path file) implements StandingEvent {}
 
-  /** A thread has ended that nobody had told to. */
+  /** One of this master's threads has ended unexpectedly. */
   record ThreadEnded(String name) implements StandingEvent {}
 
   record ElectorEnded(String why, Optional<Throwable> cause) implements StandingEvent {}

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detail completes the words of its kind
  * @param cause what was thrown, if anything
- * @param foundAt by {@link System#nanoTime}, for those that only a later look may end
+ * @param foundAt by {@link System#nanoTime}, so that only a read that began later can clear the
+ *     trouble
  */
 public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long foundAt) {
   /** What a trouble does, beyond taking its master out of order. */
@@ -23,11 +24,11 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
     STALLS_COPY
   }
 
-  /** Of several troubles, a master tells the one that comes first here. */
+  /** A master with several troubles reports the one that is declared first here. */
   public enum Kind {
     ENDED("%s", Effect.STALLS_COPY),
 
-    // A leader's.
+    // Only a leader has these.
     OPERATION_BLOCKED(
         "an operation has not returned for more than %s, and no write or current read is answered"
             + " until it does; the log shows where it is stuck"),
@@ -37,40 +38,40 @@ public record Trouble(Kind kind, String detail, @Nullable Throwable cause, long 
             + " %s, and later callers get no answer until it returns; register callbacks that may"
             + " block with an ...Async method"),
 
-    // Anybody's, from outside the library.
+    // Any master can have these, which are caused outside the library.
     CALL_BLOCKED("%s; the log shows where it is stuck", Effect.SPOILS_TAKEOVER),
     FILE_DELETED(
         "its storage's file %s has been deleted, so this master's own data will be gone at its next"
             + " start; see 'Deleted files' in the runbook",
         Effect.SPOILS_TAKEOVER),
 
-    // A standby's, with the registry.
+    // A standby finds these in the registry.
     MOVED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
     REGISTRY_REFUSED("%s", Effect.STOPS_READS, Effect.SPOILS_TAKEOVER, Effect.STALLS_COPY),
     UNREADABLE("%s", Effect.STALLS_COPY),
 
-    // A standby's, on its way to the lead.
+    // A standby meets these as it tries to lead.
     NO_ADDRESS("it waits for its address before it opens the storage"),
     WITNESS_UNWRITABLE("%s", Effect.SPOILS_TAKEOVER),
     LAST_ATTEMPT_FAILED("%s"),
     ELECTION_UNREACHABLE("%s"),
 
-    // Anybody's.
+    // Any master can have this one.
     THREAD_ENDED("its thread %s has ended; the log says why", Effect.STALLS_COPY),
 
-    // A standby's, with its storage and its copy.
+    // These concern a standby's storage and its copy.
     NOT_REACHED("it has not reached its storage yet", Effect.STALLS_COPY),
     OUTAGE("it cannot reach its storage: %s", Effect.STALLS_COPY),
     NO_COPY("it has no copy of the records yet", Effect.STALLS_COPY),
     STALE_COPY("it has no current copy of the records", Effect.STALLS_COPY),
     STORAGE_CLOSED("its storage is not open", Effect.STALLS_COPY),
     NO_VOTE("it does not vote, or is behind"),
-    /** It takes the leader for an earlier process of its own, and sends nobody there. */
+    /** The standby takes the leader for its own earlier process, and so redirects no client. */
     SAME_ADDRESS(
         "the last leader has this master's address, %s; unless it was an earlier process here,"
             + " give each master an address of its own"),
 
-    /** The embedder's own. It comes last, because any of the others may be its cause. */
+    /** The embedder declared it. It comes last, because any of the others may be its cause. */
     DECLARED("%s");
 
     private final String words;

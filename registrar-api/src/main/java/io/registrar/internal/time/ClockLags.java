@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * By how much stamps turned out to be behind after they were written. Those records cannot be told
- * from old ones, so all expiry waits by the lag until they too are old. Thread-safe.
+ * Remembers by how much stamps turned out to be behind after they were written. Records with such
+ * stamps look older than they are, so all expiry is delayed by the lag until they really are old.
+ * Thread-safe.
  */
 public final class ClockLags {
   private static final Logger LOG = LoggerFactory.getLogger(ClockLags.class);
@@ -39,7 +40,7 @@ public final class ClockLags {
 
   /**
    * @param seconds rounded up to a power of two, so that there are never many
-   * @param until no record that it concerns was written more than a minute later
+   * @param until the last stamp with this lag was issued at most a minute after this time
    */
   record Lag(long seconds, Instant until) {
     static final RecordType<Lag> TYPE =
@@ -72,7 +73,7 @@ public final class ClockLags {
       Function<DraftOperation<Boolean>, CompletableFuture<?>> submit) {
     List<Lag> stored = List.of();
     try {
-      // Without any, recovery need not wait for the type's codec to load.
+      // If no lag is stored, recovery need not wait for the type's codec to load.
       stored = records.count(KIND) == 0 ? stored : records.all(Lag.TYPE).toList();
     } catch (IllegalArgumentException e) {
       LOG.warn("{}; expiry does not allow for clocks that were behind", e.getMessage());

@@ -19,12 +19,12 @@ public record Cutoff(Instant before, Bound limitedBy) {
     DOUBTED_STAMPS
   }
 
-  /** For two bounds that must both hold. */
+  /** Returns the earlier cutoff, for two bounds that must both hold. */
   Cutoff and(Cutoff other) {
     return other.before.isBefore(before) ? other : this;
   }
 
-  /** For two proofs of which one is enough. The first stays the reason why it is no later. */
+  /** Returns the later cutoff, since either proof is enough, but keeps this one's bound. */
   Cutoff or(Cutoff other) {
     return other.before.isAfter(before) ? new Cutoff(other.before, limitedBy) : this;
   }

@@ -28,7 +28,7 @@ record Interval(long millis, long from, Trust trust) {
     }
   }
 
-  /** One interval that says no more than this one and the next do. */
+  /** Merges this interval with the next, keeping the weaker bound and the worse trust. */
   Interval and(Interval next) {
     return new Interval(
         millis + next.millis, Math.min(from, next.from - millis), trust.or(next.trust));

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
  * @param openedAt when the open interval began
  */
 record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
-  /** Few enough for a small record. Merging two intervals can only delay an expiry. */
+  /** This limit keeps the ledger small. Merging two intervals can only delay an expiry. */
   private static final int MOST_INTERVALS = 64;
 
   private static final long NEGLIGIBLE_MILLIS = 100;
@@ -69,8 +69,9 @@ record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
   /**
    * Begins a new interval, and merges old ones.
    *
-   * @param trust the least that the new one gets, even if it issues no stamp
-   * @param shortest the shortest retention; a loss counts by its share of that, or of its age
+   * @param trust the new interval's initial trust, which its stamps can only make worse
+   * @param shortest the shortest retention; the delay that a merge causes is weighed against this,
+   *     or against the interval's age if that is greater
    */
   MeasuredTime ticked(long at, long now, Trust trust, long shortest) {
     List<Kept> all = withLast(get(intervals.size() - 1, at));
@@ -128,7 +129,10 @@ record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
     return new MeasuredTime(all, earlier, openedAt);
   }
 
-  /** What to store. This term's unchecked intervals are marked if they imply less than that now. */
+  /**
+   * Returns the intervals to store. An unchecked one of this term is marked as behind if its {@code
+   * from} plus its age is no later than {@code leastNow}.
+   */
   List<Interval> toStore(long at, long leastNow) {
     List<Interval> all = new ArrayList<>();
     long age = 0;
@@ -160,7 +164,7 @@ record MeasuredTime(List<Kept> intervals, long earlier, long openedAt) {
     all.set(first, all.get(first).and(all.remove(first + 1)));
   }
 
-  /** The open interval gets the length that it has reached. */
+  /** Returns an interval. The open one is given the length that it has reached by now. */
   private Interval get(int index, long at) {
     Interval one = intervals.get(index).interval;
     return index == intervals.size() - 1

@@ -16,21 +16,21 @@ import java.util.SortedSet;
 import java.util.function.LongSupplier;
 
 /**
- * {@link TwoClocks}, with a {@link TimeLedger} for as long as some record can expire and another
- * machine's clock has not vouched for the stamps.
+ * Tells the time by {@link TwoClocks}, and keeps a {@link TimeLedger} for as long as some record
+ * can expire and another machine's clock has not vouched for the stamps.
  *
  * <p>Any record of the embedder's may expire in another version of the program, and with any
  * retention. While there is one, a ledger that has doubts is therefore never removed.
  *
- * <p>Safety needs the ledger to change in the same commit as a stamp that it does not allow. All
- * other writes of it only save the time that a kill would lose.
+ * <p>If a stamp is lower or less trusted than the ledger allows, safety requires that the same
+ * commit corrects the ledger. All other writes only save measured time that a kill would lose.
  */
 public final class MeasuringClock implements TermClock {
   private static final long SOONEST_SAVE_MILLIS = 1_000;
   private static final long LATEST_FIRST_SAVE_MILLIS = 60_000;
   private static final long WORTH_A_LAST_SAVE_MILLIS = 100;
 
-  /** A kill loses at most this part of a retention, and of a busy term. */
+  /** A kill loses at most an eighth of a retention, or of a busy term, in measured time. */
   private static final int PARTS = 8;
 
   private final TwoClocks clocks;
@@ -123,7 +123,7 @@ public final class MeasuringClock implements TermClock {
       return Optional.empty();
     }
     if (clocks.needsLedger(ChronoUnit.FOREVER.getDuration()) && hasEmbeddersRecords(records)) {
-      // One more save lets the next term see that the doubts are old, and the new stamps sure.
+      // One more save tells the next term that only old stamps are in doubt, not the new ones.
       boolean outdated =
           clocks.hasStorageReading()
               && TimeLedger.in(records).filter(TimeLedger::endsUnchecked).isPresent();
@@ -140,7 +140,7 @@ public final class MeasuringClock implements TermClock {
             kind -> RegistrarOptions.BUILT_IN.stream().noneMatch(it -> it.kind().equals(kind)));
   }
 
-  /** An idle leader doubles its pauses. */
+  /** An idle leader doubles the pause between saves, up to an eighth of the shortest retention. */
   private boolean isSaveDue(long shortest) {
     long led = led();
     long pause = Math.min(Math.max(firstSave, busy ? led / PARTS : savedAt), shortest / PARTS);
@@ -158,7 +158,7 @@ public final class MeasuringClock implements TermClock {
     List<Interval> intervals = clocks.toStore(edit.now());
     savedAt = led();
     busy = false;
-    remove(edit); // one that cannot be read must not get the operation refused
+    remove(edit); // or an unreadable ledger would make the put fail
     edit.put(TimeLedger.Stored.TYPE, new TimeLedger(term, intervals, savedAt, ledBefore));
     return true;
   }

@@ -25,8 +25,8 @@ public interface TermClock {
   long led();
 
   /**
-   * How far a stamp lies ahead of all that operations were given, as a deadline does. Without a
-   * second clock, only waiting that long shows that it has been reached.
+   * Returns how far a stamp, such as a deadline, lies beyond the highest one issued so far. Without
+   * a second clock, only waiting that long proves that its time has come.
    */
   default Duration untilReached(Instant stamp) {
     return Duration.ZERO;
@@ -50,7 +50,7 @@ public interface TermClock {
     return Optional.empty();
   }
 
-  /** A clock that decides alone. */
+  /** Returns a term clock that trusts the given clock, and asks no second one. */
   static TermClock trusting(Clock clock) {
     Ages ages = Ages.by(clock);
     long begun = Millis.of(clock.instant());

@@ -35,7 +35,7 @@ record TimeEvidence(
   /** A smaller lag leaves stamps as they are, so that they match this machine's log. */
   static final Duration MIN_CORRECTED = Duration.ofSeconds(2);
 
-  /** That lag, and the age of a reading when it arrives. */
+  /** A trusted stamp may be behind by that lag, plus a second for a reading to arrive. */
   private static final Duration UNCORRECTED = MIN_CORRECTED.plusSeconds(1);
 
   /**

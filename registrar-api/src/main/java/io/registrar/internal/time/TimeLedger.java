@@ -18,11 +18,11 @@ import org.slf4j.LoggerFactory;
  * The record in which a leader leaves its {@link MeasuredTime} to the next. A stored format: never
  * rename a component.
  *
- * @param term names the term that keeps it true. Any other, as that of an older release, may have
- *     issued stamps that it does not know of
- * @param stretches the last has no length, and holds for all stamps since this was written
+ * @param term names the term that maintains this ledger. Any other term, such as one of an older
+ *     release, may have issued stamps that the ledger does not cover
+ * @param stretches the intervals; the last has no length, and bounds all stamps issued since
  * @param ledMillis how long that term had lasted then
- * @param ledBeforeMillis the same of the term before
+ * @param ledBeforeMillis how long the term before had lasted at its last save
  */
 public record TimeLedger(
     String term, List<Interval> stretches, long ledMillis, long ledBeforeMillis) {
@@ -31,10 +31,10 @@ public record TimeLedger(
   /** Stands for terms that kept no ledger. They may have issued any stamp, however low. */
   private static final Interval UNMEASURED = new Interval(0, Millis.of(Instant.MIN), Trust.SURE);
 
-  /** Naming it loads no codec. */
+  /** The key is kept apart from the type, so that using it loads no codec. */
   public static final RecordKey KEY = new RecordKey("registrar-measured-time", "1");
 
-  /** Loaded only where there is a ledger, because that takes long in a new process. */
+  /** Holds the type lazily, because loading its codec takes long in a new process. */
   static final class Stored {
     static final RecordType<TimeLedger> TYPE =
         RecordType.json(KEY.kind(), TimeLedger.class, ledger -> KEY.id());
@@ -59,8 +59,8 @@ public record TimeLedger(
   }
 
   /**
-   * The records for a new term's first commit, with the ledger as its own. If the last term did not
-   * keep the ledger, the count begins anew, but the doubts stay.
+   * Returns the records for a new term's first commit, in which the ledger names the new term. If
+   * the last term did not keep the ledger, the count begins anew, but the doubts stay.
    *
    * @param next empty if the new term will not keep it
    */
@@ -106,7 +106,7 @@ public record TimeLedger(
     }
   }
 
-  /** Whether it stays true if this stamp is issued. */
+  /** Whether the ledger's last interval covers this stamp, so that no correction is needed. */
   boolean allows(Instant stamp, Trust trust) {
     Interval since = stretches.get(stretches.size() - 1);
     return Millis.of(stamp) >= since.from() && trust.compareTo(since.trust()) <= 0;

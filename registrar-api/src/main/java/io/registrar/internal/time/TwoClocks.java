@@ -161,9 +161,9 @@ public final class TwoClocks implements Ages {
     return storageReading == null ? Trust.UNCHECKED : Trust.SURE;
   }
 
-  /** A stamp of this moment that is no higher is behind by more than is allowed for. */
+  /** Returns the highest stamp that would count as behind if it were issued now. */
   private long leastStamp() {
-    // A reading that was long under way makes a right clock look behind, and could hide a step.
+    // A delayed reading could hide a step backwards, so the term's start is extrapolated too.
     return Millis.of(later(latest(), extrapolate(begin))) - TimeEvidence.MIN_CORRECTED.toMillis();
   }
 
@@ -185,7 +185,7 @@ public final class TwoClocks implements Ages {
             != Long.MAX_VALUE;
   }
 
-  /** The intervals until now, and one that promises no later stamp below this. */
+  /** Returns the intervals so far, and an empty one that makes this stamp the bound from now. */
   synchronized List<Interval> toStore(Instant stamp) {
     List<Interval> all = measured.toStore(led(), leastStamp());
     all.add(new Interval(0, Millis.of(stamp), trustOf(Millis.of(stamp))));

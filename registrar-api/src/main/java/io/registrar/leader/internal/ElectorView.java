@@ -16,7 +16,7 @@ public interface ElectorView {
     return ((Source) elector).view();
   }
 
-  /** Every elector is one. */
+  /** Every elector implements this interface. */
   interface Source {
     ElectorView view();
   }
@@ -49,6 +49,6 @@ public interface ElectorView {
   /** Completes when the elector is closed; the storage is closed after the dependent actions. */
   CompletableFuture<Void> closing();
 
-  /** The one object of a class that all who attach to this elector share. */
+  /** Returns this elector's single instance of a class, which the first caller creates. */
   <T> T shared(Class<T> type, Supplier<T> first);
 }

@@ -70,7 +70,7 @@ public record Resumption(Optional<List<RecordKey>> missed, String reason, boolea
             || (seen.version() > here && isBeyondStorage(elector, seen.version(), askedAt)));
   }
 
-  /** Only a copy that was current after the client came proves this. */
+  /** Whether the storage lacks this version. Only a copy newer than the request can prove it. */
   private static boolean isBeyondStorage(LeaderElector elector, long version, long askedAt)
       throws InterruptedException {
     Optional<Registrar> leads = elector.registrar();

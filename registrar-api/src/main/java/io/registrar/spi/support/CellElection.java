@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * A storage makes one when it opens, and closes it before its connection to the engine.
  *
  * <p>The leader rewrites an {@link ElectionCell} three times in a lease. Others read it every 200
- * ms, or ten times in a shorter lease than two seconds, and take over when it is vacant or has not
- * changed for the leader's lease. Only monotonic clocks are used; at most one candidate leads while
- * none runs more than a tenth faster than another. It cannot name a successor. Thread-safe.
+ * ms, or ten times in a lease if that is shorter than two seconds, and take over when it is vacant
+ * or has not changed for the leader's lease. Only monotonic clocks are used; at most one candidate
+ * leads while no clock runs more than a tenth faster than another. This election cannot name a
+ * successor. Thread-safe.
  */
 public final class CellElection implements Election, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CellElection.class);
@@ -29,7 +30,7 @@ public final class CellElection implements Election, AutoCloseable {
   private final CellSeat seat;
   private final CellCalls asking;
 
-  /** Apart, so that no number of questions delays a renewal. */
+  /** Renewals have threads of their own, so that campaigns and queries cannot delay them. */
   private final CellCalls holding;
 
   /**
@@ -37,7 +38,7 @@ public final class CellElection implements Election, AutoCloseable {
    *
    * @param place where the cell is, for messages; without secrets
    * @param lease 100 ms to 1 hour, and at least five times as long as a slow call of the cell.
-   *     Candidates may differ in it.
+   *     Candidates may use different leases.
    */
   public CellElection(ElectionCell cell, String place, Duration lease) {
     this.seat =
@@ -70,7 +71,7 @@ public final class CellElection implements Election, AutoCloseable {
         }
       } while (pause(deadline));
     } catch (UnavailableException e) {
-      // A last look that the deadline cut short is no outage.
+      // If the cell has answered before, a last call that the deadline cut short is no outage.
       if (!answered || !deadline.hasPassed()) {
         throw e;
       }
@@ -81,9 +82,10 @@ public final class CellElection implements Election, AutoCloseable {
   /**
    * {@inheritDoc}
    *
-   * <p>The cell does not tell its age. An election that has not read it lately therefore watches it
-   * until the holder renews, which takes up to a third of its lease, or for the whole lease if it
-   * has died. If the timeout ends first, the holder is named; the next call goes on from there.
+   * <p>The cell does not show when it was written. An election that has not read it lately
+   * therefore polls it until the holder renews, which takes up to a third of the lease, or for the
+   * whole lease if the holder has died. If the timeout ends first, the holder is returned, and the
+   * next call continues the wait.
    */
   @Override
   public Optional<Candidate> leader(Duration timeout) throws StorageException {
@@ -126,7 +128,7 @@ public final class CellElection implements Election, AutoCloseable {
       return;
     }
     boolean hasWritten = seat.close();
-    // First, so that the release finds a bid that was under way.
+    // End the campaign's calls first, so that the release also finds a bid that was under way.
     boolean ended = asking.close(Deadline.after(LAST_CALLS));
     if (hasWritten) {
       CellLeadership.release(seat, holding);

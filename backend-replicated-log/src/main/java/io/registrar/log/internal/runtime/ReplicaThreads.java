@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The two threads that run a replica, in turns. In its turn a thread drains the mailbox into the
  * core. If that leaves something to write, the thread goes to the disk itself, and the other takes
- * the turns meanwhile. So no vote waits for a change of thread, and no heartbeat for a disk.
+ * the turns meanwhile. A vote thus never waits for a thread switch, and a heartbeat never waits for
+ * a disk.
  *
  * <p>Elsewhere, "the replica's thread" means the one whose turn it is.
  */
@@ -97,7 +98,8 @@ final class ReplicaThreads {
     if (ended) {
       return null;
     }
-    ended = true; // until the turn has succeeded, so that nobody steps a core that has thrown
+    // This is undone if the turn succeeds, so that no thread steps a core that has thrown.
+    ended = true;
     try {
       if (!started) {
         started = true;
@@ -133,7 +135,7 @@ final class ReplicaThreads {
       if (step.isEmpty()) {
         break;
       }
-      // However long the mailbox is, heartbeats leave in time, and a grant counts from now.
+      // Tick at each step, so that heartbeats leave in time and a granted lease counts from now.
       driver.tick();
       step.get().take();
     }

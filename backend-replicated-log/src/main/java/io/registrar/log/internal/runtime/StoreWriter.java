@@ -52,7 +52,7 @@ final class StoreWriter {
   private int progress;
 
   /**
-   * @param checkpoint called when the replica has emitted nothing but what was given to this writer
+   * @param checkpoint is called only when this writer has been given all of the replica's records
    */
   StoreWriter(
       ReplicaSetup setup, Supplier<List<DurableRecord>> checkpoint, ReplicaMetrics metrics) {
@@ -85,7 +85,7 @@ final class StoreWriter {
     return saved;
   }
 
-  /** Whether segments may have become obsolete since the last call, or before the first. */
+  /** Whether segments may have become obsolete since the last call; true at the first call. */
   boolean takeTruncation() {
     boolean was = truncated;
     truncated = false;
@@ -122,7 +122,7 @@ final class StoreWriter {
     if (running != null || (queued.isEmpty() && truncation == null && ensemble == null)) {
       return Optional.empty();
     }
-    // The replica will have moved on by the time that the store asks for a checkpoint.
+    // Take the checkpoint now: the replica will have moved on when the store asks for it.
     List<DurableRecord> state = queued.isEmpty() ? List.of() : checkpoint.get();
     Work work = new Work(queued, state, isUnsynced(), sequence, truncation, ensemble);
     FutureTask<Work> job = new FutureTask<>(() -> perform(work));
@@ -148,7 +148,7 @@ final class StoreWriter {
       store.truncate(work.truncation());
     }
     LogBase base = work.ensemble();
-    if (base != null) { // last, because this file without its log would mean that a log was lost
+    if (base != null) { // this comes last, because the file without a log signals a lost log
       setup.memory().keep(base.ensemble(), base.membership(), setup.network().addresses());
     }
     metrics.disk().end(System.nanoTime());
@@ -169,7 +169,7 @@ final class StoreWriter {
     awaitJob();
   }
 
-  /** As {@link RecordStore#read}, written or not. Any thread may call this. */
+  /** As {@link RecordStore#read}, but includes queued entries. Any thread may call this. */
   List<Entry> read(Position from, Position through, int maxBytes) throws IOException {
     return unwritten.read(from, through, maxBytes);
   }

@@ -50,7 +50,7 @@ final class AddressCodec {
     }
   }
 
-  /** The same, as a packet's content. */
+  /** Encodes the addresses as the content of a packet. */
   static Bytes write(Map<MemberId, InetSocketAddress> addresses) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {

@@ -39,7 +39,7 @@ public final class CrashAddress {
     return listen;
   }
 
-  /** What standbys are told. A name to listen on is not, since it may have other addresses too. */
+  /** Standbys get the bound IP address by default, because a host name may have others too. */
   HostAndPort advertised(InetSocketAddress bound) {
     return advertised
         .map(told -> told.port() == 0 ? new HostAndPort(told.host(), bound.getPort()) : told)

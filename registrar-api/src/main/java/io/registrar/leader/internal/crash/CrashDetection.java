@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One elector's crash detection: its own port, and its watch on the port of any other leader. Both
+ * One elector's crash detection: its own port, and a monitor of the port of any other leader. Both
  * outlive terms and storages. Thread-safe.
  */
 public final class CrashDetection implements AutoCloseable {
@@ -25,7 +25,7 @@ public final class CrashDetection implements AutoCloseable {
   private final CrashMonitor monitor;
   private final Supplier<Optional<Election>> election;
 
-  /** Where the leadership that the port tells was won. */
+  /** The election in which this master won the leadership that its port announces. */
   private volatile Optional<Election> offeredIn = Optional.empty();
 
   private CrashDetection(
@@ -100,7 +100,7 @@ public final class CrashDetection implements AutoCloseable {
           .identify(won)
           .map(identity -> new PortGreeting(own.master(), identity))
           .filter(PortGreeting::isWellFormed);
-    } catch (RuntimeException e) { // the lease is won, and nobody would give it back
+    } catch (RuntimeException e) { // throwing would leak the lease that was just won
       LOG.warn("the election has failed to identify its leadership", e);
       return Optional.empty();
     }
@@ -110,8 +110,8 @@ public final class CrashDetection implements AutoCloseable {
   public void publish(Registrar registrar) {
     if (offeredIn.isPresent() && offeredIn.equals(election.get())) {
       own.publish(registrar);
-    } else { // no error: the registry may be on its way to or from a storage that can do it
-      PortRecord.withdraw(registrar); // after a move it is this master's own, and would count
+    } else { // this is no error: the registry may be moving to or from a storage that supports it
+      PortRecord.withdraw(registrar); // or standbys would trust a record that a move has copied
       LOG.warn(
           "crash detection has no effect on this storage, which cannot end another master's"
               + " leadership; it is for jdbc and zookeeper, so turn it off unless you move there");

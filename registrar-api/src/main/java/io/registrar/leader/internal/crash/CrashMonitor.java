@@ -144,7 +144,8 @@ final class CrashMonitor implements Runnable {
   }
 
   /**
-   * The records cannot tell: a copy of them names the leader of its source until it has its own.
+   * Asks the election, because a moved or restored registry names the leader of its source until a
+   * master has led it here.
    */
   private boolean isElectedHere(String master) {
     Optional<Election> open = election.get();
@@ -154,7 +155,7 @@ final class CrashMonitor implements Runnable {
               .leader(Suspicion.ATTEMPT_TIMEOUT)
               .filter(it -> it.id().equals(master))
               .isPresent();
-    } catch (StorageException e) { // the campaign warns of it
+    } catch (StorageException e) { // the campaign already logs a warning
       LOG.debug("cannot determine whose port to watch", e);
       return false;
     }
@@ -168,7 +169,7 @@ final class CrashMonitor implements Runnable {
     return connection.awaitEnd(POLL) ? Plain.LOST : Plain.INCONCLUSIVE;
   }
 
-  /** Each pause is as long as all before it. */
+  /** Backs off exponentially: each pause lasts as long as the connection has been lost. */
   private Finding redial() {
     Duration since = Duration.ofNanos(System.nanoTime() - suspicion.lostAt());
     pause(since.compareTo(POLL) < 0 ? since.plus(FIRST_REDIAL) : POLL);

@@ -70,7 +70,7 @@ final class LeaderPort implements AutoCloseable {
     return listener.address();
   }
 
-  /** Hangs up on the watchers of the leadership before, so that they come back for this one. */
+  /** Disconnects the standbys, so that they reconnect and learn the new leadership's identity. */
   void offer(Optional<Offer> latest) {
     offered = latest;
     selector.wakeup();
@@ -124,8 +124,10 @@ final class LeaderPort implements AutoCloseable {
       watchers.add(connection);
       try {
         connection.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-        connection.setOption(StandardSocketOptions.SO_KEEPALIVE, true); // frees a lost machine's
-        connection.write(ByteBuffer.wrap(told.get().greeting().bytes())); // fits an empty buffer
+        // Keepalive frees the slot of a standby whose machine has vanished.
+        connection.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        // One write is enough, because the greeting fits into the empty send buffer.
+        connection.write(ByteBuffer.wrap(told.get().greeting().bytes()));
       } catch (IOException e) {
         LOG.debug("a connection ended before it was greeted", e);
         drop(connection);
@@ -133,7 +135,7 @@ final class LeaderPort implements AutoCloseable {
     }
   }
 
-  /** A standby sends nothing, so whoever does is dropped as well. */
+  /** Drops a connection that has ended, or that has sent data, which no standby does. */
   private void dropIfEnded(SocketChannel watcher) {
     try {
       if (!watchers.contains(watcher) || watcher.read(unread.clear()) == 0) {

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class PortConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PortConnection.class);
 
-  /** Java reports the system's own timeout as it does a refusal. This one ends long before. */
+  /** This is far below the system's connect timeout, which Java would report like a refusal. */
   private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
 
   private @Nullable Socket held;
@@ -66,7 +66,7 @@ final class PortConnection implements AutoCloseable {
     return line.toString();
   }
 
-  /** Why the last attempt that failed did. */
+  /** Returns the reason for the most recent failure to connect. */
   String lastFailure() {
     return lastFailure;
   }
@@ -78,7 +78,7 @@ final class PortConnection implements AutoCloseable {
       if (socket != null) {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
         if (socket.getInputStream().read() >= 0) {
-          return false; // a later release may say more
+          return false; // a later release may send more after the greeting
         }
       }
     } catch (SocketTimeoutException stillOpen) {

@@ -25,7 +25,7 @@ record PortGreeting(String master, String identity) {
         : Optional.empty();
   }
 
-  /** Whether a standby would read the same. */
+  /** Whether a standby that parses this greeting would get the same values back. */
   boolean isWellFormed() {
     return parse(line()).equals(Optional.of(this));
   }

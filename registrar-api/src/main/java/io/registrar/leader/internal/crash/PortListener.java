@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class PortListener implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(PortListener.class);
 
-  /** Some systems refuse beyond it, so it is far more than standbys fill during a pause. */
+  /** Some systems refuse connections when the backlog is full, so a pause must not fill it. */
   private static final int BACKLOG = 1_024;
 
   private static final Duration AFTER_FAILURE = Duration.ofMillis(10);
@@ -77,7 +77,8 @@ final class PortListener implements Closeable {
 
   private void turnOneAway(IOException why) {
     try {
-      releaseSpare(); // first, since even the warning may have to load a class
+      // This comes first, because logging may need a descriptor to load a class.
+      releaseSpare();
       warnings.warn(
           "accept",
           "crash detection cannot keep a connection at {}; check the limit of open files: {}",
@@ -88,7 +89,7 @@ final class PortListener implements Closeable {
         unwanted.close();
       }
       spare = SocketChannel.open();
-    } catch (IOException e) { // the connection waits in the backlog, which is no refusal either
+    } catch (IOException e) { // the connection stays in the backlog, and so is not refused
       LOG.debug("another thread has taken the spare file descriptor", e);
       Uninterruptibly.sleep(AFTER_FAILURE);
     }

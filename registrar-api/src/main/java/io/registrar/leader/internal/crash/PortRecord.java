@@ -26,7 +26,7 @@ record PortRecord(int format, String master, String address) {
       RecordType.json("registrar-crash-detection", PortRecord.class, any -> ID);
   private static final Logger LOG = LoggerFactory.getLogger(PortRecord.class);
 
-  /** That of the last leader, if it has written one that this release can use. */
+  /** Returns the last leader's record, if that leader wrote one that this release can use. */
   static Optional<PortRecord> ofLeader(Records records) {
     try {
       Optional<String> leader =
@@ -41,7 +41,7 @@ record PortRecord(int format, String master, String address) {
     }
   }
 
-  /** Loads what encodes it, which would otherwise delay the first write after a failover. */
+  /** Loads the codec early, because loading it would delay the first write after a failover. */
   void rehearse() {
     Records.EMPTY.with(TYPE, this).get(TYPE, ID);
   }
@@ -57,7 +57,7 @@ record PortRecord(int format, String master, String address) {
     BackgroundWrite.start(registrar, "the address for crash detection", put);
   }
 
-  /** Removes the record, if there is one, in the same way. */
+  /** Removes any such record in the background, and retries until the term is over. */
   static void withdraw(Registrar registrar) {
     if (registrar.registry().records().bytes(TYPE.key(ID)).isPresent()) {
       Operation<Boolean> remove =

@@ -4,24 +4,24 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * When a leader that has lost a watcher renews, to show that it lives. One renewal would not do: a
- * standby cannot tell it from the last of a dead leader, and looks again. Times are those of {@link
- * System#nanoTime}. Not thread-safe.
+ * Schedules the extra renewals by which a leader that has lost a standby's connection shows that it
+ * lives. One would not do: it could be a dead leader's last, so the standby tries again. Times are
+ * those of {@link System#nanoTime}. Not thread-safe.
  */
 final class Renewals {
   /** How long a standby waits for a renewal. Every detected crash costs this much. */
   static final Duration NOTICE = Duration.ofMillis(100);
 
-  /** Several fit into a notice, so that one may be late. */
+  /** Several renewals fit into one {@link #NOTICE}, so that a late one does no harm. */
   static final Duration APART = NOTICE.dividedBy(3);
 
-  /** Outlasts the standby's last look. */
+  /** The renewals go on until the standby's last attempt to depose must have ended. */
   static final Duration KEPT_UP_FOR = Suspicion.FRESH_FOR.plus(Suspicion.ATTEMPT_TIMEOUT);
 
-  /** Anybody can connect and hang up. In the long run that costs no more than a standby's polls. */
+  /** Anybody can cause renewals by hanging up, so their rate is limited to a standby's polls. */
   static final Duration APART_IN_THE_LONG_RUN = Duration.ofMillis(200);
 
-  /** How many may come sooner than that: enough for three losses in a row. */
+  /** This many renewals may exceed that rate, which covers three lost connections in a row. */
   static final int RESERVE = 270;
 
   private long until;

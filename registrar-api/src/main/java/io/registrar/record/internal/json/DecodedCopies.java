@@ -89,10 +89,10 @@ final class DecodedCopies {
     } else if (raw == List.class) {
       return ofCollection(forType(arguments[0]), ArrayList::new);
     } else if (raw == Set.class) {
-      // As small as Jackson's at first, because a set's capacity decides its order.
+      // Start with the default capacity, as Jackson does, because capacity decides a set's order.
       return ofCollection(forType(arguments[0]), size -> new HashSet<>());
     }
-    // An empty one around another would come back as one around an empty one.
+    // Nested optionals are excluded: an empty outer one decodes as one that holds an empty one.
     require(
         raw == Optional.class
             && !(arguments[0] instanceof ParameterizedType inner
@@ -101,7 +101,7 @@ final class DecodedCopies {
   }
 
   private DecodedCopy ofRecord(Class<?> type) throws UnusualJsonException {
-    require(within.add(type)); // one that contains itself can be nested deeper than Jackson reads
+    require(within.add(type)); // a recursive type can nest deeper than Jackson reads
     RecordComponent[] components = type.getRecordComponents();
     DecodedCopy[] parts = new DecodedCopy[components.length];
     for (int i = 0; i < parts.length; i++) {
@@ -163,7 +163,8 @@ final class DecodedCopies {
       if (value == null) {
         return null;
       }
-      require(value instanceof Map && !(value instanceof SortedMap)); // written in its own order
+      // Jackson writes a sorted map in its own order, which may not be the keys' natural one.
+      require(value instanceof Map && !(value instanceof SortedMap));
       require(PlainTypes.isPlainContainer(value.getClass()));
       Map<Object, @Nullable Object> sorted = new TreeMap<>();
       for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {

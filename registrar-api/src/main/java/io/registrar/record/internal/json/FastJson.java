@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class FastJson<V> {
   /**
    * The classes that {@code FastJsonTest} compares with Jackson. Others may use any of Jackson's
-   * features. By name, because this package must not depend on them.
+   * features. They are listed by name, because this package must not depend on them.
    */
   public static final Set<String> CLASSES =
       Set.of(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of what {@code JsonCodec} reads and writes, for any class and any text. */
 public final class JacksonCodec<V> {
-  /** 70 names with one hash: a margin for a reader whose table has another seed. */
+  /** These 70 colliding names are read first, as a margin for a reader with another hash seed. */
   private static final byte[] COLLIDING =
       IntStream.range(256, 512)
           .filter(bits -> Integer.bitCount(bits) == 5)
@@ -135,9 +135,9 @@ public final class JacksonCodec<V> {
     return Objects.requireNonNull(back); // null would be a loss
   }
 
-  /** Refuses what trips the guard against colliding names, which earlier releases read with. */
+  /** Refuses JSON that trips Jackson's guard against hash collisions, as earlier releases would. */
   public static void requireFewCollisions(byte[] json) {
-    // A factory remembers names, and one record must not get another refused.
+    // Use a new factory: one remembers names, so an earlier record could get this one refused.
     JsonFactory guarded =
         JsonFactory.builder().streamReadConstraints(JsonMapping.ANY_LENGTH).build();
     try {

@@ -72,13 +72,14 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
     try (JsonGenerator json = factory.createGenerator(bytes)) {
       json.writeString(text);
     } catch (IOException e) {
-      return true; // it has refused sound text
+      return true; // Jackson has refused valid text
     }
     return !bytes.toString(UTF_8).contains(text);
   }
 
   /**
-   * Jackson ignores these, and must go on doing so, or earlier releases could not read the result.
+   * Returns the modules whose name is already registered. Jackson ignores them, and must go on
+   * doing so, or earlier releases could not read the result.
    */
   static List<Module> repeated(List<Module> modules) {
     Set<Object> seen = new HashSet<>();
@@ -91,7 +92,7 @@ record JsonMapping(ObjectMapper mapper, ObjectMapper listing, MeantFields fields
   }
 
   private static ObjectMapper strict(List<Module> modules) {
-    // The guard counts the names of all records together, so it would refuse what was stored.
+    // Jackson's guard against hash collisions spans all records, and would refuse stored ones.
     JsonFactory factory =
         JsonFactory.builder()
             .streamReadConstraints(ANY_LENGTH)

@@ -34,7 +34,7 @@ final class PlainTypes {
       Set.of(
           JsonInclude.Include.ALWAYS, JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_ABSENT);
 
-  /** Jackson writes a class by others of Java's interfaces, such as {@code Iterable}. */
+  /** These do not affect Jackson. Other interfaces of Java, such as {@code Iterable}, do. */
   private static final Set<Class<?>> NEUTRAL = Set.of(Serializable.class, Comparable.class);
 
   private static final ClassValue<Boolean> UNMARKED =
@@ -53,7 +53,7 @@ final class PlainTypes {
 
   private PlainTypes() {}
 
-  /** Jackson writes a collection or a map by the class that it has, whatever is declared. */
+  /** Jackson writes a collection or a map by its runtime class, whatever type is declared. */
   static boolean isPlainContainer(Class<?> type) {
     return type.getClassLoader() == null || UNMARKED.get(type);
   }
@@ -68,7 +68,7 @@ final class PlainTypes {
             .allMatch(it -> it.getClass() == type || hasPlainMethods(it.getClass(), Set.of()));
   }
 
-  /** Says nothing of the types of its components. */
+  /** Checks only the record itself, and not the types of its components. */
   static boolean isPlainRecord(Class<?> type, Constructor<?> canonical)
       throws NoSuchFieldException {
     RecordComponent[] components = type.getRecordComponents();
@@ -145,7 +145,7 @@ final class PlainTypes {
         && !Modifier.isStatic(method.getModifiers());
   }
 
-  /** The one that the compiler supplies is final. Another may overlook what is lost. */
+  /** A generated {@code equals} is final. A custom one may ignore a component that is lost. */
   private static boolean isOwnEquals(Method method) {
     return method.getName().equals("equals") && !Modifier.isFinal(method.getModifiers());
   }
@@ -173,7 +173,7 @@ final class PlainTypes {
     return type.getName().startsWith("com.fasterxml.jackson");
   }
 
-  /** By reflection, because later versions of Jackson add attributes. */
+  /** Uses reflection, because later versions of Jackson add attributes. */
   private static boolean setsOnlyItsValue(Annotation annotation) {
     try {
       for (Method attribute : annotation.annotationType().getDeclaredMethods()) {

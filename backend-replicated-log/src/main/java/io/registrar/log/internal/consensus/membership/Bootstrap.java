@@ -109,9 +109,9 @@ public final class Bootstrap {
   }
 
   /**
-   * Whether this is a bootstrap record that the replica left for a later one, rather than a log it
-   * has forgotten. It will not vote under that record unless shown that it has begun. Whether the
-   * later record begins is still up to its holders.
+   * Whether the membership is of a bootstrap record that this replica left for a later one, and not
+   * of a log that it has forgotten. The replica votes under the earlier record only if a voter
+   * shows that this record has begun. Whether the later record begins is still up to its holders.
    */
   private boolean hasLeft(Membership membership) {
     return held != null

@@ -121,7 +121,7 @@ public final class MemberJoin {
 
   /**
    * Handles a message from another ensemble; stops if it shows that our bootstrap was a stray one.
-   * A log of one voter shows nothing: any member can found one, also after our record has begun.
+   * A log with one voter proves nothing: any member can found one, even after ours has begun.
    */
   public void onForeign(Message message, Envelope e) {
     context.notice(Delivery.Notice.FOREIGN, e.from().id());

@@ -127,7 +127,7 @@ public final class MemberReplacement {
         .noneMatch(other -> other.id().equals(member.id()) && !other.equals(member));
   }
 
-  /** Requires an interval, because delayed messages tend to arrive in one burst. */
+  /** The two messages must be some time apart, because delayed ones tend to arrive in a burst. */
   private boolean wasHeardAgain(Learner learner, long since) {
     return learner.lastHeard - since >= context.timing().retry();
   }

@@ -14,7 +14,7 @@ public enum ProtocolVersion {
   /** The newest. */
   public static final ProtocolVersion NEWEST = V2;
 
-  /** Whether this is the other or a later one. */
+  /** Whether this version has the features of the given one, being the same or later. */
   public boolean has(ProtocolVersion feature) {
     return compareTo(feature) >= 0;
   }

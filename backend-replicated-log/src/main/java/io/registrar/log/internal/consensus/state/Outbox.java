@@ -62,10 +62,10 @@ public final class Outbox {
     }
   }
 
-  /** Never for a vote or a promise, which a power loss would then take back. */
+  /** Skips the wait for a sync. A vote or promise must not, since a power loss could undo it. */
   void sendAhead(MemberId to, Message message) {
     if (journal.mayRunAhead()) {
-      release(); // overtake only what must wait
+      release(); // so that this overtakes only messages that still await a sync
       route(new Addressed(to, message));
     } else {
       send(to, message);
