@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ElectionLease {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionLease.class);
-  private static final Duration WATCH = Duration.ofHours(1);
+  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
   /** A campaign's last call to the storage may end a little after its timeout. */
   private static final Duration LATE_ANSWER = Duration.ofMillis(250);
@@ -50,7 +50,7 @@ final class ElectionLease {
   }
 
   /** Starts the thread that monitors the lease. */
-  void watch() {
+  void startMonitoring() {
     try {
       Daemons.start("leader-lease", this::keep);
     } catch (Error e) { // the storage would go on renewing a lease that nobody uses
@@ -69,12 +69,12 @@ final class ElectionLease {
     onRegained = task;
   }
 
-  /** Waits only for the clock and the lease: even a line of the log may wait for a hung disk. */
+  /** Waits until the lease is lost. It logs nothing, because logging may block on a hung disk. */
   private void keep() {
     try {
       boolean holds = true;
       while (holds) {
-        holds = !held().awaitEnd(WATCH) || reacquire();
+        holds = !held().awaitEnd(LONGEST_WAIT) || reacquire();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -130,7 +130,7 @@ final class ElectionLease {
     return released;
   }
 
-  /** Gives back what was won too late. */
+  /** Keeps the regained lease, or resigns it if the grace period or the term has ended. */
   private void keep(Leadership won, CompletableFuture<Boolean> regained) {
     synchronized (this) {
       if (!released && regained.complete(true)) {

@@ -36,18 +36,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Removes what has expired, each second of a term, on a thread of its own.
  *
- * <p>It works in trips through the writer's queue. Each trip serves every kind, so that none waits
+ * <p>It works in passes through the writer's queue. Each pass serves every kind, so that none waits
  * for another, and takes twice as many records as were written during the last, so that it keeps up
- * with any load. A backlog makes the trips grow too, but only so far that no caller waits long
+ * with any load. A backlog makes the passes grow too, but only so far that no caller waits long
  * behind one.
  */
 public final class Expirer {
   private static final Logger LOG = LoggerFactory.getLogger(Expirer.class);
 
-  /** Few enough that callers' operations do not wait long behind one removal. */
+  /** One removal takes at most this many records, so that callers do not wait long behind it. */
   private static final int MOST_AT_ONCE = 500;
 
-  /** How many such removals a backlog alone can put into one trip. */
+  /** How many such removals a backlog alone can put into one pass. */
   private static final int MOST_REMOVALS = 32;
 
   /** Operations on expiry may make each other's records due without end. */
@@ -56,7 +56,7 @@ public final class Expirer {
   private static final int BYTES_OF_LONGEST_KEY = 600;
   private static final long FIRST_ROUND_MILLIS = 200;
 
-  /** Counting may take this part of the thread's time. */
+  /** Counting the overdue records may take a fiftieth of the thread's time. */
   private static final int PARTS_PER_COUNT = 50;
 
   private static final long STALEST_COUNT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -138,24 +138,24 @@ public final class Expirer {
     }
   }
 
-  /** As it was last counted. Does not block. */
+  /** Returns the overdue records as they were last counted. Does not block. */
   public List<Overdue> overdue() {
     return overdue;
   }
 
-  /** Makes trips until one has had room for all that was due. */
+  /** Makes passes until one has had room for all that was due. */
   void round() {
-    look();
+    scan();
     Map<String, Integer> arrived = Map.of();
     try {
       probeIfFailing();
       for (int removals = 1;
-          trip(removals, arrived);
+          pass(removals, arrived);
           removals = Math.min(4 * removals, MOST_REMOVALS)) {
-        arrived = look();
+        arrived = scan();
         count();
       }
-      look();
+      scan();
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof RegistrarException)) {
         throw e;
@@ -180,7 +180,7 @@ public final class Expirer {
   }
 
   /** Catches up with the records, and returns how many of each kind have arrived. */
-  private Map<String, Integer> look() {
+  private Map<String, Integer> scan() {
     Records records = writer.records();
     if (records.count(Receipt.KIND) > 0) {
       queues.computeIfAbsent(
@@ -192,8 +192,8 @@ public final class Expirer {
     return arrived;
   }
 
-  /** Returns whether more may be due. */
-  private boolean trip(int removals, Map<String, Integer> arrived) {
+  /** Submits and awaits one pass of removals, and returns whether more records may be due. */
+  private boolean pass(int removals, Map<String, Integer> arrived) {
     SortedSet<Duration> retentions = new TreeSet<>();
     queues.values().forEach(queue -> retentions.addAll(queue.ageing()));
     var note = clock.tick(writer.records(), retentions).map(writer::submit);
@@ -229,7 +229,7 @@ public final class Expirer {
     return due.size() == room;
   }
 
-  /** Returns whether the next trip would be another one. */
+  /** Awaits a removal, and returns false if it changed nothing, so that a retry is useless. */
   private boolean settle(Sent sent) {
     Removal<?> removal = sent.removal;
     try {
@@ -264,7 +264,7 @@ public final class Expirer {
     }
   }
 
-  /** Once a minute for each kind, however many records fail. */
+  /** Allows one warning a minute for each kind, however many records fail. */
   private boolean mayWarn(String kind) {
     Deadline quiet = quietUntil.get(kind);
     boolean may = quiet == null || quiet.hasPassed();

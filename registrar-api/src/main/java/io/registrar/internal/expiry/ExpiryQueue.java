@@ -42,11 +42,11 @@ final class ExpiryQueue<V> {
   private static final Comparator<Entry> OLDEST_FIRST =
       Comparator.<Entry, Instant>comparing(it -> it.stamp).thenComparing(it -> it.id);
 
-  /** More than a removal takes when nothing is wrong. */
+  /** A record counts as overdue only after this delay, which exceeds a healthy removal's. */
   private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
   /** A million records take seconds to read, and removal must not wait for that. */
-  private static final int FIRST_LOOK_AT_ONCE = 20_000;
+  private static final int FIRST_SCAN_AT_ONCE = 20_000;
 
   private static final long LONGEST_RETRY_MILLIS = 60_000;
 
@@ -60,9 +60,9 @@ final class ExpiryQueue<V> {
   private final AtomicBoolean warned = new AtomicBoolean();
   private long unreadableSince;
   private Records seen = Records.EMPTY;
-  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // of the first look
+  private Iterator<RecordKey> unseen = Collections.emptyIterator(); // left of the first scan
 
-  /** One for each record, so it is small. */
+  /** There is an entry for each record, so this class must stay small. */
   private static final class Entry {
     final String id;
     final Instant stamp;
@@ -75,7 +75,7 @@ final class ExpiryQueue<V> {
     }
   }
 
-  /** A record as it was when it was looked at. */
+  /** A record's stamp and retention at the time when it was read. */
   record Stamped(String id, Instant stamp, Duration retention) {}
 
   ExpiryQueue(ExpiryRule<V> rule, TermClock clock, Stalls stalls, ForeignCalls calls) {
@@ -93,11 +93,11 @@ final class ExpiryQueue<V> {
     }
     int arrived = 0;
     if (isReading()) {
-      for (int i = 0; i < FIRST_LOOK_AT_ONCE && unseen.hasNext(); i++) {
+      for (int i = 0; i < FIRST_SCAN_AT_ONCE && unseen.hasNext(); i++) {
         arrived += add(seen, unseen.next().id()) ? 1 : 0;
       }
     } else {
-      unseen = Collections.emptyIterator(); // which held the records of that time
+      unseen = Collections.emptyIterator(); // frees the records that the first scan read
       Iterator<RecordKey> changed = now.differences(seen, rule.type().kind());
       while (changed.hasNext()) {
         String id = changed.next().id();
@@ -140,14 +140,14 @@ final class ExpiryQueue<V> {
     if (!ahead.isZero()) {
       entry.heldUntil = clock.led() + Millis.of(ahead) + Millis.of(one.retention);
     }
-    lineOf(one).add(entry);
+    queueOf(one).add(entry);
   }
 
   private void drop(Stamped one) {
-    lineOf(one).remove(new Entry(one.id, one.stamp));
+    queueOf(one).remove(new Entry(one.id, one.stamp));
   }
 
-  /** The oldest of those that are due, taken in turns from each retention. */
+  /** Returns the oldest records that are due, taken in turns from each retention's queue. */
   List<Stamped> due(int most) {
     List<Stamped> due = new ArrayList<>();
     if (isInGrace()) {
@@ -155,19 +155,19 @@ final class ExpiryQueue<V> {
     }
     long led = clock.led();
     boolean secondClock = clock.ages().ahead().isPresent();
-    Deque<Iterator<Stamped>> lines = new ArrayDeque<>();
+    Deque<Iterator<Stamped>> queues = new ArrayDeque<>();
     byRetention.forEach(
-        (kept, line) ->
-            lines.add(
-                before(clock.cutoff(kept).before(), line).stream()
+        (kept, queue) ->
+            queues.add(
+                before(clock.cutoff(kept).before(), queue).stream()
                     .filter(it -> !isHeld(it, led, secondClock))
                     .map(it -> new Stamped(it.id, it.stamp, kept))
                     .iterator()));
-    while (due.size() < most && !lines.isEmpty()) {
-      Iterator<Stamped> line = lines.remove();
-      if (line.hasNext()) {
-        due.add(line.next());
-        lines.add(line);
+    while (due.size() < most && !queues.isEmpty()) {
+      Iterator<Stamped> queue = queues.remove();
+      if (queue.hasNext()) {
+        due.add(queue.next());
+        queues.add(queue);
       }
     }
     return due;
@@ -189,19 +189,19 @@ final class ExpiryQueue<V> {
   /** Leaves a record alone for a while, and longer after each failure, unless it changes. */
   void failed(Stamped one) {
     Entry wanted = new Entry(one.id, one.stamp);
-    for (Entry entry : lineOf(one).subSet(wanted, true, wanted, true)) {
+    for (Entry entry : queueOf(one).subSet(wanted, true, wanted, true)) {
       long pause = 1_000L << Math.min(entry.failures++, Byte.SIZE);
       entry.heldUntil = clock.led() + Math.min(pause, LONGEST_RETRY_MILLIS);
     }
   }
 
-  /** The retentions of which some record is past its stamp, and not yet due. */
+  /** Returns the retentions that have a record whose stamp is past, but which is not yet due. */
   List<Duration> ageing() {
     Instant now = clock.latest();
     List<Duration> ageing = new ArrayList<>();
     byRetention.forEach(
-        (kept, line) -> {
-          Entry next = line.ceiling(new Entry("", clock.cutoff(kept).before()));
+        (kept, queue) -> {
+          Entry next = queue.ceiling(new Entry("", clock.cutoff(kept).before()));
           if (next != null && !next.stamp.isAfter(now)) {
             ageing.add(kept);
           }
@@ -217,11 +217,11 @@ final class ExpiryQueue<V> {
     boolean secondClock = clock.ages().ahead().isPresent();
     Why ifDue = isInGrace() ? Why.GRACE : Why.BACKLOG;
     byRetention.forEach(
-        (kept, line) -> {
+        (kept, queue) -> {
           Cutoff cutoff = clock.cutoff(kept);
           Instant past = Millis.shift(now, kept.negated());
           Instant late = Millis.shift(past, USUAL_DELAY.negated());
-          for (Entry entry : before(past, line)) {
+          for (Entry entry : before(past, queue)) {
             if (entry.failures > 0 || entry.stamp.isBefore(late)) {
               Why why = ifDue;
               if (entry.failures > 0) {
@@ -284,16 +284,16 @@ final class ExpiryQueue<V> {
     return stalls.isInGrace(rule.type().kind());
   }
 
-  /** Only a failure holds a record whose deadline a second clock can confirm. */
+  /** A record waits after a failed removal, or for a future stamp if there is no second clock. */
   private static boolean isHeld(Entry entry, long led, boolean secondClock) {
     return entry.heldUntil > led && (entry.failures > 0 || !secondClock);
   }
 
-  private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> line) {
-    return line.headSet(new Entry("", cutoff), false);
+  private static Set<Entry> before(Instant cutoff, NavigableSet<Entry> queue) {
+    return queue.headSet(new Entry("", cutoff), false);
   }
 
-  private NavigableSet<Entry> lineOf(Stamped one) {
+  private NavigableSet<Entry> queueOf(Stamped one) {
     return byRetention.computeIfAbsent(one.retention, any -> new TreeSet<>(OLDEST_FIRST));
   }
 }
