@@ -18,7 +18,7 @@
     <!-- The simulator computes. -->
     <test.jvm.compiler>-XX:+TieredCompilation</test.jvm.compiler>
 
-    <!-- Which tests run: the ordinary ones, or with -Pfull the long campaigns (docs/testing.md). -->
+    <!-- Which tests run: the ordinary ones, and with -Pfull also the long campaigns (docs/testing.md). -->
     <tests.run>!campaign &amp; !replay</tests.run>
     <test.jvm.language>${test.language.ofStorages}</test.jvm.language>
   </properties>
@@ -80,7 +80,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <tests.run>campaign | replay | full | slow</tests.run>
+        <tests.run>any() | none()</tests.run>
       </properties>
     </profile>
   </profiles>

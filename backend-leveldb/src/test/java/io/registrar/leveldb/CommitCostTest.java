@@ -37,8 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a durable operation costs, against LevelDB alone doing the same writes, the two in turn
- * within one run. Run it by {@code mvn -Pfull -pl backend-leveldb -am verify -Dtest=CommitCostTest
- * -Dsurefire.failIfNoSpecifiedTests=false}.
+ * within one run. Run it by {@code bin/test --long backend-leveldb CommitCostTest}.
  */
 @Tag("full")
 class CommitCostTest {

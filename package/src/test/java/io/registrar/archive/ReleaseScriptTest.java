@@ -50,6 +50,8 @@ class ReleaseScriptTest {
       write("package/" + file, Files.readString(Path.of(file)));
     }
     write("bin/release", Files.readString(Path.of("../bin/release")));
+    ProcessResult.script(tools.resolve("mdbook"), "exit 1");
+    ProcessResult.script(checkout.resolve("bin/site"), "mkdir \"$2\"");
     write("pom.xml", pom("registrar", "<revision>2.0.0</revision>"));
     commit("library/pom.xml", pom("library", dependencyOn("library", "jar")));
   }
@@ -59,6 +61,7 @@ class ReleaseScriptTest {
     ProcessResult ran = release();
     assertThat(ran.status()).as(ran.err()).isZero();
     assertThat(ran.out()).contains("--namespace", "--url", "--scm", "--developer", "--key");
+    assertThat(release.resolve("site")).isDirectory();
     Path library = release.resolve("repository/io/registrar/library/2.0.0");
     assertThat(library.resolve("library-2.0.0-sources.jar.sha1"))
         .hasContent("a9993e364706816aba3e25717850c26c9cd0d89d");

@@ -9,9 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Any number of seeds, in one run or several: {@code mvn verify -Pfull -Dsim.seeds=...
- * -Dsim.from=... -Dsim.faults=... -Dsim.minutes=... -Dsim.threads=... -Dsim.log=...}. Without a
- * first seed it goes on where the last run with the same log and faults has stopped.
+ * Any number of seeds, in one run or several: {@code bin/test --long backend-replicated-log
+ * CampaignTest -Dsim.seeds=... -Dsim.from=... -Dsim.faults=... -Dsim.minutes=... -Dsim.threads=...
+ * -Dsim.log=...}. Without a first seed it goes on where the last run with the same log and faults
+ * has stopped.
  */
 @Tag("campaign")
 class CampaignTest {

@@ -43,8 +43,7 @@ final class Simulation {
         + " decisions, which break "
         + again.violation().map(Throwable::getMessage).orElse("nothing")
         + "\nTo see it again: put the lines up to the next blank one into a file and run\n"
-        + "  mvn -pl backend-replicated-log -am verify -Pfull -Dtest=ReplayFileTest"
-        + " -Dsurefire.failIfNoSpecifiedTests=false -Dsim.replay=<file>\n"
+        + "  bin/test --long backend-replicated-log ReplayFileTest -Dsim.replay=<file>\n"
         + shrunk.text()
         + "\nThe end of its trace:\n"
         + String.join("\n", again.lastLines())

@@ -81,7 +81,7 @@ final class SparkElection implements LeaderElectionAgent, LeaderListener {
     term = Optional.of(registrar);
     master.join().electedLeader();
     if (master.join() instanceof RpcEndpoint spark) { // unless another factory has wrapped it
-      RecoveryWatch.of(spark).awaitAlive(settings.recoverWithin());
+      RecoveryMonitor.of(spark).awaitAlive(settings.recoverWithin());
     }
   }
 

@@ -118,7 +118,7 @@ class StarterForwardingTest {
 
   @ParameterizedTest
   @CsvSource({"Csrf", "Other"})
-  void soDoesAnUpload(String header) throws Exception {
+  void anUploadArrivesThoughAFilterHasReadIt(String header) throws Exception {
     String parts =
         "--b\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n1\r\n"
             + "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f.txt\"\r\n\r\ntext\r\n--b--\r\n";

@@ -109,7 +109,7 @@ class StarterHungLeaderTest {
 
   @ParameterizedTest
   @CsvSource({"1h, true", "1s, false"})
-  void soDoesAnUploadThatItDoesNotRead(String timeout, boolean replaced) throws Exception {
+  void anUploadThatItDoesNotReadEnds(String timeout, boolean replaced) throws Exception {
     startThree(timeout);
     try (Socket client = connect()) {
       var status = upload(client);
@@ -121,7 +121,7 @@ class StarterHungLeaderTest {
   }
 
   @Test
-  void soDoesAnUploadThatIsTooSlowToFillABuffer() throws Exception {
+  void anUploadThatIsTooSlowToFillABufferEnds() throws Exception {
     startThree("1h");
     try (Socket client = connect()) {
       OutputStream out = client.getOutputStream();

@@ -4,7 +4,6 @@ import io.registrar.Ages;
 import io.registrar.Outcome;
 import io.registrar.Principal;
 import io.registrar.RegistrarException;
-import io.registrar.RegistrarObserver.Failure;
 import io.registrar.RegistrarOptions;
 import io.registrar.Termination;
 import io.registrar.UpgradeStatus;
@@ -45,7 +44,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** What stands behind a {@code Registrar}, whose methods document these. Thread-safe. */
 public final class LeadingRegistrar {
@@ -70,8 +68,7 @@ public final class LeadingRegistrar {
   private final Stalls stalls;
   private final Expirer expirer;
   private final RegistrarStatus status;
-
-  private volatile boolean closing;
+  private final Intake intake;
 
   /**
    * @param clockTrusted whether the options' clock alone decides expiry
@@ -98,6 +95,7 @@ public final class LeadingRegistrar {
                 TimeLedger.termOf(recovered.header().history().newest(), records),
                 ExpiryRules.kindsOf(rules));
     stalls = new Stalls(setup.types(), clock, System::nanoTime, waiting.callbacks()::running);
+    intake = new Intake(queue, status, stalls, setup);
     state = new CommittedState(recovered, storage, options, clock.ages());
     pending = new PendingOperations(queue, options.queueCapacity());
     session =
@@ -130,7 +128,7 @@ public final class LeadingRegistrar {
   public <R> CompletableFuture<Outcome<R>> apply(DraftOperation<R> operation, Principal principal) {
     Submission.OfOperation<R> submission = submissionOf(operation, principal);
     waiting.callbacks().mayAwait(submission.promise());
-    submit(submission);
+    intake.submit(submission);
     return submission.promise();
   }
 
@@ -142,8 +140,8 @@ public final class LeadingRegistrar {
     waiting.requirePossible();
     Submission.OfOperation<R> submission = submissionOf(operation, principal);
     try (var loader = embedders.enter()) { // as on the writer thread
-      if (closing || !loop.tryCommitOnCallerThread(submission)) {
-        submit(submission);
+      if (intake.isClosing() || !loop.tryCommitOnCallerThread(submission)) {
+        intake.submit(submission);
       }
     }
     return await(submission.promise());
@@ -162,16 +160,9 @@ public final class LeadingRegistrar {
         operation instanceof SoleOperation ? operation : timed, principal, waiting);
   }
 
-  /** Nobody waits for it, so it is no failure of a caller's if the registrar has ended. */
   private <R> CompletableFuture<Outcome<R>> applyOwn(DraftOperation<R> operation) {
     Submission.OfOperation<R> submission = submissionOf(operation, Principal.MASTER);
-    Termination reason = whyNoMore();
-    if (reason != null) {
-      submission.promise().completeExceptionally(TopPackage.access().ended(reason));
-    } else {
-      queue.add(submission);
-      refuseLate();
-    }
+    intake.submitOwn(submission);
     return submission.promise();
   }
 
@@ -278,7 +269,7 @@ public final class LeadingRegistrar {
   public void confirmLeadership(Duration timeout) throws RegistrarException, InterruptedException {
     waiting.requirePossible();
     Submission.OfConfirmation confirmation = new Submission.OfConfirmation(waiting);
-    submit(confirmation);
+    intake.submit(confirmation);
     try {
       confirmation.promise().getWithoutSpinning(timeout.toNanos());
     } catch (TimeoutException e) {
@@ -338,8 +329,7 @@ public final class LeadingRegistrar {
   public void close(Runnable afterSession) {
     waiting.requirePossible();
     clock.atEnd().map(this::hurriedIfAlone).ifPresent(this::applyOwn);
-    closing = true;
-    queue.close();
+    intake.close();
     boolean interrupted = false;
     while (true) {
       try {
@@ -379,46 +369,5 @@ public final class LeadingRegistrar {
 
   public boolean isDurable() {
     return storage.capabilities().contains(Capability.DURABLE);
-  }
-
-  private void submit(Submission submission) {
-    Termination reason = whyNoMore();
-    if (reason != null) {
-      refuse(submission, reason);
-    } else if (!queue.offer(submission)) {
-      stalls.failed();
-      setup.observer().failed(Failure.BUSY, submission.operations());
-      submission
-          .promise()
-          .completeExceptionally(
-              TopPackage.access()
-                  .busy(
-                      "the registrar's queue is full with "
-                          + options.queueCapacity()
-                          + " operations"));
-    } else {
-      refuseLate();
-    }
-  }
-
-  /** Null while submissions are accepted. */
-  private @Nullable Termination whyNoMore() {
-    Termination reason = status.termination();
-    return reason == null && closing ? SessionFailure.CLOSED : reason;
-  }
-
-  /** It may have terminated concurrently, and after its final drain. */
-  private void refuseLate() {
-    Termination reason = status.termination();
-    if (reason != null) {
-      for (Submission late : queue.drain()) {
-        refuse(late, reason);
-      }
-    }
-  }
-
-  private void refuse(Submission submission, Termination reason) {
-    setup.observer().failed(Failure.ENDED, submission.operations());
-    submission.promise().completeExceptionally(TopPackage.access().ended(reason));
   }
 }

@@ -53,7 +53,7 @@ record TimeEvidence(
 
   /**
    * The decision. Both clocks must call a stamp old, which answers the first danger. Without a
-   * reference, the measured time is the second clock, and it answers the second danger too. With a
+   * reference, the measured time takes its place, and answers the second danger too. With a
    * reference, either the measured time or the allowances for slow clocks must answer that.
    */
   Cutoff cutoff(Duration kept) {

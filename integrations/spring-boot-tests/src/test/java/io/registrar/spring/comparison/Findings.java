@@ -51,10 +51,9 @@ final class Findings {
     text.append("  request: " + found.forwarded().message() + "\n");
     found.differences().forEach((name, values) -> text.append("  " + name + ": " + values + "\n"));
     return text
-        + "  repeat: mvn test -Pintegrations"
-        + (Setup.isBoot3() ? ",boot-3" : "")
-        + " -pl integrations/spring-boot-tests -am -Dtest=ForwardedAlikeTest"
-        + " -Dsurefire.failIfNoSpecifiedTests=false -Dforwarding.count=1 -Dforwarding.seed="
+        + "  repeat: bin/test integrations/spring-boot-tests ForwardedAlikeTest"
+        + (Setup.isBoot3() ? " -Pboot-3" : "")
+        + " -Dforwarding.count=1 -Dforwarding.seed="
         + seed
         + "\n";
   }

@@ -12,18 +12,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
-class SparkRecoveryWatchTest {
+class SparkRecoveryMonitorTest {
   @Test
   void masterMayWaitForItsWorkers() throws InterruptedException {
     Iterator<String> states = List.of("RECOVERING", "RECOVERING", "ALIVE").iterator();
-    new RecoveryWatch(states::next).awaitAlive(Duration.ofHours(1));
+    new RecoveryMonitor(states::next).awaitAlive(Duration.ofHours(1));
     assertThat(states).isExhausted();
   }
 
   @Test
   void masterIsAskedOnceMoreAfterTheLimit() throws InterruptedException {
     Iterator<String> states = List.of("RECOVERING", "ALIVE").iterator();
-    new RecoveryWatch(states::next).awaitAlive(Duration.ZERO);
+    new RecoveryMonitor(states::next).awaitAlive(Duration.ZERO);
     assertThat(states).isExhausted();
   }
 
@@ -31,14 +31,14 @@ class SparkRecoveryWatchTest {
   @ValueSource(strings = {"STANDBY", "COMPLETING_RECOVERY"})
   void masterThatHasThrownFailsAtOnce(String state) {
     assertThatIllegalStateException()
-        .isThrownBy(() -> new RecoveryWatch(() -> state).awaitAlive(Duration.ofHours(1)))
+        .isThrownBy(() -> new RecoveryMonitor(() -> state).awaitAlive(Duration.ofHours(1)))
         .withMessageContaining("left in " + state);
   }
 
   @Test
   void masterThatNeverEndsItsRecoveryFails() {
     assertThatIllegalStateException()
-        .isThrownBy(() -> new RecoveryWatch(() -> "RECOVERING").awaitAlive(Duration.ZERO))
+        .isThrownBy(() -> new RecoveryMonitor(() -> "RECOVERING").awaitAlive(Duration.ZERO))
         .withMessageContaining("still RECOVERING");
   }
 }

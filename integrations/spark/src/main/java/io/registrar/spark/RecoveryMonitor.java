@@ -14,14 +14,14 @@ import scala.reflect.ClassTag;
  *
  * @param state asks the master, which answers between two of its messages, in their order
  */
-record RecoveryWatch(Supplier<String> state) {
+record RecoveryMonitor(Supplier<String> state) {
   private static final long POLL_MILLIS = 250;
 
   /** Asks as Spark's own web page does, and so fails after {@code spark.rpc.askTimeout}. */
-  static RecoveryWatch of(RpcEndpoint master) {
+  static RecoveryMonitor of(RpcEndpoint master) {
     ClassTag<MasterStateResponse> answer = ClassTag.apply(MasterStateResponse.class);
     Object question = DeployMessages.RequestMasterState$.MODULE$;
-    return new RecoveryWatch(() -> master.self().askSync(question, answer).status().toString());
+    return new RecoveryMonitor(() -> master.self().askSync(question, answer).status().toString());
   }
 
   /**
