@@ -48,7 +48,7 @@ class MariaDbFailoverTest {
       assertThat(records(storage)).hasSize(1); // leaves a connection in the pool
       first.signal("-STOP");
       second.promote();
-      assertThat(session.commit(put("b", "2"), Duration.ofSeconds(10))).isEqualTo(2);
+      assertThat(session.commit(put("b", "2"), TIMEOUT)).isEqualTo(2);
       assertThat(storage.gauges())
           .containsEntry("timeline", 2L)
           .containsEntry("timeline_changes", 1L);

@@ -14,6 +14,7 @@ import io.registrar.spi.StoredRecord;
 import io.registrar.tck.fault.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +63,10 @@ final class CommitsBetween implements AutoCloseable {
     Storage writing = Registries.open(address);
     StorageSession session = Registries.lead(writing);
     Set<Long> others = server.sessions();
-    Storage reading = Registries.open(address);
+    // The server holds a request of the reader for hundreds of commits. On a busy machine that
+    // outlasts a usual session, and the reader would rightly connect and begin again.
+    server.allowSessionsOf(Duration.ofMinutes(5));
+    Storage reading = Registries.open(address, Map.of("zk_session_timeout", "5mins"));
     Set<Long> readers = new HashSet<>(server.sessions());
     readers.removeAll(others);
     return new CommitsBetween(

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -35,6 +36,10 @@ final class EmbeddedServer implements AutoCloseable {
     connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
     connections.startup(server);
     return new EmbeddedServer(server, connections);
+  }
+
+  void allowSessionsOf(Duration longest) {
+    server.setMaxSessionTimeout(Math.toIntExact(longest.toMillis()));
   }
 
   InetSocketAddress address() {

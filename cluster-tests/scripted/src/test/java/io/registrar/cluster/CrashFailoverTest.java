@@ -2,8 +2,8 @@ package io.registrar.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.registrar.cluster.ElectingServer.Kind;
 import io.registrar.release.BuiltRelease;
-import io.registrar.release.ElectingServer.Kind;
 import io.registrar.release.Release;
 import io.registrar.tck.fault.Deadline;
 import io.registrar.tck.fault.TcpProxy;

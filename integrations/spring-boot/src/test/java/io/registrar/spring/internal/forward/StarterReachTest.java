@@ -35,7 +35,9 @@ class StarterReachTest {
           var connections =
               new LeaderConnections(
                   new LeaderTls(
-                      "", context.getBeanProvider(SslBundles.class), context.getEnvironment()));
+                      "",
+                      context.getBeanFactory().getBeanProvider(SslBundles.class),
+                      context.getEnvironment()));
           var monitor = new ReachMonitor(standby, connections, Duration.ofHours(1))) {
         await().atMost(LONG).until(() -> standby.health().isInOrder());
         monitor.start();
