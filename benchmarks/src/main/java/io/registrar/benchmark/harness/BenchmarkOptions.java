@@ -79,8 +79,10 @@ public final class BenchmarkOptions {
   @Option(names = "--disk_seconds", description = "Duration of the disk row.")
   public double diskSeconds = 45;
 
-  @Option(names = "--paced_seconds", description = "Duration of each fixed offered rate.")
-  public double pacedSeconds = 20;
+  @Option(
+      names = "--paced_seconds",
+      description = "Duration of each of the three runs at a fixed rate.")
+  public double pacedSeconds = 12;
 
   @Option(
       names = "--slow_sync",

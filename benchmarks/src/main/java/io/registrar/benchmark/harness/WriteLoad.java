@@ -1,7 +1,6 @@
 package io.registrar.benchmark.harness;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,17 +57,20 @@ public final class WriteLoad {
 
   /** Reports the latency at 1,000 and at 10,000 writes a second. */
   public void reportLatencies(Trial trial) throws Exception {
-    for (int rate : List.of(1_000, 10_000)) {
-      reportLatency(trial, Integer.toString(rate), rate, trial.options().pacedSeconds);
+    Latencies all = new Latencies();
+    for (int run = 0; run < Latencies.RUNS; run++) {
+      for (int rate : List.of(1_000, 10_000)) {
+        all.add(Integer.toString(rate), latencies(rate, trial.options().pacedSeconds));
+      }
     }
+    all.report(trial);
   }
 
   /**
-   * Reports the median and the 99th percentile at a fixed offered rate, in milliseconds, and logs
-   * each stall. A write is timed from when it was due, so a stall counts against every write that
-   * it holds up.
+   * Each write's latency at a fixed offered rate, in milliseconds. It logs each stall. A write is
+   * timed from when it was due, so a stall counts against every write that it holds up.
    */
-  public void reportLatency(Trial trial, String name, int rate, double seconds) throws Exception {
+  public double[] latencies(int rate, double seconds) throws Exception {
     double[] millis = new double[(int) Math.ceil(rate * seconds)];
     AtomicInteger started = new AtomicInteger();
     Instant began = Instant.now();
@@ -87,9 +89,7 @@ public final class WriteLoad {
     new WriteLoad(paced, next.getAndAdd(millis.length))
         .submit(MOST_OUTSTANDING, () -> started.get() < millis.length);
     Stalls.in(millis, began, rate).forEach(System.out::println);
-    Arrays.sort(millis);
-    trial.report("median" + name, millis[millis.length / 2]);
-    trial.report("tail" + name, millis[(int) (millis.length * 0.99)]);
+    return millis;
   }
 
   /** Writes a second, when one thread submits for all callers. */

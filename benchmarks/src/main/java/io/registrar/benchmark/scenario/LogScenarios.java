@@ -2,6 +2,7 @@ package io.registrar.benchmark.scenario;
 
 import io.registrar.Registrar;
 import io.registrar.benchmark.harness.BenchmarkOptions;
+import io.registrar.benchmark.harness.Latencies;
 import io.registrar.benchmark.harness.Loopback;
 import io.registrar.benchmark.harness.Measurements;
 import io.registrar.benchmark.harness.ProcFiles;
@@ -68,15 +69,20 @@ public final class LogScenarios {
     LogScenarios log = new LogScenarios(trial, 3, SampleAgents.FEW);
     log.load.warmUp(2 * trial.options().warmUpSeconds);
     double seconds = trial.options().pacedSeconds / 2;
-    log.load.reportLatency(trial, "-healthy", 1_000, seconds);
-    SlowSync.during(
-        trial,
-        ProcessHandle.current(),
-        () -> log.load.reportLatency(trial, "-leader", 1_000, seconds));
-    SlowSync.during(
-        trial,
-        log.followers.get(0).toHandle(),
-        () -> log.load.reportLatency(trial, "-follower", 1_000, seconds));
+    Latencies all = new Latencies();
+    for (int run = 0; run < Latencies.RUNS; run++) {
+      all.add("-healthy", log.load.latencies(1_000, seconds));
+      SlowSync.during(
+          trial,
+          ProcessHandle.current(),
+          () -> all.add("-leader", log.load.latencies(1_000, seconds)));
+      SlowSync.during(
+          trial,
+          log.followers.get(0).toHandle(),
+          () -> all.add("-follower", log.load.latencies(1_000, seconds)));
+      log.load.latencies(1_000, 2); // not counted, because the slow follower is catching up
+    }
+    all.report(trial);
   }
 
   /** Measured at a follower, because the leader's counter includes the entries that it sends. */
